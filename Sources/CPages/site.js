@@ -21,7 +21,7 @@ async function send(form, button) {
     const response = await fetch(form.action, { method: 'POST', body: data, headers: { 'X-Fetched': '1' } })
     show(await response.text(), response.ok && form.classList.contains('prompt'))
   } catch {
-    byId('status').textContent = 'The server does not answer. Your last input was not taken; try it again.'
+    byId('status').textContent = 'The server does not answer. Send your input again when it is back: it will not run twice.'
   } finally {
     clearTimeout(notice)
     isBusy = false
@@ -32,10 +32,16 @@ async function send(form, button) {
 document.addEventListener('submit', (event) => {
   if (!byId('sandbox')) return
   event.preventDefault()
-  const command = event.target.elements.line?.value
+  const command = event.target.elements.line?.value ?? shownCommand(event.target)
   if (command?.trim()) place = lines.push(command)
   send(event.target, event.submitter)
 })
+
+// The text of a shown line with what stands in its blanks; undefined for other forms.
+function shownCommand(form) {
+  if (!form.classList.contains('line')) return undefined
+  return [...form.querySelector('code').childNodes].map((part) => part.value ?? part.textContent).join('')
+}
 
 // Shows a new page. What is on both pages stays as it is, with what the learner does there: focus, position, typed texts.
 function show(text, isTaken) {
@@ -87,16 +93,15 @@ function focusFirst(ids) {
 // Attributes that only this script and the learner change.
 const own = ['open', 'tabindex', 'aria-autocomplete', 'aria-controls', 'aria-activedescendant']
 
-// Gives an element the attributes of another. A field that the learner has not changed takes the new value.
+// Gives an element the attributes of another. A field keeps what was typed unless the server has a new value for it.
 function takeAttributes(old, fresh) {
   for (const { name } of [...old.attributes]) {
     if (!fresh.hasAttribute(name) && !own.includes(name)) old.removeAttribute(name)
   }
   for (const { name, value } of [...fresh.attributes]) {
-    const before = old.getAttribute(name)
-    if (before === value) continue
+    if (old.getAttribute(name) === value) continue
     old.setAttribute(name, value)
-    if (name === 'value' && old.value === before) old.value = value
+    if (name === 'value') old.value = value
   }
 }
 
@@ -144,7 +149,11 @@ document.addEventListener('refresh', async function refresh() {
 function followRunning() {
   if (!byId('content')?.dataset.running) return
   setTimeout(async () => {
-    if (!isBusy) show(await (await fetch(location.href)).text(), false)
+    try {
+      if (!isBusy) show(await (await fetch(location.href)).text(), false)
+    } catch {
+      followRunning()
+    }
   }, 500)
 }
 
@@ -236,7 +245,7 @@ function commandField() {
   field.setAttribute('aria-autocomplete', 'list')
   field.addEventListener('keydown', onKey)
   field.addEventListener('input', suggest)
-  field.addEventListener('blur', () => setTimeout(close, 150))
+  field.addEventListener('blur', close)
 }
 
 function onKey(event) {
@@ -326,10 +335,13 @@ function accept(word) {
 }
 
 function close() {
+  // Suggestions that are still on their way are no longer wanted.
+  asked += 1
   suggestions = []
   marked = -1
   byId('suggestions')?.remove()
   byId('command')?.removeAttribute('aria-activedescendant')
+  byId('command')?.removeAttribute('aria-controls')
 }
 
 // MARK: Keys

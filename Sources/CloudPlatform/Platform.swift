@@ -12,6 +12,9 @@ package struct Platform: Sendable {
     package internal(set) var trace = TraceHash()
     /// False before Atlas has created the cluster and after it was deleted: nothing answers then.
     package internal(set) var hasCluster: Bool
+    /// Whether a probe, run or test may take the name of one that has ended. It is off while work is replayed in which
+    /// that was refused.
+    package var reusesNames: Bool = true
 
     var queue = EventQueue<PlatformEvent>()
     var generator: Generator

@@ -87,6 +87,8 @@ package final class HostedAttempt: Sendable {
                 throw .stale(try await opened(again: true))
             }
             live = next
+            // A command must not run with the earlier value of a blank whose new one was refused.
+            if live.session.hasRefusedLast { break }
         }
         return live
     }
@@ -125,6 +127,7 @@ package final class HostedAttempt: Sendable {
             trial = try accepted(outcome)
             live.trial = trial
             await keep(live)
+            if trial.session.hasRefusedLast { break }
         }
         return live
     }

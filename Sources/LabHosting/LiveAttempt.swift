@@ -80,6 +80,8 @@ extension LiveAttempt.Trial {
 }
 
 extension Session {
+    var hasRefusedLast: Bool { journal.lines.last?.record.refused == true }
+
     fileprivate mutating func handle(
         _ input: Input, _ text: String, clock: Int64?, exchanges: inout [Exchange], film: inout Film?
     ) -> LiveAttempt.Refusal? {

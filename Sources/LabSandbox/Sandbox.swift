@@ -19,6 +19,11 @@ package struct Sandbox: Sendable {
     package let configuration: SandboxConfiguration
     package internal(set) var cluster: Cluster
     package private(set) var platform: Platform
+    /// See `Platform.reusesNames`.
+    package var reusesNames: Bool {
+        get { platform.reusesNames }
+        set { platform.reusesNames = newValue }
+    }
     package private(set) var now: Micros = 0
     var memory = MemoryUse()
 

@@ -137,6 +137,14 @@ extension Shell {
             ? 0 : state.heap.copiedBytes - earlier.state.heap.copiedBytes + earlier.state.heap.cellBytes
     }
 
+    package var calls: CallCounts { state.client.calls }
+
+    /// Whether a variable, the database or the connection was set since an earlier value of this shell.
+    package func hasAssigned(since earlier: Shell) -> Bool {
+        state.heap.assignments != earlier.state.heap.assignments || database != earlier.database
+            || state.client.connection != earlier.state.client.connection
+    }
+
     /// Whether no variable, listener or database has changed since an earlier value of this shell, as after an input that
     /// failed at once.
     package func isUnchanged(since earlier: Shell) -> Bool {

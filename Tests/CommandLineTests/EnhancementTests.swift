@@ -4,7 +4,7 @@ extension CommandLineTests {
     @Suite("Further reading of a step")
     struct EnhancementTests {
         /// `:fill` and `:answer` belong to the step, so a page has neither numbers nor answers where one could type them.
-        @Test("Blanks and questions have letters, and their answers are at the end")
+        @Test("Blanks and questions have letters, and their answers are shown on request")
         func answersAreAtTheEnd() throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
@@ -31,8 +31,11 @@ extension CommandLineTests {
                 ```
 
                 """, to: "labs/sample/enhancements.md")
-            let page = try shardlab("run", "sample/shop", "--plain", "--script", "-", input: ":text sample.more\n")
-                .output
+            let page = try shardlab(
+                "run", "sample/shop", "--plain", "--script", "-",
+                input: ":text sample.more\n:text sample.more answers\n"
+            )
+            .output
             let wanted = """
                 where.js
                     db.chunks.find({ ____(A): "north" })
@@ -42,12 +45,16 @@ extension CommandLineTests {
                      1) A hashed one
                      2) A date
 
+                Answers: :text sample.more answers
+                """
+            let answers = """
                 Answers
                   A  shard
                   B  1 is right. 2 is wrong: It only grows.
 
                 """
             #expect(page.contains(wanted), "\(page)")
+            #expect(page.contains(answers), "\(page)")
         }
     }
 }

@@ -175,6 +175,18 @@ extension CommandLineTests {
             }
         }
 
+        @Test("Every lab shows something to do within its first 30 rows", arguments: WrongAnswerTests.labs)
+        func firstScreen(lab: String) throws {
+            let shardlab = try Shardlab()
+            defer { shardlab.remove() }
+            try shardlab.copyLabs("labs")
+            let lines = try shardlab("run", lab, "--script", "-").output
+                .split(separator: "\n", omittingEmptySubsequences: false)
+            let first = try #require(lines.firstIndex { $0.starts(with: #/  \[1\] |Question|You will need/#) })
+            let rows = lines[..<first].reduce(0) { $0 + max(1, ($1.count + 79) / 80) }
+            #expect(rows <= 30)
+        }
+
         @Test("A name that several labs have")
         func suggestions() throws {
             try withShop { shardlab in

@@ -124,7 +124,7 @@ extension CommandLineTests {
         func brief() throws {
             let source = "for (let i = 1; i <= 3; i++) nodes.add('n' + i)\nnodes.list()\nsh.enableSharding('x')\n"
             let shown = try output(source)
-            #expect(shown.output.contains("All have port 7000, active true"), "\(shown.output)")
+            #expect(shown.output.contains("In every row: port = 7000, active = true"), "\(shown.output)")
             #expect(shown.output.contains("\n{ ok: 1 }\n"), "\(shown.output)")
             let whole = try output(source, "--json")
             #expect(whole.output.contains("$clusterTime") && whole.output.contains("silentSeconds: 0"))

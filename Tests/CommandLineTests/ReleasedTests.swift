@@ -3,36 +3,43 @@ import GRDB
 import Testing
 
 extension CommandLineTests {
-    /// Files that version 0.1.0 wrote, with what it said of them.
+    /// Files that released versions wrote, with what they said of them.
+    ///
+    /// The second version's learners rely on rules that have changed since: they undo a read and a failed command, improve
+    /// a step that has passed, type a word where a number is wanted, and fill a blank with what cannot be read.
     @Suite("Work that a released version stored opens whole")
     struct ReleasedTests {
         private typealias Record = [String: NSObject]
 
         private static let data = "data/shardlab"
-        private static let released = Recording.folder.appending(path: "Released/0.1.0")
+        private static let first = "0.1.0"
+        private static let versions = [first, "0.1.0+202612230745"]
+
+        private func file(_ name: String, of version: String) -> URL {
+            Recording.folder.appending(path: "Released/\(version)/\(name)")
+        }
 
         /// A folder with all labs as they are now, and the released version's data and submissions.
-        private func shardlab() throws -> Shardlab {
+        private func shardlab(_ version: String) throws -> Shardlab {
             let shardlab = try Shardlab()
             try shardlab.copyLabs("labs")
             try FileManager.default.createDirectory(
                 at: shardlab.folder.appending(path: Self.data), withIntermediateDirectories: true)
-            try copy("progress.sqlite", to: Self.data, of: shardlab)
+            try copy(file("progress.sqlite", of: version), to: Self.data, of: shardlab)
             return shardlab
         }
 
-        private func copy(_ name: String, to place: String, of shardlab: Shardlab) throws {
+        private func copy(_ file: URL, to place: String, of shardlab: Shardlab) throws {
             try FileManager.default.copyItem(
-                at: Self.released.appending(path: name),
-                to: shardlab.folder.appending(path: place).appending(path: name))
+                at: file, to: shardlab.folder.appending(path: place).appending(path: file.lastPathComponent))
         }
 
         private func records(_ json: Data) throws -> [Record] {
             try #require(try JSONSerialization.jsonObject(with: json) as? [Record])
         }
 
-        private func recorded(_ name: String) throws -> [Record] {
-            try records(Data(contentsOf: Self.released.appending(path: name)))
+        private func recorded(_ name: String, of version: String) throws -> [Record] {
+            try records(Data(contentsOf: file(name, of: version)))
         }
 
         /// Later versions may say more of a record, but nothing else.
@@ -40,11 +47,13 @@ extension CommandLineTests {
             for (key, value) in recorded { #expect(record[key] == value, "\(key)") }
         }
 
-        @Test("Each learner has the same steps passed and the same points, and continues where the attempt stood")
-        func progress() throws {
-            let shardlab = try shardlab()
+        @Test(
+            "Each learner has the same steps passed and the same points, and continues where the attempt stood",
+            arguments: versions)
+        func progress(version: String) throws {
+            let shardlab = try shardlab(version)
             defer { shardlab.remove() }
-            let recorded = try recorded("progress.json")
+            let recorded = try recorded("progress.json", of: version)
             let records = try records(Data(shardlab("progress", "--json").output.utf8))
             try #require(records.count == recorded.count)
             for (record, recorded) in zip(records, recorded) { expect(record, toHold: recorded) }
@@ -69,30 +78,32 @@ extension CommandLineTests {
                 "what is typed now is added to the same journals")
         }
 
-        @Test("Its submissions verify with the same points, step by step")
-        func submissions() throws {
-            let shardlab = try shardlab()
+        @Test("Its submissions verify with the same points, step by step", arguments: versions)
+        func submissions(version: String) throws {
+            let shardlab = try shardlab(version)
             defer { shardlab.remove() }
             try FileManager.default.createDirectory(
                 at: shardlab.folder.appending(path: "submissions"), withIntermediateDirectories: true)
-            let recorded = try recorded("verify.json")
+            let recorded = try recorded("verify.json", of: version)
             let files = recorded.compactMap { $0["file"] as? String }
-            for file in files {
-                try copy(String(file.dropFirst("submissions/".count)), to: "submissions", of: shardlab)
+            for path in files {
+                try copy(
+                    file(String(path.dropFirst("submissions/".count)), of: version), to: "submissions", of: shardlab)
             }
-            let verify = try shardlab("verify", files[0], files[1], "--json")
+            let verify = try shardlab("verify", "submissions", "--json")
             #expect(verify.status == 0)
-            for (record, recorded) in zip(try records(Data(verify.output.utf8)), recorded) {
-                #expect(record["file"] == recorded["file"])
+            let records = try records(Data(verify.output.utf8))
+            for recorded in recorded {
+                let record = try #require(records.first { $0["file"] == recorded["file"] })
                 expect(try #require(record["result"] as? Record), toHold: try #require(recorded["result"] as? Record))
             }
         }
 
         @Test("Work on a lab that decides points in another way since is graded by the released edition")
         func olderEdition() throws {
-            let shardlab = try shardlab()
+            let shardlab = try shardlab(Self.first)
             defer { shardlab.remove() }
-            try copy("eve-tier.submission", to: ".", of: shardlab)
+            try copy(file("eve-tier.submission", of: Self.first), to: ".", of: shardlab)
             let verify = try shardlab("verify", "eve-tier.submission")
             #expect(verify.status == 0)
             #expect(
@@ -101,9 +112,9 @@ extension CommandLineTests {
                 ), "\(verify.output)")
         }
 
-        @Test("Once opened, its file has the tables of a new one")
-        func tables() throws {
-            let shardlab = try shardlab()
+        @Test("Once opened, its file has the tables of a new one", arguments: versions)
+        func tables(version: String) throws {
+            let shardlab = try shardlab(version)
             defer { shardlab.remove() }
             #expect(try shardlab("learners", "list").output == "cam  3 attempts\ndee  3 attempts\n")
             #expect(try shardlab("run", "scale-out/overview", "--script", "-", "--data-dir", "new").status == 0)

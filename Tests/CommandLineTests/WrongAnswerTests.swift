@@ -15,20 +15,22 @@ extension CommandLineTests {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
             try shardlab.copyLabs("labs")
-            let sessions = try Self.entries(of: id)
+            let (script, wrongs) = try Self.script(of: id)
+            let result = try shardlab("run", id, "--seed", "\(Self.seed)", "--script", "-", input: script)
+            let parts = result.output.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+                .split { $0.hasSuffix("> " + Self.mark) }
+            try #require(parts.count == 2 * wrongs.count + 1, "\(result.error)")
             var told: [String] = []
             var isRight = true
-            for session in sessions {
-                for wrong in session.step.wrongs {
-                    let lines = try played(wrong, in: session, shardlab, folder: "data-\(told.count)")
-                    let checks = session.step.checks.map(\.title)
-                    let open = Self.open(checks, in: lines)
-                    let held = Self.held(checks, in: lines)
-                    #expect(open == Set(wrong.fails), "\(id): \(wrong.name)")
-                    #expect(held == Set(checks).subtracting(wrong.fails), "\(id): \(wrong.name)")
-                    isRight = isRight && open == Set(wrong.fails) && open.union(held) == Set(checks)
-                    told += ["# Step \(session.stepNumber), \(wrong.name)"] + lines + [""]
-                }
+            for (index, (step, wrong)) in wrongs.enumerated() {
+                let lines = Array(parts[2 * index + 1].dropFirst())
+                let checks = step.checks.map(\.title)
+                let open = Self.open(checks, in: lines)
+                let held = Self.held(checks, in: lines)
+                #expect(open == Set(wrong.fails), "\(id): \(wrong.name)")
+                #expect(held == Set(checks).subtracting(wrong.fails), "\(id): \(wrong.name)")
+                isRight = isRight && open == Set(wrong.fails) && open.union(held) == Set(checks)
+                told += ["# Step \(step.number), \(wrong.name)"] + lines + [""]
             }
             #expect(!told.isEmpty)
             let file = Recording.url(id.replacingOccurrences(of: "/", with: "."), in: "WrongAnswers")
@@ -36,7 +38,7 @@ extension CommandLineTests {
             try compare(told, file)
         }
 
-        private static var labs: [String] {
+        static var labs: [String] {
             let root = Recording.project.appending(path: "labs")
             let topics = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
             return topics.filter { $0 != "courses" }.flatMap { topic in
@@ -47,52 +49,37 @@ extension CommandLineTests {
             }.sorted()
         }
 
-        /// A session at the begin of each step, the steps before it solved.
-        private static func entries(of id: String) throws -> [Session] {
+        /// Typed before and after each wrong answer; it prints one line and changes nothing.
+        private static let mark = "'mark'"
+
+        /// Plays, checks and undoes each wrong answer of a step, then solves the step.
+        private static func script(of id: String) throws -> (text: String, wrongs: [(StepPlan, Route)]) {
             let path = Recording.project.appending(path: "labs").appending(path: id + ".md")
             let lab = try #require(parseLab(text: try Recording.read(path), path: path.path).lab)
             var session = try Session(
                 lab, identity: SessionIdentity(lab: id, learner: "me", practiceSeed: seed), mode: .lab)
-            var entries = [session]
-            while session.stepNumber < session.plan.steps.count {
-                let step = session.stepNumber
-                for input in solving { _ = session.handle(input) }
-                try #require(session.stepNumber == step + 1, "\(id): step \(step) is not solved")
-                entries.append(session)
+            var text = ""
+            func type(_ inputs: Input...) {
+                for input in inputs {
+                    text += input.line(isOnlyQuestion: session.step.quizzes.count == 1) + "\n"
+                    _ = session.handle(input)
+                }
             }
-            return entries
-        }
-
-        private static let solving: [Input] = [.solution(run: true), .check, .next]
-
-        /// What a learner sees from the wrong answer's first line on.
-        private func played(
-            _ wrong: Route, in entry: Session, _ shardlab: Shardlab, folder: String
-        ) throws -> [String] {
-            var session = entry
-            var script = String(repeating: ":solution run\n:check\n:next\n", count: entry.stepNumber - 1)
-            for move in entry.step.moves(wrong) {
-                guard let input = session.input(for: move) else { continue }
-                _ = session.handle(input)
-                script += Self.typed(input, quizzes: entry.step.quizzes.count) + "\n"
+            for step in session.plan.steps {
+                for wrong in step.wrongs {
+                    type(.command(mark))
+                    for move in step.moves(wrong) {
+                        guard let input = session.input(for: move) else { continue }
+                        if case .answer(let quiz, _) = input, session.answers[quiz - 1] == .right { continue }
+                        type(input)
+                    }
+                    type(.check, .command(mark))
+                    if session.undoHistory.count > 0 { type(.undo(session.undoHistory.count)) }
+                }
+                type(.solution(run: true), .check, .next)
+                try #require(session.hasPassed(step: step.number), "\(id): step \(step.number) is not solved")
             }
-            let result = try shardlab(
-                "run", entry.plan.lab.id, "--seed", "\(Self.seed)", "--data-dir", folder, "--script", "-",
-                input: script + ":check\n")
-            #expect(result.status == 1, "\(wrong.name): \(result.error)")
-            var lines = result.output.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-            while let last = lines.last, last.isEmpty || last.hasPrefix("You are in step") { lines.removeLast() }
-            let prompt = "\(entry.stepNumber)/\(entry.plan.steps.count) "
-            return Array(lines.drop { !$0.hasPrefix(prompt) })
-        }
-
-        private static func typed(_ input: Input, quizzes: Int) -> String {
-            switch input {
-            case .command(let text): text
-            case .fill(let number, let text): ":fill \(number) \(text)"
-            case .answer(let number, let text): quizzes > 1 ? ":answer \(number) \(text)" : ":answer \(text)"
-            default: ":help"
-            }
+            return (text, session.plan.steps.flatMap { step in step.wrongs.map { (step, $0) } })
         }
 
         private static func open(_ titles: [String], in lines: [String]) -> Set<String> {

@@ -46,7 +46,7 @@ import Testing
                 "▄ moving, █ critical section   × failed",
                 "",
                 "(2 before)",
-                "0:01:00  kill shard-01-a, still so",
+                "0:01:00  kill shard-01-a, ongoing",
                 "0:01:11  shard-01: shard-01-b is primary in term 2",
                 "0:02:00  shard-01 to shard-02: [500, MaxKey) of shop.orders,",
                 "         failed after 20 s",
@@ -62,7 +62,7 @@ import Testing
                 "         took 90 s (registering 1 s, cloning 59 s, critical section 10 s,",
                 "         releasing 20 s).",
                 "0:01:00  shard-01: no primary for 11.5 s.",
-                "0:01:00  kill shard-01-a, still so.",
+                "0:01:00  kill shard-01-a, ongoing.",
                 "0:01:11  shard-01: shard-01-b is primary in term 2.",
                 "0:02:00  shard-01 to shard-02: [500, MaxKey) of shop.orders, failed after 20 s.",
             ])
@@ -200,7 +200,7 @@ import Testing
         try sandbox.wait(.minutes(2))
         let text = TimelineText.lines(TimelinePicture(sandbox), on: .plain).joined(separator: "\n")
         for part in [
-            "n1 is down, still so.", "n2 is paused for 20 s.", "orders-1 is down, still so.",
+            "n1 is down, ongoing.", "n2 is paused for 20 s.", "orders-1 is down, ongoing.",
             "orders: orders-2 is primary.",
         ] { #expect(text.contains(part), "\(text)") }
         #expect(TimelinePicture(sandbox, last: 30).lanes.map(\.name) == ["n1", "orders-1"])

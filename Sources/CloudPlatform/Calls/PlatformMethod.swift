@@ -26,6 +26,8 @@ package struct PlatformMethod: Sendable {
     package var caption: String?
     /// Whether only our own code calls it; the shell has no such method then.
     package var isInternal = false
+    /// Whether its arguments decide if it writes, as with a command line.
+    package var mayOnlyRead = false
     let body: Body
 
     static func reads(
@@ -39,11 +41,11 @@ package struct PlatformMethod: Sendable {
 
     static func writes(
         _ name: String, _ parameters: [Parameter] = [], _ summary: String, _ example: String = "",
-        caption: String? = nil, isInternal: Bool = false, body: @escaping Body
+        caption: String? = nil, isInternal: Bool = false, mayOnlyRead: Bool = false, body: @escaping Body
     ) -> PlatformMethod {
         PlatformMethod(
             name: name, parameters: parameters, writes: true, summary: summary, example: example, caption: caption,
-            isInternal: isInternal, body: body)
+            isInternal: isInternal, mayOnlyRead: mayOnlyRead, body: body)
     }
 }
 

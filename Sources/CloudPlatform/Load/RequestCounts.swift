@@ -1,4 +1,4 @@
-/// Requests that have ended so far: those of traffic, pools, databases and probes, and of the elastic manager's load.
+/// Requests that have ended so far: those of traffic, pools, databases, probes, inserter.py and the elastic manager's load.
 package struct RequestCounts: Sendable, Hashable {
     package var answered: Int64 = 0
     package var failed: Int64 = 0
@@ -23,6 +23,10 @@ extension Platform {
         for database in databases.all {
             counts.answered += database.counts.acknowledged + database.counts.readsServed
             counts.failed += database.counts.failedWrites + database.counts.failedReads
+        }
+        for inserter in inserters {
+            counts.answered += inserter.inserted
+            counts.failed += inserter.errors
         }
         for probe in regions.probes {
             for operation in probe.operations {

@@ -24,9 +24,14 @@ extension ProbeSpecification {
         MethodOption("keys", .integer(1...100), "How many keys they are spread over.", default: "10"),
         MethodOption("for", .span(0 ... .max), "How long it runs.", default: "\"1m\""),
         MethodOption("timeout", .span(0 ... .max), "When it gives up.", default: "\"5s\""),
-        MethodOption("readPreference", .other("a mode or a document"), "Of a collection: which members serve reads."),
-        MethodOption("readConcern", .names("a document"), "Of a collection: what reads may return."),
-        MethodOption("writeConcern", .names("a document"), "Of a collection: what a write waits for."),
+        MethodOption(
+            "readPreference", .other("a mode or a document"),
+            #"Of a collection: which members serve reads, such as "primary", "secondary" or "nearest"."#),
+        MethodOption(
+            "readConcern", .names("a document"),
+            #"Of a collection: what reads may return, such as { level: "majority" }."#),
+        MethodOption(
+            "writeConcern", .names("a document"), "Of a collection: what a write waits for, such as { w: 1 }."),
         MethodOption("retry", .flag, "Of a collection: whether a failed operation is sent once more.", default: "true"),
     ]
 }

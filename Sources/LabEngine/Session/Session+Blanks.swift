@@ -11,7 +11,9 @@ extension Session {
         guard step.blanks.indices.contains(number - 1) else {
             return [.refused(noSuch("blank", number, of: step.blanks.count))]
         }
-        if let problem = unreadable(text, in: step.blanks[number - 1]) { return [.refused(problem)] }
+        if rules.refusesUnreadable, let problem = unreadable(text, in: step.blanks[number - 1]) {
+            return [.refused(problem)]
+        }
         let before = state
         state.entered[number] = text
         var file: String?

@@ -6,8 +6,9 @@ extension Session {
     mutating func carryOver(_ line: JournalLine, from behaviour: Int) throws(ReplayError) -> [Effect] {
         let expected = journal.lines.count + 1
         guard line.n == expected else { throw .differs(line: expected, what: "its number is \(line.n)") }
-        var effects: [Effect] = []
-        if isRepeated(line) { effects = perform(line.input) }
+        rules = InputRules(behaviour: behaviour)
+        let effects = isRepeated(line) ? perform(line.input) : []
+        rules = InputRules()
         guard current + 1 == line.record.step else {
             let reasons = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }
             let place = "step \(line.record.step) is not entered"
@@ -28,9 +29,13 @@ extension Session {
     }
 
     /// Marks the step that passed with this line, even if the same inputs do not pass it under the present behaviour.
+    ///
+    /// A check that improved the step counts as the one that passed it.
     private mutating func keepPassed(_ line: JournalLine, from behaviour: Int) throws(ReplayError) {
-        let kept = records.compactMap(\.kept)
+        var kept = records.compactMap(\.kept)
         let passed = line.record.passed
+        let hasMorePoints = line.record.points > kept.reduce(0) { $0 + $1.points }
+        if line.input == .check, passed == kept.count, passed == stepNumber, hasMorePoints { kept.removeLast() }
         guard passed > kept.count else { return }
         guard passed == kept.count + 1, passed <= records.count else {
             throw .differs(line: line.n, what: "it passes \(passed - kept.count) steps at once")

@@ -8,7 +8,9 @@ extension Session {
         let verdicts = evaluateParts()
         let passes = verdicts.allSatisfy { $0.holds || $0.part == .goal }
         let wasPassed = records[current].score.passed
-        records[current].score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: passes)
+        if !wasPassed || rules.countsImprovements {
+            records[current].score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: passes)
+        }
         var effects: [Effect] = [.verdicts(verdicts), .points(points(ofStep: stepNumber))]
         if passes, !wasPassed {
             effects.append(.passed(step: stepNumber, words: closingText.map { [$0] } ?? []))
@@ -42,6 +44,8 @@ extension Session {
         if !holds { withholdInvariantPoints(&verdicts) }
         return verdicts + Self.numbered("goal", step.goals.indices.map { verdict(goal: $0, stepHolds: holds) })
     }
+
+    var holdsAllChecks: Bool { step.checks.allSatisfy { verdict($0).holds } }
 
     private static func numbered(_ kind: String, _ verdicts: [Verdict]) -> [Verdict] {
         verdicts.enumerated().map { index, verdict in

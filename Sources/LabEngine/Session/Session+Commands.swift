@@ -6,16 +6,21 @@ extension Session {
     mutating func run(_ text: String, eachSecond: ((borrowing Sandbox) -> Void)? = nil) -> [Effect] {
         let before = state
         state.sandbox.setMemory(undo: Int64(undoHistory.bytes))
+        state.sandbox.reusesNames = rules.reusesNames
         let (effects, ran) = state.run(text, stepStart: stepStart, eachSecond: eachSecond)
-        let hasChanged = !state.isUnchanged(since: before)
-        if hasChanged, state.changes(since: before) != nil, let question = openPrediction {
+        state.sandbox.reusesNames = true
+        if let question = openPrediction, state.changes(since: before) != nil {
             state = before
             return [
                 .refused("First say what you expect: \(question.ask) Type :answer N. Until then you can look around.")
             ]
         }
         writeCompleteFiles()
-        if ran, hasChanged { undoHistory.remember(before, before: state, after: text) }
+        let hasFailed = effects.contains { if case .error = $0 { true } else { false } }
+        let isUndoable =
+            rules.undoSkipsReads
+            ? state.hasSomethingToUndo(since: before) : !hasFailed || !state.isUnchanged(since: before)
+        if ran, isUndoable { undoHistory.remember(before, before: state, after: text) }
         return effects + broken(since: before)
     }
 

@@ -21,6 +21,13 @@ extension Session {
     /// What a `:check` would find now; it awards nothing.
     package var standing: [Verdict] { evaluateParts() }
 
+    /// Whether a `:check` with these verdicts would add points to the step.
+    package func wouldImprove(with verdicts: [Verdict]) -> Bool {
+        var score = records[current].score
+        score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: false)
+        return score.points > records[current].score.points
+    }
+
     package func hasPassed(step number: Int) -> Bool {
         records.indices.contains(number - 1) && records[number - 1].score.passed
     }

@@ -17,18 +17,41 @@ extension Session {
         }
         let earned = GolfScore.points(goal.points, value: value, par: par, better: goal.better)
         let reached = earned == goal.points
+        if reached, !stepHolds {
+            return Verdict(
+                .goal, goal.title, .fails, points: 0, of: goal.points,
+                reasons: [Reason(details: ["it counts once the other tasks are done"])])
+        }
         return Verdict(
             .goal, goal.title, reached ? .holds : .fails, points: stepHolds ? earned : 0, of: goal.points,
-            reasons: reached
-                ? [] : [Reason(assertion: goal.value, details: ["\(value), par \(par)"])])
+            reasons: reached ? [] : [Self.shortfall(goal, value: value, par: par)])
+    }
+
+    private static func shortfall(_ goal: GoalPlan, value: Double, par: Double) -> Reason {
+        let direction = goal.better == .lower ? "less" : "more"
+        return Reason(
+            assertion: goal.value,
+            details: ["you have \(figure(value)); full points at \(figure(par)) or \(direction)"],
+            message: "The step passes without this goal. Improve it and check again: that counts until you move on.")
+    }
+
+    /// With three decimals at most: 12, 0.125.
+    private static func figure(_ value: Double) -> String {
+        let rounded = (value * 1_000).rounded() / 1_000
+        return Int(exactly: rounded).map { "\($0)" } ?? "\(rounded)"
     }
 
     /// The best value that a solution reaches at each goal, each played from the start of the step.
     func pars() -> [Double?] {
         var best: [Double?] = step.goals.map { _ in nil }
-        for route in step.solutions {
+        let ends = step.solutions.map { route in
             var trial = self
             _ = trial.play(route)
+            return trial
+        }
+        // From the state that a learner has left, a solution may fail, and reach a value that no passing one can.
+        let passing = rules.parNeedsPassing ? ends.filter(\.holdsAllChecks) : []
+        for trial in passing.isEmpty ? ends : passing {
             for (index, goal) in step.goals.enumerated() {
                 guard let value = trial.state.number(goal.value, stepStart: stepStart) else { continue }
                 best[index] = best[index].map { goal.better == .lower ? min($0, value) : max($0, value) } ?? value

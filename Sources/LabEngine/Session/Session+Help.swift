@@ -19,7 +19,7 @@ extension Session {
         ]
     }
 
-    /// Shows a blank's answer; showing it again is free.
+    /// Shows a blank's answer and fills it in; showing it again is free.
     mutating func reveal(_ number: Int) -> [Effect] {
         guard step.blanks.indices.contains(number - 1) else {
             return [.refused(noSuch("blank", number, of: step.blanks.count))]
@@ -33,7 +33,8 @@ extension Session {
         if records[current].revealed.insert(number).inserted {
             cost = records[current].score.charge(Costs(plan.mode).reveal)
         }
-        return [.revealed(blank: number, answer: answer, cost: cost), .points(points(ofStep: stepNumber))]
+        let filled = rules.revealFills && state.entered[number] != answer ? fill(number, answer) : []
+        return [.revealed(blank: number, answer: answer, cost: cost)] + filled + [.points(points(ofStep: stepNumber))]
     }
 
     /// The step's reference solutions; with `run`, the first one is played as well.

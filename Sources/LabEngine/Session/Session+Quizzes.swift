@@ -32,12 +32,16 @@ extension Session {
     private mutating func give(
         _ text: String, _ source: String, _ within: Double?, in quiz: QuizPlan
     ) -> [Effect] {
+        let value = state.evaluator(stepStart).value(source)
+        let text = rules.readsGroupedDigits && value?.string == nil ? Answers.ungrouped(text) : text
         if quiz.isGradedAtCheck { return wait(for: quiz, with: text) }
-        guard let value = state.evaluator(stepStart).value(source) else {
+        guard let value else {
             return [.refused("The sandbox cannot show the answer yet. Do the step's commands first.")]
         }
-        if value.double != nil, Double(text.trimmed) == nil {
-            return [.refused("This question asks for a number, such as 12 or 3.5. \"\(text)\" costs nothing.")]
+        if rules.refusesUnreadable, value.double != nil, Double(text.trimmed) == nil {
+            return [
+                .refused("This question asks for a number without a unit, such as 12 or 3.5. This try costs nothing.")
+            ]
         }
         return grade(quiz, right: Answers.matches(text, value, within: within), why: [])
     }

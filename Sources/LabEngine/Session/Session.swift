@@ -19,6 +19,8 @@ package struct Session: Sendable {
     var current = 0
     /// States before each input of this step that changed something.
     var undoHistory = UndoHistory()
+    /// The present rules, except while a line of an earlier behaviour is replayed.
+    var rules = InputRules()
 
     /// Creates the sandbox, runs the lab's set-up and enters the first step.
     package init(

@@ -20,7 +20,11 @@ extension SessionState {
         if result.error?.undoesInput == true { self = before }
         evaluateInvariants(stepStart: stepStart)
         var effects: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text, brief: result.brief)]
-        if let error = result.error { effects.append(.error(error, source: text)) }
+        if var error = result.error {
+            let word = text.filter { !$0.isWhitespace }
+            if (TypedLine.inputWords + TypedLine.viewWords).contains(word) { error.remedy = "Did you mean :\(word)?" }
+            effects.append(.error(error, source: text))
+        }
         return (effects, true)
     }
 

@@ -1,6 +1,7 @@
 import BSON
 import CloudPlatform
 import LabSandbox
+import LabShell
 import ShardCluster
 
 /// Evaluations run on copies, so that they change nothing.
@@ -17,11 +18,14 @@ extension SessionState {
 
     /// What is different since an earlier state, in words; nil if only time has passed.
     func changes(since earlier: SessionState) -> String? {
+        guard shell.calls != earlier.shell.calls else { return nil }
         var parts: [String] = []
         if sandbox.cluster.contentsHash() != earlier.sandbox.cluster.contentsHash() { parts.append("the cluster") }
         if sandbox.platform.contentsHash() != earlier.sandbox.platform.contentsHash() {
             parts.append("what runs around the cluster")
         }
+        // The hashes leave out users, indexes and some settings.
+        if parts.isEmpty, shell.calls.writes != earlier.shell.calls.writes { return "the sandbox" }
         return parts.isEmpty ? nil : parts.joined(separator: " and ")
     }
 

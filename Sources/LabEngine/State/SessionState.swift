@@ -21,16 +21,20 @@ package struct SessionState: Sendable {
     /// The sandbox's state. Shell variables are left out: they affect no verdict except through the sandbox.
     func stateHash() -> UInt64 { sandbox.stateHash() }
 
-    /// Whether there is nothing to undo since an earlier state: a command that only failed
-    /// has only taken its latency.
-    func isUnchanged(since earlier: SessionState) -> Bool {
-        now - earlier.now < Micros.seconds(Int64(1)) && hasSameContents(as: earlier)
+    /// Whether a command since an earlier state did more than read or fail at once.
+    func hasSomethingToUndo(since earlier: SessionState) -> Bool {
+        let (calls, before) = (shell.calls, earlier.shell.calls)
+        return changes(since: earlier) != nil || calls.possibleWrites != before.possibleWrites
+            || (calls != before && hasWaited(since: earlier)) || shell.hasAssigned(since: earlier.shell)
+            || !invariants.isUnchanged(since: earlier.invariants)
     }
 
-    /// Whether only time has passed since an earlier state.
-    func hasSameContents(as earlier: SessionState) -> Bool {
-        shell.isUnchanged(since: earlier.shell) && sandbox.contentsHash() == earlier.sandbox.contentsHash()
-            && entered == earlier.entered && written == earlier.written
-            && invariants.isUnchanged(since: earlier.invariants)
+    /// Whether nothing but a command's latency has passed since an earlier state, in the background as well.
+    func isUnchanged(since earlier: SessionState) -> Bool {
+        !hasWaited(since: earlier) && shell.isUnchanged(since: earlier.shell)
+            && sandbox.contentsHash() == earlier.sandbox.contentsHash() && entered == earlier.entered
+            && written == earlier.written && invariants.isUnchanged(since: earlier.invariants)
     }
+
+    private func hasWaited(since earlier: SessionState) -> Bool { now - earlier.now >= Micros.seconds(Int64(1)) }
 }

@@ -12,6 +12,12 @@ package struct Enhancement: Sendable, Hashable {
     /// Good practices; each is a Markdown text.
     package var tips: [Prose] = []
     package var troubleshooting: [TroubleshootingEntry] = []
+
+    /// Blanks and questions have letters, since numbers belong to the step: A, B ... Z, A1, B1 ...
+    package static func letter(ofExercise index: Int) -> String {
+        let letter = String(UnicodeScalar(UInt8(65 + index % 26)))
+        return index < 26 ? letter : "\(letter)\(index / 26)"
+    }
 }
 
 /// An error that learners meet, offered when its symptom appears.

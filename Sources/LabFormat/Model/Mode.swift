@@ -17,6 +17,16 @@ package enum Mode: String, Sendable, Hashable, CaseIterable {
 
     /// Whether an attempt in this mode earns points.
     package var counts: Bool { self != .demo }
+
+    /// What a learner gets in this mode; it follows the mode's name in a sentence.
+    package var summary: String {
+        switch self {
+        case .lab: "shows examples and lists the methods that you need"
+        case .challenge: "lists no methods, and hints cost more"
+        case .expert: "shows no commands at all, and hints cost most"
+        case .demo: "plays the lab for you and is not graded"
+        }
+    }
 }
 
 package enum Difficulty: String, Sendable, Hashable, CaseIterable {

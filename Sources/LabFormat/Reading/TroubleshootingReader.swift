@@ -35,7 +35,12 @@ enum TroubleshootingReader {
             return nil
         }
         return TroubleshootingEntry(
-            symptom: symptom.trimmed, cause: cause.trimmed, remedy: remedy.trimmed, line: item.line)
+            symptom: symptom.trimmed, cause: unquoted(cause), remedy: unquoted(remedy), line: item.line)
+    }
+
+    /// Entries look like YAML, so authors put a text with a colon into quotation marks.
+    private static func unquoted(_ text: String) -> String {
+        text.trimmed.wholeMatch(of: /"([^"]*)"/).map { String($0.1) } ?? text.trimmed
     }
 
     /// A line's key and value; a key is one lower-case word, directly followed by its colon.

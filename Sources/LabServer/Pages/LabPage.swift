@@ -94,7 +94,8 @@ struct LabPage {
 
     private var menu: Markup {
         let modes = session.plan.lab.modes.filter { $0 != address.mode }.map { mode in
-            Markup.element("li", [:], [.link(Self.words(mode), to: address.with(mode: mode).path())])
+            Markup.element(
+                "li", [:], [.link(mode.rawValue, to: address.with(mode: mode).path()), .text(" \(mode.summary)")])
         }
         let again = Markup.form(address.path(), fields: [], [.button("Begin this lab again", does: "again")])
         return .element(
@@ -110,15 +111,6 @@ struct LabPage {
                         .element("div", ["id": "keys"], []),
                     ] + [personalLink?.markup()].compactMap(\.self)),
             ])
-    }
-
-    private static func words(_ mode: Mode) -> String {
-        switch mode {
-        case .lab: "lab: with the shown commands"
-        case .demo: "demo: watch the solution; nothing counts"
-        case .challenge: "challenge: more is left to you"
-        case .expert: "expert: only the tasks"
-        }
     }
 
     // MARK: Reading

@@ -77,7 +77,7 @@ struct ShellBox {
                 .element(
                     "p", ["id": "command-help", "class": "dim"],
                     waits
-                        ? "The question comes first: say what you expect, then run commands."
+                        ? "You can look around. Answer the question before you change anything."
                         : "On \(session.state.database). Try help, or sh.status()."),
             ], style: "prompt")
     }

@@ -12,10 +12,17 @@ struct StatusLine {
         if let problem = page.problem { return problem }
         if let aside = page.aside { return Self.short(aside.look.lines.first ?? "Done.") }
         guard let last = (page.live.trial?.exchanges ?? page.live.exchanges).last else { return standing }
-        let words = last.effects.compactMap(Self.words).first ?? (last.isCheck ? "This step has not passed yet." : nil)
+        let words = last.effects.compactMap(Self.words).first ?? (last.isCheck ? checked : nil)
         return page.live.trial == nil
             ? [words ?? Self.answer(in: last), standing].joined(separator: " ")
             : "On the copy: \(words ?? Self.answer(in: last))"
+    }
+
+    /// After a check that has not just passed the step.
+    private var checked: String {
+        let session = page.live.session
+        guard session.hasPassed(step: session.stepNumber) else { return "This step has not passed yet." }
+        return "This step has \(session.points(ofStep: session.stepNumber).points) of \(session.step.points) points."
     }
 
     /// How far the step is, and what to do when nothing is missing.
@@ -23,6 +30,7 @@ struct StatusLine {
         let session = page.live.session
         let isLast = session.stepNumber == session.plan.steps.count
         if session.plan.mode != .demo, session.hasPassed(step: session.stepNumber) {
+            if session.wouldImprove(with: page.live.standing) { return "You have improved: press Check." }
             return isLast ? "" : "Press Next for step \(session.stepNumber + 1)."
         }
         let verdicts = page.live.standing
@@ -30,7 +38,7 @@ struct StatusLine {
             return isLast ? "This step is for reading." : "Read this step, then press Next."
         }
         let done = verdicts.count(where: \.holds)
-        let isReady = done == verdicts.count && session.plan.mode != .demo
+        let isReady = verdicts.allSatisfy { $0.holds || $0.part == .goal } && session.plan.mode != .demo
         return "\(done) of \(verdicts.count) tasks are done\(isReady ? ": press Check" : "")."
     }
 
@@ -44,9 +52,9 @@ struct StatusLine {
         case .entered(let step): "Step \(step) begins."
         case .finished: "The lab is done."
         case .answered(_, let right, _): right.map { $0 ? "Right." : "Not right." } ?? "Noted."
-        case .undone: "Undone."
+        case .undone(let inputs): short("Undone: \(inputs.joined(separator: ", ")).")
         case .hint(let number, let count, _, _): "Hint \(number) of \(count)."
-        case .revealed(let blank, _, _): "Blank \(blank) is shown."
+        case .revealed(let blank, _, _): "Blank \(blank) is filled in."
         case .solution: "The solution is shown."
         case .output, .echo, .verdicts, .points, .filled: nil
         }

@@ -43,7 +43,7 @@ struct StepHelp {
         return .element(
             "details", ["id": "solution"],
             [
-                .element("summary", [:], "Prices, and the solution"),
+                .element("summary", [:], "Stuck? What hints and the solution cost"),
                 .element("p", [:], "\(hint) The solution halves what this step is worth."),
                 page.form([.button("Show the solution", does: "solution")]),
             ])

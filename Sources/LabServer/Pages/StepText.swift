@@ -54,7 +54,8 @@ struct StepText {
         case .prose(let text): page.prose.parts(text.markdown)
         case .code(let block): [ProseMarkup.code(plan.replaced(block.text))]
         case .shell(let shell): commands(shell)
-        case .given(let text): [ProseMarkup.code(text)]
+        case .given(let text):
+            [.element("p", ["class": "dim"], "Already defined in your shell:"), ProseMarkup.code(text)]
         case .fill(let fill): file(fill)
         case .quiz(let quiz): [QuestionBox(page: page, quiz: quiz, isCurrent: isCurrent).markup()]
         case .picture(let block): [picture(block)]
@@ -174,21 +175,7 @@ struct StepText {
         guard let id = step.enhancement, let enhancement = plan.enhancements.first(where: { $0.id == id }) else {
             return []
         }
-        let parts = enhancement.nodes.flatMap { node -> [Markup] in
-            switch node {
-            case .prose(let text): page.prose.parts(text.markdown)
-            case .code(let block): [ProseMarkup.code(block.text)]
-            case .shell(let block): [ProseMarkup.code(block.fragment.filled)]
-            default: []
-            }
-        }
-        let tips = enhancement.tips.map { Markup.element("li", [:], page.prose.parts($0.markdown)) }
-        return [
-            .element(
-                "details", ["id": "more-\(step.number)"],
-                [.element("summary", [:], "More on this")] + parts
-                    + (tips.isEmpty ? [] : [.element("h3", [:], "Tips"), .element("ul", [:], tips)]))
-        ]
+        return [FurtherReading(page: page, enhancement: enhancement).markup(id: "more-\(step.number)")]
     }
 
     private var terms: Markup? {
@@ -197,18 +184,5 @@ struct StepText {
             [.element("dt", [:], concept.term), .element("dd", [:], plan.replaced(concept.means))]
         }
         return .element("details", ["id": "terms"], [.element("summary", [:], "Terms"), .element("dl", [:], rows)])
-    }
-}
-
-/// A chart with its title, drawn narrow enough for a phone.
-enum ChartFigure {
-    static func markup(_ data: ChartData, id: String, isTable: Bool = false) -> Markup {
-        let title = Markup.element("figcaption", [:], data.title)
-        guard !data.isEmpty else {
-            return .element(
-                "figure", ["class": "chart"], [title, .element("p", ["class": "dim"], "Nothing is measured yet.")])
-        }
-        if isTable { return ReportTables.table(ChartText.figures(data, most: 12), caption: data.title) }
-        return .element("figure", ["class": "chart"], [title, ChartSVG.embedded(data, id: id, width: 288)])
     }
 }

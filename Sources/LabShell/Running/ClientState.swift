@@ -14,6 +14,7 @@ struct ClientState: Sendable {
     /// The cursor that `it` continues.
     var iterated: Reference?
     var listeners = Listeners()
+    var calls = CallCounts()
 
     /// The state from before a copy of the cluster was used. Variables may still refer to sessions that were started on the
     /// copy, so these stay in the list as ended.

@@ -12,6 +12,10 @@ extension Machine {
         try step(50, at: span)
         try requireOpen(connection.session, at: span)
         try requirePrimary(for: command, at: span)
+        // aggregate is declared as a read.
+        if let stage = command["pipeline"]?.array?.last?.document, stage["$out"] != nil || stage["$merge"] != nil {
+            state.client.calls.begin(.writes)
+        }
         let reply = send(command, on: database)
         try countWork(at: span)
         let bytes = command.bytes.count + reply.bytes.count

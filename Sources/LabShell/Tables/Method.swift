@@ -21,6 +21,7 @@ final class Method: Sendable {
         case computes
         case reads
         case writes
+        case readsOrWrites = "reads or writes"
         case waits
     }
 

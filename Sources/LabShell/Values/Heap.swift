@@ -7,7 +7,11 @@ struct Heap: Sendable {
     /// Counts changes of objects that earlier inputs made, and objects that reuse the cell of one.
     private(set) var changes = 0
     /// The number of cells when the last input ended; those beyond belong to the current one.
-    private var keptCells = 0
+    private var keptCells: Int { wasInUse.count }
+    /// Counts assignments to objects that earlier inputs made. Reading a cursor or a reply is none.
+    private(set) var assignments = 0
+    /// Which cells were in use when the last input ended.
+    private var wasInUse: [Bool] = []
     /// Inside `fork` and `start`, the state of cursors before they were read from the copy of the cluster.
     private var cursorsBefore: [Reference: HeapObject]?
     /// Bytes that were added since `measuredBytes` was set, with those of values that nothing refers to any more.
@@ -30,7 +34,13 @@ struct Heap: Sendable {
     }
 
     private mutating func note(_ reference: Reference) {
-        if reference.index < keptCells { changes += 1 }
+        if reference.index < keptCells {
+            changes += 1
+            switch cells[reference.index] {
+            case .cursor, .lazyDocument: break
+            default: if wasInUse[reference.index] { assignments += 1 }
+            }
+        }
         if cursorsBefore != nil, case .cursor = cells[reference.index], cursorsBefore?[reference] == nil {
             cursorsBefore?[reference] = cells[reference.index]
         }
@@ -61,7 +71,7 @@ struct Heap: Sendable {
     }
 
     /// Begins to count changes of the present objects.
-    mutating func settle() { keptCells = cells.count }
+    mutating func settle(inUse: [Bool]? = nil) { wasInUse = inUse ?? Array(repeating: true, count: cells.count) }
 
     /// Frees an object that nothing refers to.
     mutating func release(_ reference: Reference) {
@@ -135,7 +145,7 @@ struct Heap: Sendable {
             marked.removeLast()
             cells.removeLast()
         }
-        settle()
+        settle(inUse: marked)
         firstFree = nil
         count = 0
         for index in cells.indices.reversed() {

@@ -20,7 +20,7 @@ extension TimelinePicture {
         let span = bar.end.map { " \(bar.hasFailed ? "failed after" : "for") \(Figure.span(seconds: $0 - bar.start))" }
         switch lane.group {
         case .elections: return "\(lane.name): \(bar.end == nil ? "no primary since then" : bar.text)"
-        case .members, .faults, .events: return bar.text + (span ?? ", still so")
+        case .members, .faults, .events: return bar.text + (span ?? ", ongoing")
         case .migrations:
             let took = bar.end.map { end in
                 let span = Figure.span(seconds: end - bar.start)

@@ -23,7 +23,9 @@ struct Run: ParsableCommand {
     @Option(help: "The course that the lab is played in: its order is kept.")
     var course = ""
 
-    @Option(help: "How the lab is played: \(Mode.summaries).")
+    private static let modes = Mode.allCases.map { "\($0.rawValue) \($0.summary)" }.joined(separator: "; ")
+
+    @Option(help: "How the lab is played: \(modes).")
     var mode: Mode = .lab
 
     @Option(help: "Practise with this seed: it is not graded.")

@@ -110,7 +110,7 @@ import Testing
             ("mongodb://a/?maxPoolSize=x", "maxPoolSize must be a whole number, not \"x\""),
             ("mongodb://a/?maxPoolSise=1", "this simulator does not know the option \"maxPoolSise\""),
             ("mongodb://a/?retryReads=yes", "retryReads must be true or false"),
-            ("mongodb://a/?w=1&w=2", "w stands in it twice"),
+            ("mongodb://a/?w=1&w=2", "w is given twice"),
             ("mongodb://a/?readPreferenceTags=EU", "readPreferenceTags: \"EU\" is not name:value"),
             ("mongodb://a/?x", "\"x\" is not name=value"),
         ])

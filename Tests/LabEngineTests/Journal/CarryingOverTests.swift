@@ -160,6 +160,20 @@ struct CarryingOverTests {
         #expect(try verify(session).reason?.hasSuffix("Use a shardlab with behaviour 77 for the rest.") == true)
     }
 
+    @Test("An undo of behaviour 8 takes back the read before it; the next one follows the present rules")
+    func undoneRead() throws {
+        var old = try Shop.session()
+        old.rules = InputRules(behaviour: 8)
+        old.type(Shop.items + [.command("db.items.findOne()"), .undo(1), .answer(1, "1"), .check])
+        let (header, lines) = foreign(old, behaviour: 8)
+        var session = try resumed(header, lines)
+        #expect(session.points == 10)
+        #expect(session.unreplayedSteps.isEmpty)
+        #expect(
+            session.type(.command("db.items.findOne()"), .undo(1))
+                == [.undone(inputs: ["db.items.insertOne({ _id: 2 })"])])
+    }
+
     @Test("A learner cannot type it")
     func typed() throws {
         var session = try Shop.session()

@@ -23,15 +23,15 @@ struct TeachingLabsTests {
     }
 
     @Test("At most 10 steps pass for somebody who only runs the shown lines")
-    func asleep() {
+    func asleep() throws {
         #expect(Self.labs.count >= 26)
         var guided: [String] = []
         for lab in Self.labs {
-            var options = LabTest.Options()
-            options.teaches = true
-            options.continues = true
-            let report = LabTest(LabEdition(lab: lab, enhancements: []), options: options).run()
-            guided += report.results.filter { $0.subject == LabTest.guided }.map { "\(lab.id) \($0.stepNumber ?? 0)" }
+            var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"))
+            for step in session.plan.steps {
+                try session.solveSteps(before: step.number)
+                if !StepProof(entry: session).asleep().passed { guided.append("\(lab.id) \(step.number)") }
+            }
         }
         #expect(guided.count <= 10, "\(guided)")
     }

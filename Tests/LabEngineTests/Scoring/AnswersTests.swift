@@ -36,4 +36,9 @@ struct AnswersTests {
     func options(text: String, numbers: [Int]?) {
         #expect(Answers.options(text, of: 4) == numbers)
     }
+
+    @Test(
+        "Commas between thousands are read, and no others",
+        arguments: [("21,400", "21400"), ("1,234,567.5", "1234567.5"), ("3,5", "3,5"), ("0,125", "0,125")])
+    func grouped(typed: String, read: String) { #expect(Answers.ungrouped(typed) == read) }
 }

@@ -27,6 +27,7 @@ struct HelpTests {
     func reveals(mode: Mode, points: Int) throws {
         var session = try Shop.session(mode: mode)
         #expect(session.type(.reveal(1)).first == .revealed(blank: 1, answer: "1", cost: 10 - points))
+        #expect(session.state.entered[1] == "1")
         #expect(session.type(.reveal(1)).first == .revealed(blank: 1, answer: "1", cost: 0))
         session.type(Shop.items + [.answer(1, "1"), .check])
         #expect(session.points == points)

@@ -73,6 +73,43 @@ struct UndoTests {
         #expect(session.type(.command("db.items.countDocuments()")) == [.output("1")])
     }
 
+    @Test(
+        "A read is passed over while the cluster works in the background",
+        arguments: [
+            "cluster.where('shop.many')", "db.many.find()", "db.many.countDocuments()", "first._id",
+            "db.many.find().toArray().map(d => ({ id: d._id })).length", "fork(() => db.many.drop())",
+        ])
+    func busyReads(read: String) throws {
+        var session = try Shop.session()
+        let insert =
+            "db.many.insertMany(Array.from({ length: 2000 }, (_, _id) => ({ _id })), { writeConcern: { w: 1 } })"
+        session.type(.command("use shop"), .command("[1, 2].map(n => [n]); const first = db.hello()"))
+        session.type(.command(insert), .command(read))
+        #expect(session.type(.undo(1)) == [.undone(inputs: [insert])])
+    }
+
+    @Test(
+        "Every kind of change is taken back on its own",
+        arguments: [
+            "db.createUser({ user: 'ann', pwd: 'secret', roles: [] })", "db.items.createIndex({ size: 1 })",
+            "sh.addShardToZone('shard-01', 'EU')", "db.items.aggregate([{ $out: 'copy' }])", "list.push(1)",
+            "db.runCommand({ createUser: 'bo', pwd: 'secret', roles: [] })", "wait('1m')", "use other",
+        ])
+    func changes(command: String) throws {
+        var session = try Shop.session()
+        session.type(.command("const list = []"), .command(command))
+        #expect(session.type(.undo(1)) == [.undone(inputs: [command])])
+    }
+
+    @Test("Without its colon it is suggested")
+    func colon() throws {
+        var session = try Shop.session()
+        let remedies = session.type(.command("undo")).map {
+            if case .error(let error, _) = $0 { error.remedy } else { "" }
+        }
+        #expect(remedies == ["Did you mean :undo?"])
+    }
+
     @Test("What does not parse is no input to take back")
     func errors() throws {
         var session = try Shop.session()

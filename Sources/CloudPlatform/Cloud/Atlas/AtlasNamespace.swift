@@ -50,7 +50,7 @@ extension Platform {
         },
         .writes(
             "createDatabaseUser", [.options(DatabaseUser.options)], "Creates a database user.",
-            #"{ project: "proof", username: "main_user", password: "secret", roles: [{ role: "readWriteAnyDatabase", db: "admin" }] }"#
+            #"{ project: "proof", username: "main_user", password: "long-secret", roles: [{ role: "readWriteAnyDatabase", db: "admin" }] }"#
         ) { (platform, call, _) throws(CommandError) in try platform.createDatabaseUser(call) },
         .reads("databaseUsers", [projectName.optional], "Lists a project's database users.", #""proof""#) {
             (platform, call, _) throws(CommandError) in

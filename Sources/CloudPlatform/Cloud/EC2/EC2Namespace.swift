@@ -62,7 +62,10 @@ extension Platform {
         .writes("terminateInstance", [instance], "Terminates a host.", #""load-host""#) {
             (platform, call, _) throws(CommandError) in try platform.terminateInstance(call)
         },
-        .writes("exec", [instance, .string("commandLine")], "Runs a command line on a host.", #""load-host", "ls""#) {
+        .writes(
+            "exec", [instance, .string("commandLine")], "Runs a command line on a host.", #""load-host", "ls""#,
+            mayOnlyRead: true
+        ) {
             (platform, call, cluster) throws(CommandError) in try platform.exec(call, cluster: &cluster)
         },
     ]

@@ -47,7 +47,7 @@ struct DriverURI: Sendable, Hashable {
                 continue
             }
             guard let (name, value) = try Self.option(halves[0], halves[1]) else { continue }
-            guard options[name] == nil else { throw Self.problem("\(name) stands in it twice") }
+            guard options[name] == nil else { throw Self.problem("\(name) is given twice") }
             options.append(name, value)
         }
         if !tags.isEmpty { options.append("readPreferenceTags", .array(tags)) }

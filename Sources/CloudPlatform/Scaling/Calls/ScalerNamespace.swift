@@ -17,7 +17,11 @@ extension Platform {
             "create", [name, options], "Creates a scaler for a target with a policy.",
             #""web", { target: "nodes", policy: "AUTOMATIC", min: 2, max: 8 }"#
         ) { (platform, call, _) throws(CommandError) in try platform.createScaler(call) },
-        .writes("configure", [name, options], "Changes the given options and keeps the rest.", #""web", { max: 12 }"#) {
+        .writes(
+            "configure", [name, options],
+            "Changes the given options and keeps the rest. Another policy starts from its own defaults, also for min and max.",
+            #""web", { max: 12 }"#
+        ) {
             (platform, call, _) throws(CommandError) in try platform.configureScaler(call)
         },
         .writes("remove", [name], "Removes a scaler; what it scaled stays as it is.", #""web""#) {

@@ -39,7 +39,8 @@ extension Platform {
             return .document(platform.traffic.report(global: platform.traffic.globals.count - 1))
         },
         .writes(
-            "configure", [name, .options(BalancerSettings.options)], "Changes a balancer; what is not named stays.",
+            "configure", [name, .options(BalancerSettings.options)],
+            "Changes a balancer. Options that are left out stay; a given check replaces the old one as a whole.",
             #""lb", { algorithm: "twoChoices" }"#
         ) { (platform, call, _) throws(CommandError) in try platform.configureBalancer(call) },
     ]

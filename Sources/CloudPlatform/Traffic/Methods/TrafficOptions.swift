@@ -81,13 +81,14 @@ extension BalancerSettings {
 extension GlobalSettings {
     static let options = [
         MethodOption("to", services, "The balancers, in the order of fail-over."),
-        MethodOption("policy", .choice(Policy.allCases.map(\.rawValue)), "How it chooses a balancer."),
+        MethodOption(
+            "policy", .choice(Policy.allCases.map(\.rawValue)), "How it chooses a balancer.", default: "\"latency\""),
         MethodOption(
             "weights", .names("a document of balancers, each with a weight from 1 to 1000"), "weight: the shares."),
         MethodOption("interval", spans, "Time between two checks.", default: "\"10s\""),
-        MethodOption("rise", .integer(1...100), "Passed checks until a balancer is up."),
-        MethodOption("fall", .integer(1...100), "Failed checks until a balancer is down."),
-        MethodOption("ttl", .span(0 ... .hours(24)), "How long clients keep an answer."),
+        MethodOption("rise", .integer(1...100), "Passed checks until a balancer is up.", default: "1"),
+        MethodOption("fall", .integer(1...100), "Failed checks until a balancer is down.", default: "2"),
+        MethodOption("ttl", .span(0 ... .hours(24)), "How long clients keep an answer.", default: "0"),
     ]
 }
 

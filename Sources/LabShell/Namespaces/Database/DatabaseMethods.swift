@@ -79,7 +79,8 @@ extension Machine {
 
 private let databaseCommands: [Method] = [
     Method(
-        "runCommand", [.of(.stringOrDocument, "command"), .options(DatabaseOptions.runCommand).optional], .writes,
+        "runCommand", [.of(.stringOrDocument, "command"), .options(DatabaseOptions.runCommand).optional],
+        .readsOrWrites,
         "Sends a command to this database.",
         example: "db.runCommand({ ping: 1 })"
     ) {
@@ -87,7 +88,7 @@ private let databaseCommands: [Method] = [
         try machine.send(call[0], to: machine.receiverDatabase(call), call)
     },
     Method(
-        "adminCommand", [.of(.stringOrDocument, "command")], .writes, "Sends a command to the admin database.",
+        "adminCommand", [.of(.stringOrDocument, "command")], .readsOrWrites, "Sends a command to the admin database.",
         example: "db.adminCommand({ listShards: 1 })"
     ) {
         (machine, call) throws(Interruption) in try machine.send(call[0], to: "admin", call)

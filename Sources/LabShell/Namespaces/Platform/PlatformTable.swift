@@ -10,8 +10,9 @@ func platformTable(_ namespace: PlatformNamespace, own: [Method] = []) -> Member
 extension Method {
     fileprivate convenience init(_ declared: PlatformMethod, of namespace: String) {
         let name = "\(namespace).\(declared.name)"
+        let effect: Effect = declared.mayOnlyRead ? .readsOrWrites : declared.writes ? .writes : .reads
         self.init(
-            declared.name, declared.parameters, declared.writes ? .writes : .reads, declared.summary,
+            declared.name, declared.parameters, effect, declared.summary,
             example: declared.isProperty ? name : "\(name)(\(declared.example))", unit: declared.unit,
             isProperty: declared.isProperty
         ) { (machine, call) throws(Interruption) in

@@ -16,7 +16,7 @@ struct Onlooker {
 }
 
 let meanwhileMethod = Method(
-    "meanwhile", [.function("command"), .function("look"), .document("options").optional], .writes,
+    "meanwhile", [.function("command"), .function("look"), .document("options").optional], .readsOrWrites,
     "Runs a command and looks at the cluster beside it, as a second shell does: prints what the second function returns every minute, or at the interval given as every, if it has changed.",
     example: "meanwhile(() => sh.reshardCollection(\"shop.orders\", { region: 1 }), () => db.currentOp().inprog.length)"
 ) { (machine, call) throws(Interruption) in

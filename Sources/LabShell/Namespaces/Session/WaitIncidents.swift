@@ -8,7 +8,7 @@ extension Machine {
     private static let mostEntries = 200
     private static let mostNames = 4
 
-    /// `shard-01-c became primary of shard-01`, `n1 and n2 are down`, `slowDisk shard-02-b lasts`.
+    /// `shard-01-c became primary of shard-01`, `n1 and n2 are down`, `slowDisk shard-02-b is still in effect`.
     func incidents(since start: WaitRecord.Start) -> [String] {
         let cluster = world.cluster
         let recent = cluster.timeline.entries.suffix(Self.mostEntries).filter { $0.time > start.time }
@@ -42,7 +42,7 @@ extension Machine {
         let dead = nodes.filter { !cluster.isRunning($0) }.map(cluster.shortName)
         let faults = cluster.network.faults.filter { !$0.isKill }.map(cluster.title)
         return sentence(dead + down, "is down", "are down") + sentence(paused, "is paused", "are paused")
-            + sentence(faults, "lasts", "last")
+            + sentence(faults, "is still in effect", "are still in effect")
     }
 
     private func over(_ entries: [TimelineEntry], _ cluster: Cluster, since event: Int) -> [String] {

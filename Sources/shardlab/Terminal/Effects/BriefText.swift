@@ -35,7 +35,7 @@ struct BriefText {
         let hidden = table.columns.indices.filter { !shown.contains($0) && !same.contains($0) }
         var lines = text.lines(on: surface)
         if table.further > 0 { lines.append("... and \(table.further) more") }
-        lines += note("All have ", same.map { "\(table.columns[$0]) \(table.rows[0][$0])" })
+        lines += note("In every row: ", same.map { "\(table.columns[$0]) = \(table.rows[0][$0])" })
         lines += note("Not shown: ", hidden.map { table.columns[$0] })
         return lines + (hidden.isEmpty && table.further == 0 ? [] : [hint])
     }

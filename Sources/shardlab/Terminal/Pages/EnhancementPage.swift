@@ -4,7 +4,7 @@ import LabViews
 /// An enhancement: prose, code, tips and troubleshooting.
 ///
 /// `:answer` and `:fill` belong to the step, so blanks and questions are read here as in a book: they have letters, and
-/// their answers are at the end if they are asked for.
+/// their answers are on a page of their own.
 struct EnhancementPage {
     let enhancement: Enhancement
     let surface: Surface
@@ -27,6 +27,7 @@ struct EnhancementPage {
             default: break
             }
         }
+        if showsAnswers, !answers.isEmpty { return [surface.paint("Answers", .bold)] + answers }
         if !enhancement.tips.isEmpty {
             sections.append(
                 [surface.paint("Tips", .bold)]
@@ -36,9 +37,7 @@ struct EnhancementPage {
             let troubles = enhancement.troubleshooting.flatMap { TroubleshootingText.lines($0, surface: surface) }
             sections.append([surface.paint("Troubleshooting", .bold)] + troubles)
         }
-        if showsAnswers {
-            sections.append([surface.paint("Answers", .bold)] + answers)
-        } else if !answers.isEmpty {
+        if !answers.isEmpty {
             sections.append([surface.paint("Answers: :text \(TerminalText.cleanLine(enhancement.id)) answers", .dim)])
         }
         return Array(sections.joined(separator: [""]))
@@ -52,7 +51,7 @@ struct EnhancementPage {
             switch piece {
             case .literal(let literal): text += literal
             case .blank(let blank):
-                let letter = Self.letter(answers.count)
+                let letter = Enhancement.letter(ofExercise: answers.count)
                 text += "____(\(letter))"
                 hints += line("  \(letter)  ", blank.hint)
                 answers += line("  \(letter)  ", blank.answer)
@@ -62,7 +61,7 @@ struct EnhancementPage {
     }
 
     private func question(_ quiz: QuizBlock, _ answers: inout [String]) -> [String] {
-        let letter = Self.letter(answers.count)
+        let letter = Enhancement.letter(ofExercise: answers.count)
         let ask = line("  \(letter)  ", quiz.ask)
         switch quiz.response {
         case .expression(let answer, _):
@@ -82,11 +81,5 @@ struct EnhancementPage {
         TextWrapping.wrap(
             TerminalText.cleanLine(substitute(text)), width: min(surface.width, 92), first: mark,
             rest: String(repeating: " ", count: mark.count))
-    }
-
-    /// A, B ... Z, A1, B1 ...
-    private static func letter(_ index: Int) -> String {
-        let letter = String(UnicodeScalar(UInt8(65 + index % 26)))
-        return index < 26 ? letter : "\(letter)\(index / 26)"
     }
 }

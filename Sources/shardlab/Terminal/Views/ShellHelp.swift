@@ -10,7 +10,7 @@ struct ShellHelp {
     /// Runs on copies, so that a view changes nothing.
     func lines(_ name: String) -> Result<[String], Problem> {
         guard name.allSatisfy({ $0.isLetter || $0.isNumber || "._$".contains($0) }) else {
-            return .failure(Problem("\"\(name)\" is no name. Write :help sh or :help load.start."))
+            return .failure(Problem("There is no help on \(name). Try :help sh or :help load.start."))
         }
         var shell = session.state.shell
         var sandbox = session.state.sandbox
