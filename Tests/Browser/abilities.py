@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from browser import Browser, Person
-from serving import Site
+from serving import Server, Site
 
 
 class Problem(Exception):
@@ -26,7 +26,7 @@ class World:
     def site(self, *options: str) -> Site:
         return Site(self.program, self.folder / "data", *options)
 
-    def person(self, site: Site, name: str | None = None, **options) -> Person:
+    def person(self, site: Server, name: str | None = None, **options) -> Person:
         """Somebody with a browser of their own; with a name, they have given it already."""
         person = self.browser.person(site.address, **options)
         if name:

@@ -48,11 +48,13 @@ def every_page(world: World):
         person.page.get_by_role("link", name="See the goal").click()
         examine(person, "The picture of the goal")
         person.page.get_by_role("link", name="Back to your sandbox").click()
-        while "The lab is done" not in person.text:
+        for _ in range(3):
             person.type(":solution run")
             person.press("Check")
             if person.button("Next").count():
                 person.press("Next")
+        expect("The lab is done" in person.text, "The solutions do not finish the lab.")
+        person.page.get_by_text("More on this").click()
         examine(person, "A finished lab")
 
         person.page.evaluate(FAINT)

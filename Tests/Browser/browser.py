@@ -111,9 +111,6 @@ class Person:
             return top >= 0 && bottom <= innerHeight && (part.contains(shown) || shown?.contains(part))
         }""")
 
-    def options(self, question: int) -> Locator:
-        return self.page.get_by_role("group").filter(has=self.page.locator("legend")).nth(question - 1).get_by_role("checkbox")
-
     # The keyboard alone.
 
     def tab_to(self, target: Locator, backwards: bool = False):

@@ -5,6 +5,7 @@ import re
 import signal
 import subprocess
 from pathlib import Path
+from typing import Self
 
 LIMIT_SECONDS = 120
 
@@ -19,25 +20,25 @@ class Terminal:
         """Types lines into a lab; returns what was printed, as objects."""
         command = [self.program, "run", lab, "--learner", learner, "--json", "--data-dir", self.data, "--script", "-"]
         typed = "".join(line + "\n" for line in lines)
-        done = subprocess.run(command, input=typed, capture_output=True, text=True, timeout=LIMIT_SECONDS)
+        done = subprocess.run(
+            command, input=typed, cwd=self.data.parent, capture_output=True, text=True, timeout=LIMIT_SECONDS)
         return [json.loads(line) for line in done.stdout.splitlines()]
 
 
-class Site:
+class Server:
     """Runs between `with` and its end, on a free port of the loopback interface."""
 
-    def __init__(self, program: Path, data: Path, *options: str):
-        self.program, self.data, self.options = program, data, options
-        self.terminal = Terminal(program, data)
+    def __init__(self, program: Path, folder: Path, *arguments: str | Path):
+        self.folder = folder
+        self.command = [program, *arguments, "--port", "0"]
 
-    def __enter__(self) -> "Site":
-        command = [self.program, "serve", "--port", "0", "--data-dir", self.data, *self.options]
-        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
+    def __enter__(self) -> Self:
+        self.process = subprocess.Popen(self.command, cwd=self.folder, stdout=subprocess.PIPE, text=True)
         for line in self.process.stdout:
             if address := re.search(r"http://127\.0\.0\.1:\d+", line):
                 self.address = address[0]
                 return self
-        raise RuntimeError("shardlab serve has not printed its address.")
+        raise RuntimeError("The server has not printed its address.")
 
     def __exit__(self, *_):
         self.process.send_signal(signal.SIGINT)
@@ -47,3 +48,11 @@ class Site:
             self.process.kill()
             self.process.wait()
         self.process.stdout.close()
+
+
+class Site(Server):
+    """`shardlab serve` on a data folder."""
+
+    def __init__(self, program: Path, data: Path, *options: str):
+        super().__init__(program, data.parent, "serve", "--data-dir", data, *options)
+        self.terminal = Terminal(program, data)

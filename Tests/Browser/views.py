@@ -30,3 +30,20 @@ def beside_the_text(world: World):
             expect(person.sees(part), f"{part} is out of sight beside the end of the text.")
         person.press("Next")
         expect(person.sees(person.page.get_by_role("heading", name="Step 2")), "The next step does not begin in view.")
+
+
+@ability("go back through a wait with the slider, and read why ranges moved")
+def film(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada", reduced_motion="reduce")
+        person.open(LAB)
+        for line in (1, 2, 3):
+            person.press(f"Play line {line}")
+        picture, slider = person.page.locator("#picture"), person.page.get_by_role("slider", name="Time")
+        end = picture.inner_text()
+        slider.press("Home")
+        picture.get_by_text("The cluster at 0:00:").wait_for()
+        slider.press("End")
+        expect(picture.inner_text() == end, "The film does not end with the present cluster.")
+        person.page.get_by_text("Latest moves, and why").click()
+        expect("held the most data" in person.page.locator("#moves").inner_text(), "A move does not have the balancer's reason.")
