@@ -54,10 +54,11 @@ extension LiveAttempt {
     @discardableResult
     package mutating func handle(_ input: Input, text: String, clock: Int64? = nil) -> Refusal? {
         if input == .next { film = nil }
+        let before = session.state
         if let refusal = session.handle(input, text, clock: clock, exchanges: &exchanges, film: &film) {
             return refusal
         }
-        standing = session.standing
+        standing = session.standing(after: exchanges.last?.effects ?? [], from: before, known: standing)
         notices = []
         return nil
     }

@@ -82,3 +82,14 @@ def blanks(world: World):
         expect(person.field("Blank 1").input_value() == '"tea"', "The revealed blank is not filled in.")
         person.press("Play line 1")
         expect("1 of 1 tasks" in person.status, f"The line does not run with its blank: {person.status}")
+
+
+@ability("get a lab as it was last saved, without a restart of the server")
+def edited(world: World):
+    write(world, LAB)
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open("/labs/shop/first")
+        write(world, LAB.replace("Insert one item.", "Stock the shelf."))
+        person.open("/labs/shop/first?mode=demo")
+        expect("Stock the shelf." in person.text, "A new attempt begins with the old text.")

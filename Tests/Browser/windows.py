@@ -4,8 +4,8 @@ from abilities import World, ability, expect
 
 LAB = "scale-out/overview"
 LEARNER = "Ada"
-# Takes about a second.
-LONG = "for (let i = 0; i < 120; i++) db.many.insertMany(Array.from({ length: 1000 }, (_, k) => ({ k })))"
+# Takes some seconds.
+LONG = 'traffic.service("web", { servers: 10, time: "5ms" }); traffic.start("users", { to: "web", rate: 1000 }); wait("2h")'
 
 
 @ability("work in two windows without losing or repeating an input")
@@ -32,7 +32,7 @@ def two_windows(world: World):
         expect(second.answers[-1].split()[-1] == "1", "A double click runs a command twice.")
 
 
-@ability("load the page again while a long input runs, and still get its answer")
+@ability("load the page again in the middle of a wait, and still get its answer")
 def reload(world: World):
     with world.site() as site:
         person = world.person(site, LEARNER)
@@ -42,10 +42,9 @@ def reload(world: World):
         person.page.wait_for_timeout(200)
         person.page.reload()
         expect("Running" in person.status, f"The page does not say that the input still runs: {person.status}")
-        person.page.wait_for_selector("#content:not([data-running^=for])")
-        person.page.get_by_role("log").get_by_text("acknowledged").wait_for()
-        person.type("db.many.countDocuments({})")
-        expect(person.answers[-1].split()[-1] == "120000", "The input did not run exactly once.")
+        person.page.wait_for_selector("#content:not([data-running^=traffic])")
+        person.page.get_by_role("log").get_by_text("requests answered").wait_for()
+        expect(len(person.answers) == 1 and "virtual time 2:00:00" in person.text, "The input did not run exactly once.")
 
 
 @ability("change between the browser and the terminal in the middle of a lab")

@@ -17,7 +17,8 @@ enum Answers {
 
     /// 21400 for 21,400, which is how the shell prints it; other texts stay as they are.
     static func ungrouped(_ text: String) -> String {
-        text.trimmed.wholeMatch(of: /-?[1-9]\d{0,2}(,\d{3})+(\.\d+)?/) == nil ? text : text.filter { $0 != "," }
+        guard text.contains(",") else { return text }
+        return text.trimmed.wholeMatch(of: /-?[1-9]\d{0,2}(,\d{3})+(\.\d+)?/) == nil ? text : text.filter { $0 != "," }
     }
 
     /// The distinct option numbers in "2", "1,3" or "1 3", in order; nil if one is not an option.

@@ -36,8 +36,13 @@ extension Session {
     static let missingValue = "(no value)"
 
     /// The verdicts on the step's parts, in this order: checks, questions, files, goals.
-    func evaluateParts() -> [Verdict] {
-        var verdicts = Self.numbered("check", step.checks.map(verdict))
+    ///
+    /// `known` are verdicts on the same sandbox; their checks are not run again.
+    func evaluateParts(known: [Verdict] = []) -> [Verdict] {
+        let checks = step.checks.enumerated().map { index, check in
+            index < known.count && check.kind != .keep ? known[index] : verdict(check)
+        }
+        var verdicts = Self.numbered("check", checks)
         verdicts += Self.numbered("quiz", step.quizzes.map(verdict))
         verdicts += Self.numbered("fill", step.fills.indices.map { verdict(fill: $0) })
         let holds = verdicts.allSatisfy(\.holds)

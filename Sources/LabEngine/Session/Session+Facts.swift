@@ -21,6 +21,20 @@ extension Session {
     /// What a `:check` would find now; it awards nothing.
     package var standing: [Verdict] { evaluateParts() }
 
+    /// The same after an input, given the state and the standing before it. A check may simulate hours, so checks only
+    /// run again if the input changed something.
+    package func standing(after effects: [Effect], from earlier: SessionState, known: [Verdict]) -> [Verdict] {
+        for effect in effects.reversed() {
+            switch effect {
+            case .entered, .undone: return standing
+            case .verdicts(let verdicts): return verdicts
+            default: break
+            }
+        }
+        let isSame = state.isUnchanged(since: earlier) && !state.hasSomethingToUndo(since: earlier)
+        return evaluateParts(known: isSame ? known : [])
+    }
+
     /// Whether a `:check` with these verdicts would add points to the step.
     package func wouldImprove(with verdicts: [Verdict]) -> Bool {
         var score = records[current].score

@@ -52,10 +52,14 @@ struct FragmentReader {
 
     /// A `wait` that is longer than needed is as good, without a note that says so.
     private mutating func noteWait(_ line: Range<Int>) {
-        let command = source.text(line).trimmed
-        guard command.contains(/^({{(\w+:)? ?)?wait(Until)?\(/) else {
-            return
+        var command = source.text(line).trimmed[...]
+        // The wait may stand in a blank: `{{challenge: wait("1m") | hint}}`.
+        if command.hasPrefix("{{") {
+            command = command.dropFirst(2)
+            let rest = command.drop(while: \.isLetter)
+            command = (rest.first == ":" ? rest.dropFirst() : command).drop { $0 == " " }
         }
+        guard command.hasPrefix("wait(") || command.hasPrefix("waitUntil(") else { return }
         notes.append(MutantNote(reason: "longer is as good", line: source.lineNumber(at: line.lowerBound)))
     }
 

@@ -40,7 +40,8 @@ enum TroubleshootingReader {
 
     /// Entries look like YAML, so authors put a text with a colon into quotation marks.
     private static func unquoted(_ text: String) -> String {
-        text.trimmed.wholeMatch(of: /"([^"]*)"/).map { String($0.1) } ?? text.trimmed
+        let parts = text.trimmed.split(separator: "\"", omittingEmptySubsequences: false)
+        return parts.count == 3 && parts[0].isEmpty && parts[2].isEmpty ? String(parts[1]) : text.trimmed
     }
 
     /// A line's key and value; a key is one lower-case word, directly followed by its colon.

@@ -3,26 +3,22 @@ import LabEngine
 import Synchronization
 
 extension Benchmark {
-    /// A class in its browsers: `shardlab serve` in a process of its own, and learners who do the labs' solutions.
+    /// A class in its browsers: `shardlab serve` in a process of its own, and learners in all labs.
     static let serve = Benchmark(
         name: "serve",
         figures: {
             let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
             defer { try? FileManager.default.removeItem(at: folder) }
-            let classroom = try Classroom(learners: 100)
-            let (times, failures) = try classroom.work(data: folder, seconds: 15)
-            let returns = try classroom.comeBack(data: folder)
+            let ordinary = try Classroom(learners: 100, lines: Classroom.ordinary)
+                .work(data: folder.appending(path: "ordinary"), seconds: 15)
+            let classroom = try Classroom(learners: 100, lines: Classroom.solution)
+            let solving = try classroom.work(data: folder.appending(path: "solving"), seconds: 15)
+            let returns = try classroom.comeBack(data: folder.appending(path: "solving"))
             let pages = classroom.firstPages
             let open = try OpenAttempts.measure(count: 5_000)
-            let machine = "server and clients on this machine"
             return [
-                .time(
-                    "serve-p90", seconds: times[times.count * 9 / 10], wanted: 0.05,
-                    conditions: Conditions.with(
-                        "\(classroom.learners.count) learners at once, each with a second of thinking before each of "
-                            + "\(times.count) requests in all: pages, and the inputs of solved labs; p50 "
-                            + "\(BenchTable.figure(times[times.count / 2])) s, p99 \(BenchTable.figure(times[times.count * 99 / 100])) s, "
-                            + "\(failures) failures; \(machine)")),
+                .p90("serve-p90", ordinary, of: "inserts, queries, short waits and checks", wanted: 0.05),
+                .p90("serve-solving", solving, of: "the labs' solutions, with their long waits", wanted: nil),
                 .time(
                     "serve-return", seconds: returns[returns.count / 2], wanted: 0.05,
                     conditions: Conditions.with(
@@ -30,7 +26,7 @@ extension Benchmark {
                             + "the slowest \(BenchTable.figure(returns.last ?? 0)) s")),
                 .size(
                     "serve-page", bytes: pages.max() ?? 0, wanted: 60_000,
-                    conditions: "the largest first page of \(pages.count) labs, not packed"),
+                    conditions: "the largest first page of all labs, not packed"),
                 .size(
                     "serve-memory", bytes: open.bytes, wanted: 4 << 30,
                     conditions: "memory of the server with 5,000 open attempts on \(open.labs) labs, each with an input"
@@ -40,6 +36,18 @@ extension Benchmark {
 }
 
 extension BenchResult {
+    fileprivate static func p90(
+        _ name: String, _ work: (times: [Double], failures: Int), of inputs: String, wanted: Double?
+    ) -> BenchResult {
+        let percentile = { (percent: Int) in work.times[work.times.count * percent / 100] }
+        return .time(
+            name, seconds: percentile(90), wanted: wanted,
+            conditions: Conditions.with(
+                "100 learners with a request a second each, \(work.times.count) in all: pages, and \(inputs); "
+                    + "p50 \(BenchTable.figure(percentile(50))) s, p99 \(BenchTable.figure(percentile(99))) s, "
+                    + "\(work.failures) failures; server and clients on this machine"))
+    }
+
     fileprivate static func size(_ name: String, bytes: Int, wanted: Int, conditions: String) -> BenchResult {
         BenchResult(
             name: name, value: Double(bytes), unit: "B", better: .lower, wanted: Double(wanted), conditions: conditions)
@@ -59,18 +67,34 @@ private final class Classroom {
     private(set) var firstPages: [Int] = []
     private var secrets: [String] = []
 
-    /// Solves the labs as each learner gets them, since values are drawn for everyone.
-    init(learners count: Int) throws {
+    /// `lines` gets the lab as each learner does, since values are drawn for everyone.
+    init(learners count: Int, lines: (Session) throws -> [String]) throws {
         let labs = LabsFolder.carried.ids()
         learners = try (0..<count).map { number in
             let lab = labs[number % labs.count]
             let name = "learner \(number)"
             let edition = try PlayableLab.edition(try LabsFolder.carried.texts(ofLab: lab))
-            var session = try Session(
+            let session = try Session(
                 edition.lab, enhancements: edition.enhancements, identity: SessionIdentity(lab: lab, learner: name))
-            try Benchmark.solve(&session)
-            return Learner(name: name, lab: lab, lines: session.journal.lines.map { $0.input.line() })
+            return Learner(name: name, lab: lab, lines: try lines(session))
         }
+    }
+
+    static func solution(_ session: Session) throws -> [String] {
+        var session = session
+        try Benchmark.solve(&session)
+        return session.journal.lines.map { $0.input.line() }
+    }
+
+    /// An open prediction is answered first, since it holds up every write.
+    static func ordinary(_ session: Session) -> [String] {
+        let isOnly = session.step.quizzes.count == 1
+        let answer = session.predictionToMake.map { [Input.answer($0, "1").line(isOnlyQuestion: isOnly)] } ?? []
+        return answer + [
+            "db.notes.insertMany(Array.from({ length: 100 }, (_, n) => ({ n })))", "db.notes.find({ n: { $lt: 5 } })",
+            "wait('1m')", "sh.status()", ":check", "db.notes.updateMany({}, { $inc: { n: 1 } })", ":undo", ":hint",
+            "db.notes.countDocuments()", "wait('1m')",
+        ]
     }
 
     /// Lets all learners work for a while. Returns the times of all requests, sorted, and how many failed.

@@ -11,12 +11,11 @@ final class SiteSupply: Sendable {
         var catalogue: Catalogue?
         var files: FileWatch
         var lastLook = ContinuousClock.now
-        /// Parsed labs with the texts that they come from, so that learners share them.
-        var editions: [String: (texts: LogicTexts, edition: LabEdition)] = [:]
     }
 
     private let data: DataFolder
     private let folder: LabsFolder
+    private let parsed = ParsedLabs()
     private let state: Mutex<State>
 
     /// How long changed files may go unnoticed.
@@ -26,6 +25,8 @@ final class SiteSupply: Sendable {
         self.data = data
         folder = LabsFolder.nearest()
         state = Mutex(State(files: FileWatch(Self.paths(folder))))
+        // The first learner should not have to wait for it.
+        DispatchQueue.global().async { [self] in _ = catalogue() }
     }
 
     private static func paths(_ folder: LabsFolder) -> [String] {
@@ -42,7 +43,7 @@ final class SiteSupply: Sendable {
                 state.lastLook = .now
                 guard state.files.hasChange(Self.paths(folder)) else { return known }
             }
-            let new = Catalogue(folder)
+            let new = Catalogue(folder, parsed: parsed)
             state.catalogue = new
             return new
         }
@@ -55,11 +56,7 @@ final class SiteSupply: Sendable {
             throw .noLab("There is no lab \"\(id)\".")
         }
         do throws(Problem) {
-            let texts = try source.texts(ofLab: id)
-            if let known = state.withLock({ $0.editions[id] }), known.texts == texts { return (known.edition, texts) }
-            let edition = try PlayableLab.edition(texts)
-            state.withLock { $0.editions[id] = (texts, edition) }
-            return (edition, texts)
+            return try parsed.lab(id, in: source)
         } catch {
             throw .noLab(error.message)
         }
@@ -83,11 +80,9 @@ final class SiteSupply: Sendable {
 
 extension Catalogue {
     /// The labs and courses of a folder, without those that cannot be played.
-    init(_ folder: LabsFolder) {
+    init(_ folder: LabsFolder, parsed: ParsedLabs) {
         let labs = folder.ids().compactMap { id -> Lab? in
-            guard let lab = (try? folder.texts(ofLab: id)).flatMap({ try? PlayableLab.edition($0).lab }) else {
-                return nil
-            }
+            guard let lab = try? parsed.lab(id, in: folder).edition.lab else { return nil }
             return Lab(
                 id: id, title: lab.withoutValues(lab.title), difficulty: lab.difficulty.rawValue, minutes: lab.minutes,
                 points: lab.points, steps: lab.steps.count, modes: lab.modes)

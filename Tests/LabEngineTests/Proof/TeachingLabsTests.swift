@@ -36,6 +36,22 @@ struct TeachingLabsTests {
         #expect(guided.count <= 10, "\(guided)")
     }
 
+    @Test("Tasks that are judged again only after a change show what a check finds")
+    func standing() throws {
+        for lab in Self.labs {
+            var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"), mode: .demo)
+            var known = session.standing
+            for _ in 0..<500 {
+                guard let input = session.nextDemonstrated else { break }
+                let before = session.state
+                let effects = session.handle(input)
+                known = session.standing(after: effects, from: before, known: known)
+                #expect(known.map(\.state) == session.standing.map(\.state), "\(lab.id): \(input)")
+            }
+            #expect(session.isFinished, "\(lab.id)")
+        }
+    }
+
     @Test("The right option is the longest in at most 2 of 5 questions")
     func lengths() {
         let longest = Self.choices.count { options in
