@@ -15,7 +15,7 @@ package struct Film: Sendable {
     var heldBytes: Int { frames.reduce(0) { $0 + 2_000 + 200 * $1.partCount } }
 }
 
-/// Takes the pictures. It does not know how long the input waits, so when it has twice as many as a film needs it drops
+/// Takes the pictures. It does not know how long the input waits, so when it has more than a film needs it drops
 /// every other one and looks half as often.
 final class FilmRecorder {
     private static let mostFrames = 24
@@ -37,7 +37,7 @@ final class FilmRecorder {
         guard sandbox.now >= next, !isTooLarge else { return }
         if frames.isEmpty { take(start) }
         take(sandbox)
-        if frames.count > 2 * Self.mostFrames {
+        if frames.count > Self.mostFrames {
             frames = frames.enumerated().filter { $0.offset % 2 == 0 }.map(\.element)
             interval = interval + interval
         }
@@ -53,10 +53,9 @@ final class FilmRecorder {
 
     /// Nil if there was nothing to see: the input hardly waited, or nothing changed.
     func film(of number: Int, endingWith sandbox: Sandbox) -> Film? {
+        guard frames.count > 2 else { return nil }
         let last = SandboxPicture(sandbox)
-        guard frames.count > 2, frames.contains(where: { !$0.isLike(last) }) else { return nil }
-        let step = (frames.count + Self.mostFrames - 1) / Self.mostFrames
-        let kept = frames.enumerated().filter { $0.offset % step == 0 }.map(\.element)
-        return Film(frames: kept.filter { $0.time < last.time } + [last], number: number)
+        guard frames.contains(where: { !$0.isLike(last) }) else { return nil }
+        return Film(frames: frames.filter { $0.time < last.time } + [last], number: number)
     }
 }

@@ -36,28 +36,24 @@ struct TaskList {
         let earned = verdict.holds || verdict.points > 0 ? "\(verdict.points)/\(verdict.of)" : "\(verdict.of)"
         let points = verdict.of > 0 ? [Markup.element("span", ["class": "points"], earned)] : []
         let title = verdict.part == .quiz ? "Question: \(verdict.title)" : verdict.title
-        let reason = isUntouched || verdict.holds ? [] : verdict.reasons.prefix(1).flatMap(explanation)
+        let reason =
+            isUntouched || verdict.holds ? [] : verdict.reasons.prefix(1).flatMap { explanation($0, of: verdict) }
         let head = Markup.element(
             "div", ["class": "task"], [mark, .element("span", [:], Markup.prose(title))] + points)
         return .element("li", [:], [head] + reason)
     }
 
-    /// Characters of what was found that stand beside an advice; longer values only repeat it.
-    private static let longestFinding = 60
-
-    /// What is missing and what to do; the assertion itself is there for those who want it.
-    private func explanation(_ reason: Reason) -> [Markup] {
-        let message = reason.message.flatMap { $0.isEmpty ? nil : $0 }
-        var parts: [Markup] = []
-        if let message { parts.append(.element("p", ["class": "advice"], Markup.prose(message))) }
-        let details = reason.details.joined(separator: "\n")
-        if !details.isEmpty, parts.isEmpty || details.count <= Self.longestFinding {
-            parts.append(.element("p", ["class": "found"], Markup.code(details)))
+    /// What is missing and what to do. The assertion itself is shown only where the author gives no advice.
+    private func explanation(_ reason: Reason, of verdict: Verdict) -> [Markup] {
+        func found(_ texts: [String]) -> [Markup] {
+            texts.filter { !$0.isEmpty }.map { .element("p", ["class": "found"], Markup.code($0)) }
         }
-        if !reason.assertion.isEmpty, parts.isEmpty {
-            parts.append(.element("p", ["class": "found"], Markup.code(reason.assertion)))
+        guard let message = reason.message, !message.isEmpty else {
+            return found(reason.details.isEmpty ? [reason.assertion] : reason.details)
         }
-        return parts
+        let isAssertion = verdict.part == .check || verdict.part == .keep
+        return [.element("p", ["class": "advice"], Markup.prose(PageWords.of(message)))]
+            + found(isAssertion ? reason.details.compactMap(PageWords.figures) : reason.details)
     }
 
     static let demonstrates = "Show what comes next"

@@ -67,7 +67,7 @@ package struct LiveCluster {
         var parts: [String] = []
         if picture.moves.contains(where: { $0.from == shard.name }) { parts.append("gives a range") }
         if picture.moves.contains(where: { $0.to == shard.name }) { parts.append("takes a range") }
-        parts += [Figure.bytes(shard.bytes), "\(Figure.count(shard.documents)) docs"]
+        parts += [Figure.bytes(shard.bytes), shard.documents == 1 ? "1 doc" : "\(Figure.count(shard.documents)) docs"]
         if shard.chunks > 0 { parts.append(shard.chunks == 1 ? "1 range" : "\(shard.chunks) ranges") }
         if !shard.zones.isEmpty { parts.append(ClusterText.zones(of: shard)) }
         if shard.isDraining { parts.append("is being removed") }

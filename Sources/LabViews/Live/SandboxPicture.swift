@@ -21,13 +21,11 @@ package struct SandboxPicture: Sendable, Hashable {
         }
         let picture = ClusterPicture(sandbox.cluster)
         cluster = picture
-        let isSharded = picture.isSharded
+        let single = picture.isSharded ? nil : picture.shards.first
         members =
-            inventory.hasProcesses
+            inventory.hasProcesses || (picture.isUnused && !inventory.groups.isEmpty)
             ? Inventory(groups: [])
-            : Inventory(
-                ReplicationPicture(sandbox.cluster, onlyTroubled: isSharded),
-                alwaysShown: isSharded ? nil : picture.shards.first)
+            : Inventory(ReplicationPicture(troubledIn: sandbox.cluster, and: single?.name), alwaysShown: single)
     }
 
     /// Whether it shows the same, at whatever time.
@@ -54,8 +52,7 @@ package struct SandboxPicture: Sendable, Hashable {
             return built.isEmpty ? [.element("p", ["class": "dim"], "There is no cluster yet.")] : built
         }
         // A database that nobody has used yet says nothing beside what was built.
-        let isUnused = cluster.documents == 0 && cluster.collections.isEmpty
-        if isUnused, !built.isEmpty { return built }
+        if cluster.isUnused, !built.isEmpty { return built }
         guard !cluster.shards.isEmpty else {
             return built + [.element("p", ["class": "dim"], "No shard has joined the cluster yet.")]
         }
@@ -67,6 +64,8 @@ package struct SandboxPicture: Sendable, Hashable {
 }
 
 extension ClusterPicture {
+    fileprivate var isUnused: Bool { documents == 0 && collections.isEmpty }
+
     /// Whether there is a distribution to see.
     package var isSharded: Bool { shards.count > 1 || !collections.isEmpty }
 }

@@ -5,12 +5,18 @@ extension ReplicationPicture {
     /// The config servers and each shard, as the primary reports them, or else the first member that answers.
     ///
     /// Runs the commands on a copy, so the cluster does not change.
-    ///
-    /// - Parameter onlyTroubled: leaves out sets whose primary reaches all members; that is quick to find out.
-    package init(_ cluster: Cluster, onlyTroubled: Bool = false) {
-        let sets = (cluster.topology.sharded ? [SetRef.config] : []) + cluster.activeShards.map { .shard($0) }
-        let shown = onlyTroubled ? sets.filter { !Self.isQuiet($0, in: cluster) } : sets
+    package init(_ cluster: Cluster) {
+        self.init(sets: Self.sets(in: cluster).map { Self.read($0, in: cluster) })
+    }
+
+    /// Without the sets whose primary reaches all members, which is quick to find out, except for the named one.
+    init(troubledIn cluster: Cluster, and name: String?) {
+        let shown = Self.sets(in: cluster).filter { cluster[$0].name == name || !Self.isQuiet($0, in: cluster) }
         self.init(sets: shown.map { Self.read($0, in: cluster) })
+    }
+
+    private static func sets(in cluster: Cluster) -> [SetRef] {
+        (cluster.topology.sharded ? [SetRef.config] : []) + cluster.activeShards.map { .shard($0) }
     }
 
     private static func isQuiet(_ set: SetRef, in cluster: Cluster) -> Bool {

@@ -9,21 +9,22 @@ extension Benchmark {
         figures: {
             let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
             defer { try? FileManager.default.removeItem(at: folder) }
+            let (first, second) = (folder.appending(path: "ordinary"), folder.appending(path: "solving"))
             let ordinary = try Classroom(learners: 100, lines: Classroom.ordinary)
-                .work(data: folder.appending(path: "ordinary"), seconds: 15)
-            let classroom = try Classroom(learners: 100, lines: Classroom.solution)
-            let solving = try classroom.work(data: folder.appending(path: "solving"), seconds: 15)
-            let returns = try classroom.comeBack(data: folder.appending(path: "solving"))
-            let pages = classroom.firstPages
+            let solving = try Classroom(learners: 100, lines: Classroom.solution)
+            let times: [BenchResult] = [
+                .p90(
+                    "serve-p90", try ordinary.work(data: first, seconds: 15),
+                    of: "inserts, queries, short waits and checks", wanted: 0.05),
+                .replay("serve-return", try ordinary.comeBack(data: first), wanted: 0.05),
+                .p90(
+                    "serve-solving", try solving.work(data: second, seconds: 15),
+                    of: "the labs' solutions, with their long waits", wanted: nil),
+                .replay("serve-solved", try solving.comeBack(data: second), wanted: 0.05),
+            ]
+            let pages = ordinary.firstPages
             let open = try OpenAttempts.measure(count: 5_000)
-            return [
-                .p90("serve-p90", ordinary, of: "inserts, queries, short waits and checks", wanted: 0.05),
-                .p90("serve-solving", solving, of: "the labs' solutions, with their long waits", wanted: nil),
-                .time(
-                    "serve-return", seconds: returns[returns.count / 2], wanted: 0.05,
-                    conditions: Conditions.with(
-                        "the page of an attempt that is not in memory, replayed from its journal; median of \(returns.count), "
-                            + "the slowest \(BenchTable.figure(returns.last ?? 0)) s")),
+            return times + [
                 .size(
                     "serve-page", bytes: pages.max() ?? 0, wanted: 60_000,
                     conditions: "the largest first page of all labs, not packed"),
@@ -46,6 +47,14 @@ extension BenchResult {
                 "100 learners with a request a second each, \(work.times.count) in all: pages, and \(inputs); "
                     + "p50 \(BenchTable.figure(percentile(50))) s, p99 \(BenchTable.figure(percentile(99))) s, "
                     + "\(work.failures) failures; server and clients on this machine"))
+    }
+
+    fileprivate static func replay(_ name: String, _ times: [Double], wanted: Double) -> BenchResult {
+        .time(
+            name, seconds: times[times.count / 2], wanted: wanted,
+            conditions: Conditions.with(
+                "the page of such an attempt when it is not in memory, replayed from its journal; median of "
+                    + "\(times.count), the slowest \(BenchTable.figure(times.last ?? 0)) s"))
     }
 
     fileprivate static func size(_ name: String, bytes: Int, wanted: Int, conditions: String) -> BenchResult {

@@ -26,7 +26,7 @@ final class SiteSupply: Sendable {
         folder = LabsFolder.nearest()
         state = Mutex(State(files: FileWatch(Self.paths(folder))))
         // The first learner should not have to wait for it.
-        DispatchQueue.global().async { [self] in _ = catalogue() }
+        _ = catalogue()
     }
 
     private static func paths(_ folder: LabsFolder) -> [String] {
