@@ -14,7 +14,9 @@ extension StepProof {
             }
         }
         let tasks = session.verdictsOfCheck().filter { $0.part != .quiz && $0.part != .goal }
-        let passes = !tasks.isEmpty && tasks.allSatisfy(\.holds)
+        // Without other tasks, trying one option after the other passes the step.
+        let hasOnlyChoices = step.quizzes.allSatisfy { if case .options = $0.response { true } else { false } }
+        let passes = tasks.isEmpty ? !step.quizzes.isEmpty && hasOnlyChoices : tasks.allSatisfy(\.holds)
         return result(
             .asleep, "the shown commands", line: step.line,
             failure: passes
