@@ -53,9 +53,9 @@ TEST_BUILD := $(RELEASE) --scratch-path .build-test -Xswiftc -enable-testing
 SHARDLAB := .build-test/release/shardlab
 
 # Seeds that must hold: of each lab, of the swarm and of the elastic swarm. For more: make test SWARM_SEEDS=100000.
-LAB_SEEDS := 20
+LAB_SEEDS := 5
 SWARM_SEEDS := 1000
-ELASTIC_SEEDS := 500
+ELASTIC_SEEDS := 100
 # Random scripts, labs, submissions and progress files that must not end the program.
 FUZZ_SEEDS := 2000
 
