@@ -31,13 +31,13 @@ extension Session {
     /// What is still to be done of the inputs that a page asks for, which showed the session after `count` inputs.
     ///
     /// A browser may send a form twice, and the server may end between its inputs: what the journal has already is not
-    /// repeated. Nil if the journal has other inputs since.
+    /// repeated, and nothing follows a refused input. Nil if the journal has other inputs since.
     func remaining(of inputs: [TypedInput], after count: Int) -> [TypedInput]? {
         guard (0...journal.lines.count).contains(count) else { return nil }
         var rest = inputs[...]
         for line in journal.lines.dropFirst(count) {
             guard let place = rest.firstIndex(where: { $0.input == line.input }) else { return nil }
-            rest = rest[(place + 1)...]
+            rest = line.record.refused == true ? [] : rest[(place + 1)...]
         }
         return rest.filter { !$0.isDone(in: self) }
     }

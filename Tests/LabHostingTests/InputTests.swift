@@ -64,6 +64,18 @@ struct InputTests {
         #expect(live.session.journal.lines.map(\.input) == [.fill(1, "7"), .runShown(1), .runShown(1)])
     }
 
+    @Test("A command does not run with the old value of a refused blank, however often its form arrives")
+    func refusedBlank() async throws {
+        let shop = try Shop()
+        defer { shop.remove() }
+        let attempt = shop.host().attempt(Shop.key())
+        let page = try await attempt.answer([TypedInput(blank: 1, "7")], version: PageVersion(number: 0)).seen
+        for _ in 1...2 {
+            let live = try await attempt.answer([TypedInput(blank: 1, "tea"), TypedInput(.runShown(1))], version: page)
+            #expect(live.session.journal.lines.map(\.input) == [.fill(1, "7"), .fill(1, "tea")])
+        }
+    }
+
     @Test("An input whose line does not fit on the disk changes nothing, and can be typed again")
     func full() async throws {
         let shop = try Shop()
