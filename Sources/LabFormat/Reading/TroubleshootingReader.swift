@@ -35,7 +35,7 @@ enum TroubleshootingReader {
             return nil
         }
         return TroubleshootingEntry(
-            symptom: symptom.trimmed, cause: unquoted(cause), remedy: unquoted(remedy), line: item.line)
+            symptom: unquoted(symptom), cause: unquoted(cause), remedy: unquoted(remedy), line: item.line)
     }
 
     /// Entries look like YAML, so authors put a text with a colon into quotation marks.
