@@ -32,7 +32,7 @@ extension Session {
         return Reason(
             assertion: goal.value,
             details: ["you have \(figure(value)); full points at \(figure(par)) or \(direction)"],
-            message: "The step passes without this goal. Improve it and check again: that counts until you move on.")
+            message: "This goal is optional. You can improve it and check again until you start the next step.")
     }
 
     /// With three decimals at most: 12, 0.125.

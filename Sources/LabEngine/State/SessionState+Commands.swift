@@ -13,19 +13,27 @@ extension SessionState {
         _ text: String, stepStart: SessionState, eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) -> (effects: [Effect], ran: Bool) {
         if case .failure(let diagnostic) = Parser.parse(text) {
-            return ([.error(ShellError(diagnostic), source: text)], false)
+            return ([Self.effect(of: ShellError(diagnostic), in: text)], false)
         }
         let before = self
         let result = monitored(text, stepStart: stepStart, eachSecond: eachSecond)
         if result.error?.undoesInput == true { self = before }
         evaluateInvariants(stepStart: stepStart)
         var effects: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text, brief: result.brief)]
-        if var error = result.error {
-            let word = text.filter { !$0.isWhitespace }
-            if (TypedLine.inputWords + TypedLine.viewWords).contains(word) { error.remedy = "Did you mean :\(word)?" }
-            effects.append(.error(error, source: text))
-        }
+        if let error = result.error { effects.append(Self.effect(of: error, in: text)) }
         return (effects, true)
+    }
+
+    /// A line such as `undo 2` only lacks its colon.
+    private static func effect(of error: ShellError, in text: String) -> Effect {
+        var error = error
+        let words = text.split(whereSeparator: \.isWhitespace)
+        if let first = words.first, (TypedLine.inputWords + TypedLine.viewWords).contains(String(first)),
+            !text.contains(where: { $0 == "=" || $0 == "(" })
+        {
+            error.remedy = "Did you mean :\(words.joined(separator: " "))?"
+        }
+        return .error(error, source: text)
     }
 
     private mutating func monitored(

@@ -16,7 +16,7 @@ extension SessionState {
         CheckEvaluator(shell: shell, sandbox: sandbox, start: sandbox).value(expression)
     }
 
-    /// What is different since an earlier state, in words; nil if only time has passed.
+    /// What commands have changed since an earlier state, in words; nil if they only read or let time pass.
     func changes(since earlier: SessionState) -> String? {
         guard shell.calls != earlier.shell.calls else { return nil }
         var parts: [String] = []

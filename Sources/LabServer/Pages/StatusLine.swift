@@ -30,7 +30,9 @@ struct StatusLine {
         let session = page.live.session
         let isLast = session.stepNumber == session.plan.steps.count
         if session.plan.mode != .demo, session.hasPassed(step: session.stepNumber) {
-            if session.wouldImprove(with: page.live.standing) { return "You have improved: press Check." }
+            if session.wouldImprove(with: page.live.standing) {
+                return "Your result is better now: press Check for the points."
+            }
             return isLast ? "" : "Press Next for step \(session.stepNumber + 1)."
         }
         let verdicts = page.live.standing

@@ -43,7 +43,7 @@ struct TaskList {
         return .element("li", [:], [head] + reason)
     }
 
-    /// What is missing and what to do. The assertion itself is shown only where the author gives no advice.
+    /// What is missing and what to do. The assertion itself is shown only if there is nothing else to say.
     private func explanation(_ reason: Reason, of verdict: Verdict) -> [Markup] {
         func found(_ texts: [String]) -> [Markup] {
             texts.filter { !$0.isEmpty }.map { .element("p", ["class": "found"], Markup.code($0)) }

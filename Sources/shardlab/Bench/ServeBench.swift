@@ -27,7 +27,7 @@ extension Benchmark {
             return times + [
                 .size(
                     "serve-page", bytes: pages.max() ?? 0, wanted: 60_000,
-                    conditions: "the largest first page of all labs, not packed"),
+                    conditions: "the largest first page of all labs, uncompressed"),
                 .size(
                     "serve-memory", bytes: open.bytes, wanted: 4 << 30,
                     conditions: "memory of the server with 5,000 open attempts on \(open.labs) labs, each with an input"

@@ -101,13 +101,13 @@ struct UndoTests {
         #expect(session.type(.undo(1)) == [.undone(inputs: [command])])
     }
 
-    @Test("Without its colon it is suggested")
-    func colon() throws {
+    @Test("A word without its colon is suggested with it", arguments: ["undo", "undo 2", "answer 1 3"])
+    func colon(line: String) throws {
         var session = try Shop.session()
-        let remedies = session.type(.command("undo")).map {
+        let remedies = session.type(.command(line)).map {
             if case .error(let error, _) = $0 { error.remedy } else { "" }
         }
-        #expect(remedies == ["Did you mean :undo?"])
+        #expect(remedies == ["Did you mean :\(line)?"])
     }
 
     @Test("What does not parse is no input to take back")
