@@ -1,123 +1,98 @@
-/// A piece of HTML. Text can only get in escaped, so no lab or learner can inject elements.
+/// A piece of HTML or SVG, written as a string literal whose interpolations are escaped.
+///
+///     let row: Markup = """
+///         <li class="\(state)"\(if: isCurrent, " aria-current=\"step\"")>
+///           <b>\(name)</b>\(notes.map { "<p>\($0)</p>" })
+///         </li>
+///         """
+///
+/// Strings are escaped, so they are safe as text and in quoted attributes. Other `Markup`, also optional or in an array, is
+/// inserted unchanged. Only `\(raw:)` skips escaping, and it takes nothing but constants.
+///
+/// Line breaks and indentation in the literal are only for the reader. They are dropped next to a tag and before an
+/// interpolation, and become one space elsewhere.
 package struct Markup: Sendable, Hashable {
-    package let source: String
+    package private(set) var utf8: [UInt8] = []
 
-    private init(source: String) { self.source = source }
+    package var source: String { String(decoding: utf8, as: UTF8.self) }
+    package var isEmpty: Bool { utf8.isEmpty }
 
-    package static func text(_ text: String) -> Markup { Markup(source: MarkupText.escaped(text)) }
+    package static func text(_ text: String) -> Markup { "\(text)" }
 
-    /// An element with its attributes in the given order. `name` and attribute names must be constants.
-    package static func element(
-        _ name: StaticString, _ attributes: KeyValuePairs<StaticString, String> = [:], _ children: [Markup] = []
-    ) -> Markup {
-        element(name, attributes: attributes.map { ($0, $1) }, children)
+    /// One part per line.
+    package static func lines(_ parts: [Markup]) -> Markup {
+        Markup(utf8: Array(parts.lazy.map(\.utf8).joined(separator: [UInt8(ascii: "\n")])))
     }
 
-    /// For attributes that not every such element has.
-    package static func element(
-        _ name: StaticString, attributes: [(StaticString, String)], _ children: [Markup] = []
-    ) -> Markup {
-        let inside = children.map(\.source).joined()
-        return Markup(source: "<\(name)\(written(attributes))>\(inside)</\(name)>")
-    }
-
-    private static func written(_ attributes: [(StaticString, String)]) -> String {
-        attributes.map { " \($0)=\"\(MarkupText.escaped($1))\"" }.joined()
-    }
-
-    /// An element with text.
-    package static func element(
-        _ name: StaticString, _ attributes: KeyValuePairs<StaticString, String> = [:], _ text: String
-    ) -> Markup {
-        element(name, attributes, [.text(text)])
-    }
-
-    /// A void element.
-    package static func void(
-        _ name: StaticString, _ attributes: KeyValuePairs<StaticString, String> = [:]
-    ) -> Markup {
-        void(name, attributes: attributes.map { ($0, $1) })
-    }
-
-    package static func void(_ name: StaticString, attributes: [(StaticString, String)]) -> Markup {
-        Markup(source: "<\(name)\(written(attributes))>")
-    }
-
-    /// A lab's text, in which backticks enclose code.
-    package static func prose(_ text: String) -> [Markup] {
-        let parts = text.split(separator: "`", omittingEmptySubsequences: false).map(String.init)
-        // An odd number of backticks encloses nothing.
-        guard parts.count % 2 == 1 else { return code(text) }
-        return parts.enumerated().flatMap { $0 % 2 == 1 ? [.element("code", [:], code($1))] : code($1) }
-    }
-
-    /// Commands and output. Words that are too long for a narrow page break behind punctuation, not within a name.
-    package static func code(_ text: String) -> [Markup] {
-        var parts: [Markup] = []
-        var plain = ""
-        for word in text.split(omittingEmptySubsequences: false, whereSeparator: { $0 == " " || $0 == "\n" }) {
-            if word.count <= longestWord {
-                plain += word
-            } else {
-                parts += [.text(plain), .element("span", ["class": "long"], pieces(of: word))]
-                plain = ""
-            }
-            if word.endIndex < text.endIndex { plain.append(text[word.endIndex]) }
-        }
-        return parts + [.text(plain)]
-    }
-
-    /// Characters that fit into a line on a phone.
-    private static let longestWord = 24
-
-    private static func pieces(of word: Substring) -> [Markup] {
-        var pieces: [Markup] = []
-        var piece = ""
-        for character in word {
-            piece.append(character)
-            guard ".,;:=/([{".contains(character) else { continue }
-            pieces += [.text(piece), .void("wbr")]
-            piece = ""
-        }
-        return pieces + [.text(piece)]
-    }
-
-    /// SVG from this module, whose texts are already escaped.
-    static func drawn(_ elements: [String]) -> Markup { Markup(source: "\n" + elements.joined(separator: "\n") + "\n") }
-
-    /// Constant style sheets.
-    static func style(_ sheets: StaticString...) -> Markup {
-        Markup(source: "<style>\n\(sheets.map { "\($0)" }.joined(separator: "\n"))</style>")
-    }
-
-    package static func joined(_ parts: [Markup]) -> Markup {
-        Markup(source: parts.map(\.source).joined(separator: "\n"))
-    }
+    package static func += (markup: inout Markup, more: Markup) { markup.utf8 += more.utf8 }
 }
 
-/// Escapes text for elements and quoted attributes of HTML and XML.
-package enum MarkupText {
-    /// The entity that a character needs; nil for one that may stay.
-    package static func entity(_ scalar: Unicode.Scalar) -> String? {
-        switch scalar {
-        case "&": "&amp;"
-        case "<": "&lt;"
-        case ">": "&gt;"
-        case "\"": "&quot;"
-        default: nil
-        }
+extension Markup: ExpressibleByStringInterpolation {
+    package init(stringLiteral literal: StaticString) {
+        var interpolation = StringInterpolation(literalCapacity: literal.utf8CodeUnitCount, interpolationCount: 0)
+        interpolation.appendLiteral(literal)
+        utf8 = interpolation.utf8
     }
 
-    /// Control and bidirectional characters show as escapes. Line feeds stay.
-    static func escaped(_ text: String) -> String {
-        var escaped = ""
-        for scalar in TerminalText.clean(text).unicodeScalars {
-            if let entity = entity(scalar) {
-                escaped += entity
-            } else {
-                escaped.unicodeScalars.append(scalar == "\u{FFFE}" || scalar == "\u{FFFF}" ? "\u{FFFD}" : scalar)
-            }
+    package init(stringInterpolation: StringInterpolation) { utf8 = stringInterpolation.utf8 }
+
+    package struct StringInterpolation: StringInterpolationProtocol {
+        fileprivate var utf8: [UInt8] = []
+        /// Apostrophes only need escaping once the literal has opened an attribute with one.
+        private var hasSingleQuotedAttribute = false
+
+        package init(literalCapacity: Int, interpolationCount: Int) {
+            let capacity = literalCapacity + 24 * interpolationCount
+            if capacity > 0 { utf8.reserveCapacity(capacity) }
         }
-        return escaped
+
+        package mutating func appendLiteral(_ literal: StaticString) {
+            literal.withUTF8Buffer { appendWithoutLineBreaks($0) }
+        }
+
+        private mutating func appendWithoutLineBreaks(_ bytes: UnsafeBufferPointer<UInt8>) {
+            var (start, index) = (0, 0)
+            while index < bytes.count {
+                let byte = bytes[index]
+                let previous = index > 0 ? bytes[index - 1] : 0
+                if byte == UInt8(ascii: "'"), previous == UInt8(ascii: "=") { hasSingleQuotedAttribute = true }
+                index += 1
+                guard byte == UInt8(ascii: "\n") else { continue }
+                utf8 += UnsafeBufferPointer(rebasing: bytes[start..<index - 1])
+                while index < bytes.count, bytes[index] <= UInt8(ascii: " ") { index += 1 }
+                start = index
+                if previous != UInt8(ascii: ">"), index < bytes.count, bytes[index] != UInt8(ascii: "<") {
+                    utf8.append(UInt8(ascii: " "))
+                }
+            }
+            utf8 += UnsafeBufferPointer(rebasing: bytes[start...])
+        }
+
+        package mutating func appendInterpolation(_ text: String) {
+            MarkupText.append(text, to: &utf8, escapingApostrophes: hasSingleQuotedAttribute)
+        }
+
+        package mutating func appendInterpolation(_ number: some BinaryInteger) { utf8 += String(number).utf8 }
+
+        package mutating func appendInterpolation(_ markup: Markup) { utf8 += markup.utf8 }
+
+        package mutating func appendInterpolation(_ markup: Markup?) {
+            if let markup { utf8 += markup.utf8 }
+        }
+
+        package mutating func appendInterpolation(_ parts: [Markup]) {
+            utf8.reserveCapacity(parts.reduce(utf8.count) { $0 + $1.utf8.count })
+            for part in parts { utf8 += part.utf8 }
+        }
+
+        /// An element or an attribute that is not always there.
+        package mutating func appendInterpolation(if condition: Bool, _ markup: @autoclosure () -> Markup) {
+            if condition { utf8 += markup().utf8 }
+        }
+
+        /// A constant exactly as it is written, such as a style sheet.
+        package mutating func appendInterpolation(raw constant: StaticString) {
+            constant.withUTF8Buffer { utf8 += $0 }
+        }
     }
 }

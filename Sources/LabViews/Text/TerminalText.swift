@@ -3,8 +3,12 @@ package enum TerminalText {
     /// Shows control characters, bidirectional overrides and invisible characters as escapes, and tabs as spaces.
     ///
     /// Line feeds stay. The result can't move the cursor or change how surrounding text is displayed.
-    package static func clean(_ text: some StringProtocol) -> String {
-        guard text.unicodeScalars.contains(where: { isUnsafe($0) || $0 == "\t" }) else { return String(text) }
+    package static func clean(_ text: some StringProtocol) -> String { cleaned(String(text)) }
+
+    private static func cleaned(_ text: String) -> String {
+        guard !isPlainASCII(text), text.unicodeScalars.contains(where: { isUnsafe($0) || $0 == "\t" }) else {
+            return text
+        }
         var cleaned = ""
         for scalar in text.unicodeScalars {
             if scalar == "\t" {
@@ -20,7 +24,15 @@ package enum TerminalText {
 
     /// Like `clean`, but escapes line feeds too, for names within a line.
     package static func cleanLine(_ text: some StringProtocol) -> String {
-        clean(text).split(separator: "\n", omittingEmptySubsequences: false).joined(separator: "\\n")
+        let text = clean(text)
+        guard text.utf8.contains(UInt8(ascii: "\n")) else { return text }
+        return text.split(separator: "\n", omittingEmptySubsequences: false).joined(separator: "\\n")
+    }
+
+    /// Whether a text has only printable ASCII and line feeds, as most have.
+    static func isPlainASCII(_ text: String) -> Bool {
+        var text = text
+        return text.withUTF8 { bytes in bytes.allSatisfy { $0 >= 0x20 && $0 < 0x7F || $0 == 0x0A } }
     }
 
     private static func isUnsafe(_ scalar: Unicode.Scalar) -> Bool {
