@@ -8,16 +8,29 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("InternalImportsByDefault"),
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("ExistentialAny"),
+    // The tests run against the release build, so that it is compiled only once.
+    .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
+/// A target may import the targets that it lists, and those of ours that they import in turn. Libraries from elsewhere
+/// must be listed by each target that imports them.
 func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     .target(name: name, dependencies: dependencies, swiftSettings: settings)
 }
 
+/// `reading` names the folders of fixtures, which tests read from the source tree.
 func tests(_ name: String, _ dependencies: [Target.Dependency], reading: [String] = []) -> Target {
-    .testTarget(
-        name: name, dependencies: dependencies, exclude: reading, swiftSettings: settings)
+    .testTarget(name: name, dependencies: dependencies, exclude: reading, swiftSettings: settings)
 }
+
+/// Links Swift's libraries into the program, so that it runs without Swift. `--static-swift-stdlib` would also change
+/// how modules are compiled, and the tests could not share them. Foundation's parts have to be named.
+let staticSwiftLibraries = LinkerSetting.unsafeFlags(
+    [
+        "-static-stdlib", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims", "-l_FoundationCollections",
+        "-lswiftSynchronization",
+    ],
+    .when(configuration: .release))
 
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
@@ -28,10 +41,6 @@ let web: [Target.Dependency] = [
     .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
 ]
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
-
-let sandboxModules: [Target.Dependency] = [
-    "SimKernel", "BSON", "QueryLanguage", "ShardCluster", "CloudPlatform", "LabSandbox",
-]
 
 let package = Package(
     name: "ShardLab",
@@ -55,68 +64,64 @@ let package = Package(
         .target(name: "CPeerHeap"),
         .target(name: "CLabs", exclude: ["released"]),
         .target(name: "CPages", exclude: ["site.css", "site.js", "preview.css", "preview.js", "icon.svg"]),
-        module("ShellSyntax"),
-        module("LabFormat", ["CCMark", yams, "ShellSyntax"]),
+        module("Wording"),
+        module("SystemIO"),
+        module("ShellSyntax", ["Wording"]),
+        module("LabFormat", ["ShellSyntax", "CCMark", yams]),
         module("BSON"),
         module("SimKernel"),
         module("Hashing"),
-        module("QueryLanguage", ["SimKernel", "BSON", "Hashing"]),
-        module("ShardCluster", ["SimKernel", "BSON", "Hashing", "QueryLanguage"]),
-        module("ClusterSwarm", ["SimKernel", "BSON", "QueryLanguage", "ShardCluster"]),
-        module("CloudPlatform", ["ShellSyntax", "SimKernel", "BSON", "QueryLanguage", "ShardCluster"]),
-        module("ElasticSwarm", ["SimKernel", "BSON", "QueryLanguage", "ShardCluster", "CloudPlatform"]),
-        module("LabSandbox", ["ShellSyntax", "SimKernel", "BSON", "QueryLanguage", "ShardCluster", "CloudPlatform"]),
-        module("LabShell", ["ShellSyntax"] + sandboxModules),
-        module("LabViews", sandboxModules),
-        module("LabEngine", ["LabFormat", "LabShell", "ShellSyntax", "Hashing"] + sandboxModules),
-        module("Progress", ["LabEngine", "LabFormat", "CSQLite", grdb]),
-        module(
-            "LabHosting",
-            ["LabEngine", "LabFormat", "LabViews", "Progress", "CloudPlatform", "LabSandbox", "SimKernel"]),
-        module(
-            "LabServer",
-            [
-                "CPages", "Hashing", "LabHosting", "LabEngine", "LabFormat", "LabShell", "LabViews", "Progress",
-                "CloudPlatform",
-                "LabSandbox", "SimKernel",
-            ] + web),
+        module("QueryLanguage", ["SimKernel", "BSON", "Hashing", "Wording"]),
+        module("ShardCluster", ["QueryLanguage"]),
+        module("ClusterSwarm", ["ShardCluster"]),
+        module("CloudPlatform", ["ShardCluster", "ShellSyntax"]),
+        module("ElasticSwarm", ["CloudPlatform"]),
+        module("LabSandbox", ["CloudPlatform"]),
+        module("LabShell", ["LabSandbox"]),
+        module("LabViews", ["LabSandbox"]),
+        module("LabEngine", ["LabFormat", "LabShell"]),
+        module("Progress", ["LabEngine", "CSQLite", grdb]),
+        module("LabLibrary", ["Progress", "SystemIO", "CLabs"]),
+        module("Authoring", ["LabLibrary", "LabViews"]),
+        module("LabTerminal", ["LabLibrary", "LabViews", "CEditLine"]),
+        module("Grading", ["LabLibrary", "LabViews", "CArchive"]),
+        module("Evidence", ["Grading", "LabTerminal"]),
+        module("LabHosting", ["LabLibrary", "LabViews"]),
+        module("LabServer", ["LabHosting", "LabTerminal", "Authoring", "CPages"] + web),
+        module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
-            name: "shardlab",
-            dependencies: [
-                "LabServer", "LabHosting", "LabEngine", "LabFormat", "LabShell", "LabViews", "Progress", "CArchive",
-                "CEditLine", "ShellSyntax",
-                "ClusterSwarm",
-                "ElasticSwarm", "CPeerHeap", "CLabs", arguments,
-            ] + sandboxModules,
-            swiftSettings: settings),
+            name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", arguments], swiftSettings: settings,
+            linkerSettings: [staticSwiftLibraries]),
+
+        tests("ArchitectureTests", []),
         tests("ShellSyntaxTests", ["ShellSyntax"]),
-        tests("LabFormatTests", ["LabFormat", "ShellSyntax"]),
+        tests("LabFormatTests", ["LabFormat"]),
         tests("BSONTests", ["BSON"]),
         tests("SimKernelTests", ["SimKernel"]),
         tests("HashingTests", ["Hashing"]),
-        tests("QueryLanguageTests", ["QueryLanguage", "SimKernel", "BSON"], reading: ["Answers", "Facts"]),
-        tests("ShardClusterTests", ["ShardCluster", "QueryLanguage", "SimKernel", "BSON"], reading: ["Scripts"]),
-        tests("ClusterSwarmTests", ["ClusterSwarm", "ShardCluster", "SimKernel", "BSON"]),
+        tests("QueryLanguageTests", ["QueryLanguage"], reading: ["Answers", "Facts"]),
+        tests("ShardClusterTests", ["ShardCluster"], reading: ["Scripts"]),
+        tests("ClusterSwarmTests", ["ClusterSwarm"]),
+        tests("CloudPlatformTests", ["CloudPlatform", "ElasticSwarm"]),
+        tests("ElasticSwarmTests", ["ElasticSwarm"]),
+        tests("LabSandboxTests", ["LabSandbox"]),
+        tests("LabShellTests", ["LabShell"]),
+        tests("LabViewsTests", ["LabViews"], reading: ["Golden"]),
+        tests("LabEngineTests", ["LabEngine"]),
+        tests("ProgressTests", ["Progress"]),
+        tests("LabHostingTests", ["LabHosting", grdb]),
+        tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         tests(
-            "CloudPlatformTests",
-            ["CloudPlatform", "ElasticSwarm", "ShardCluster", "QueryLanguage", "ShellSyntax", "SimKernel", "BSON"]),
-        tests("ElasticSwarmTests", ["ElasticSwarm", "CloudPlatform", "ShardCluster", "SimKernel", "BSON"]),
-        tests("LabSandboxTests", sandboxModules),
-        tests("LabShellTests", ["LabShell", "ShellSyntax"] + sandboxModules),
-        tests("LabViewsTests", ["LabViews"] + sandboxModules, reading: ["Golden"]),
-        tests("LabEngineTests", ["LabEngine", "LabFormat", "LabShell", "ShellSyntax"] + sandboxModules),
-        tests(
-            "LabHostingTests",
-            ["LabHosting", "LabEngine", "LabFormat", "Progress", "LabSandbox", "SimKernel", grdb]),
-        tests(
-            "LabServerTests",
-            [
-                "LabServer", "LabHosting", "LabEngine", "LabFormat", "Progress",
-                .product(name: "NIOEmbedded", package: "swift-nio"),
-            ] + web),
-        tests("ProgressTests", ["Progress", "LabEngine", "LabFormat"]),
-        tests(
-            "CommandLineTests", ["LabEngine", "LabFormat", grdb],
-            reading: ["Transcripts", "WrongAnswers", "Labs", "Released"]),
+            "CommandLineTests", ["LabEngine", grdb], reading: ["Transcripts", "WrongAnswers", "Labs", "Released"]),
     ]
 )
+
+// `swift test` builds all test targets, whatever the filter. SHARDLAB_TESTS=BSONTests,HashingTests builds only these.
+if let chosen = Context.environment["SHARDLAB_TESTS"]?.split(separator: ",").map(String.init), !chosen.isEmpty {
+    package.targets.removeAll { $0.isTest && !chosen.contains($0.name) }
+}
+if let store = Context.environment["SHARDLAB_INDEX"] {
+    for target in package.targets where target.isTest {
+        target.swiftSettings?.append(.unsafeFlags(["-index-store-path", store]))
+    }
+}

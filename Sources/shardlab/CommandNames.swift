@@ -1,5 +1,6 @@
 import ArgumentParser
 import ShellSyntax
+import SystemIO
 
 /// Reports unknown commands, which the argument parser would call unexpected arguments.
 enum CommandNames {

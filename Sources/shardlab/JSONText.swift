@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import SystemIO
 
 /// A command's result as indented JSON.
 enum JSONText {
@@ -7,7 +8,7 @@ enum JSONText {
         do {
             return String(decoding: try JSONEncoder.sorted(isIndented: true).encode(value), as: UTF8.self)
         } catch {
-            throw Problem("The result cannot be written as JSON: \(error).", status: .internalError)
+            throw Problem("The result cannot be written as JSON: \(error).", kind: .bug)
         }
     }
 }

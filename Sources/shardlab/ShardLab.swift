@@ -1,14 +1,15 @@
 import ArgumentParser
+import Foundation
+import LabEngine
+import SystemIO
 
 /// An interactive lab engine for sharding and elastic scaling, with a whole sharded cluster inside.
 @main
 struct ShardLab: ParsableCommand {
-    static let version = "0.1.0"
-
     static let configuration = CommandConfiguration(
         commandName: "shardlab",
         abstract: "Labs on sharding and elastic scaling, run against a sharded cluster inside the program.",
-        version: version,
+        version: Release.version,
         subcommands: [
             Run.self, Serve.self, List.self, Show.self, ShellCommand.self, New.self, Preview.self, Lint.self, Test.self,
             ProgressCommand.self,
@@ -19,7 +20,7 @@ struct ShardLab: ParsableCommand {
     static func main() {
         Console.reserveClosedDescriptors()
         Console.ignoreClosedPipes()
-        Console.exit(status(of: Array(CommandLine.arguments.dropFirst())))
+        Foundation.exit(status(of: Array(CommandLine.arguments.dropFirst())).rawValue)
     }
 
     private static func status(of arguments: [String]) -> ExitStatus {
@@ -30,11 +31,19 @@ struct ShardLab: ParsableCommand {
             return .success
         } catch let status as ExitStatus {
             return status
-        } catch let problem as Problem {
-            Console.printError(problem.message)
-            return problem.status
+        } catch let error as any UserError {
+            return fail(with: error)
         } catch {
             return report(error)
+        }
+    }
+
+    private static func fail(with error: any UserError) -> ExitStatus {
+        Console.printError(error.message)
+        return switch error.kind {
+        case .invalidInput: .usageError
+        case .failedCheck: .failed
+        case .bug: .internalError
         }
     }
 
@@ -42,13 +51,18 @@ struct ShardLab: ParsableCommand {
     private static func report(_ error: any Error) -> ExitStatus {
         let text = fullMessage(for: error)
         if exitCode(for: error) == .success {
-            return Console.printAnswer(text)
+            do {
+                try Console.print(text)
+                return .success
+            } catch {
+                return fail(with: error)
+            }
         }
         if exitCode(for: error) == .validationFailure {
             Console.printError(UsageMessage.rendered(text))
             return .usageError
         }
-        Console.printError("\(error). This is a fault of shardlab: please report it.")
+        Console.printError("\(error). This is a bug in shardlab. Please report it.")
         return .internalError
     }
 }

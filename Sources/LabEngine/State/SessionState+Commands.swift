@@ -4,6 +4,7 @@ import LabShell
 import QueryLanguage
 import ShardCluster
 import ShellSyntax
+import SimKernel
 
 extension SessionState {
     /// Runs a line in the learner's shell; the step's invariants are evaluated after every virtual second and at the end.
@@ -40,11 +41,11 @@ extension SessionState {
         _ text: String, stepStart: SessionState, eachSecond: ((borrowing Sandbox) -> Void)?
     ) -> ShellResult {
         guard !invariants.isIdle else {
-            return shell.run(text, on: &sandbox, start: stepStart.sandbox, eachSecond: eachSecond)
+            return shell.run(text, on: &sandboxBox.value, start: stepStart.sandbox, eachSecond: eachSecond)
         }
         var invariants = invariants
         let checker = checker
-        let result = shell.run(text, on: &sandbox, start: stepStart.sandbox) { sandbox in
+        let result = shell.run(text, on: &sandboxBox.value, start: stepStart.sandbox) { sandbox in
             eachSecond?(sandbox)
             let evaluator = CheckEvaluator(shell: checker, sandbox: copy sandbox, start: stepStart.sandbox)
             invariants.evaluate(evaluator.reasons)

@@ -4,12 +4,14 @@ import LabSandbox
 import LabShell
 import QueryLanguage
 import ShardCluster
+import SimKernel
 
 extension SessionState {
     /// The sandbox that the front matter asks for, after the lab's own set-up.
     init(_ plan: LabPlan, seed: UInt64) throws(SessionError) {
         do throws(CommandError) {
-            sandbox = Sandbox(try SandboxConfiguration(parameters: plan.lab.sandboxDocument), seed: seed)
+            sandboxBox = CopyOnWrite(
+                Sandbox(try SandboxConfiguration(parameters: plan.lab.sandboxDocument), seed: seed))
         } catch {
             throw .sandbox(lab: plan.lab.id, message: error.message)
         }
@@ -29,7 +31,7 @@ extension SessionState {
             // Questions and closing words may use it as well; what it does to the sandbox happens once.
             var copy = sandbox
             try Self.run(block, in: &checker, on: &copy, of: lab)
-            try Self.run(block, in: &shell, on: &sandbox, of: lab)
+            try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab)
         }
         invariants = InvariantMonitor(step.checks.filter { $0.kind == .keep })
     }
@@ -37,7 +39,7 @@ extension SessionState {
     /// Set-up runs in a shell of its own, so that its variables are not the learner's.
     private mutating func setUp(_ blocks: [SetupBlock], of lab: String) throws(SessionError) {
         var shell = checker
-        for block in blocks { try Self.run(block, in: &shell, on: &sandbox, of: lab) }
+        for block in blocks { try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab) }
         checker = shell
     }
 

@@ -4,7 +4,11 @@ package import SimKernel
 
 /// What undo restores: the sandbox, the shell's variables, the filled blanks, and the state of the invariants.
 package struct SessionState: Sendable {
-    package internal(set) var sandbox: Sandbox
+    var sandboxBox: CopyOnWrite<Sandbox>
+    package internal(set) var sandbox: Sandbox {
+        _read { yield sandboxBox.value }
+        _modify { yield &sandboxBox.value }
+    }
     package internal(set) var shell: Shell
     /// The learner's texts for the step's open blanks, by number.
     package internal(set) var entered: [Int: String] = [:]

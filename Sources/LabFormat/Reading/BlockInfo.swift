@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// An info string, validated for its kind of block.
 struct BlockInfo {
@@ -71,13 +72,13 @@ private struct InfoReader {
             let known = variants + kind.attributes
             let remedy: String
             if isKnown {
-                remedy = "Write one of \(Wording.list(kind.flags, "or"))"
+                remedy = "Write one of \(listed(kind.flags, "or"))"
             } else if let near = nearest(word.text, in: known) {
                 remedy = "Did you mean `\(kind.attributes.contains(near) ? near + "=" : near)`?"
             } else if kind.title != .none {
                 remedy = "A title stands in quotation marks"
             } else {
-                remedy = variants.isEmpty ? "Remove it" : "It may be \(Wording.list(variants, "or"))"
+                remedy = variants.isEmpty ? "Remove it" : "It may be \(listed(variants, "or"))"
             }
             findings.report(
                 .unknownAttribute, at: word.offset,
@@ -114,7 +115,7 @@ private struct InfoReader {
         let titles = fence.info.titles
         if kind.title == .none, let title = titles.first {
             findings.report(
-                .unknownAttribute, at: title.offset - 1, "\(Wording.capitalised(kind.phrase)) has no title", "Remove it"
+                .unknownAttribute, at: title.offset - 1, "\(capitalised(kind.phrase)) has no title", "Remove it"
             )
         } else if kind.title == .required, titles.isEmpty, fence.info.openQuote == nil {
             findings.report(

@@ -1,3 +1,5 @@
+import Wording
+
 /// Reads a document into a course.
 enum CourseReader {
     private static let keys = ["title", "labs", "modes", "audience", "story", "resources", "questions", "place"]
@@ -70,7 +72,7 @@ enum CourseReader {
             case .fence(let fence):
                 guard let kind = BlockKind(fence.info) else { return .code(reader.code(fence)) }
                 document.findings.report(
-                    .blockPlace, at: fence.offset, "\(Wording.capitalised(kind.phrase)) stands in a course",
+                    .blockPlace, at: fence.offset, "\(capitalised(kind.phrase)) stands in a course",
                     "Courses hold prose; labs hold blocks")
                 return nil
             }

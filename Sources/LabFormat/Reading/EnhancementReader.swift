@@ -1,3 +1,5 @@
+import Wording
+
 /// Reads a document into a topic's enhancements.
 struct EnhancementReader {
     private let document: Document
@@ -68,13 +70,13 @@ struct EnhancementReader {
         case .fill: if let fill = blocks.fill(fence, info) { enhancement.nodes.append(.fill(fill)) }
         default:
             findings.report(
-                .blockPlace, at: fence.offset, "\(Wording.capitalised(kind.phrase)) stands in an enhancement",
+                .blockPlace, at: fence.offset, "\(capitalised(kind.phrase)) stands in an enhancement",
                 "Enhancements hold prose, code, `quiz` and `fill`; code is shown in a block such as `javascript`")
         }
         if let points = info.points {
             findings.report(
                 .points, at: fence.offset,
-                "This block earns \(Wording.count(points, "point")), but enhancements earn nothing", "Remove `points=`")
+                "This block earns \(counted(points, "point")), but enhancements earn nothing", "Remove `points=`")
         }
     }
 

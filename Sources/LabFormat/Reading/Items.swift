@@ -1,3 +1,5 @@
+import Wording
+
 /// The content of a section in file order: fences, and the Markdown between them.
 enum Item {
     case prose(Prose)
@@ -51,7 +53,7 @@ extension Document {
         }
         if let kind, !fence.isTopLevel {
             findings.report(
-                .fencePlace, at: fence.offset, "\(Wording.capitalised(kind.phrase)) stands in a list or quotation",
+                .fencePlace, at: fence.offset, "\(capitalised(kind.phrase)) stands in a list or quotation",
                 "Move it out, to the first column")
         } else if let kind, fence.isIndented, let offset = source.invisible(in: beginning(of: fence)) {
             findings.report(
@@ -59,7 +61,7 @@ extension Document {
                 "Remove it: a block begins in the first column")
         } else if let kind, fence.isIndented {
             findings.report(
-                .fencePlace, at: fence.offset, "\(Wording.capitalised(kind.phrase)) is indented",
+                .fencePlace, at: fence.offset, "\(capitalised(kind.phrase)) is indented",
                 "Begin it in the first column")
         }
         if kind != nil, let backtick = fence.backtick {

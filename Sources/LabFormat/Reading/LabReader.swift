@@ -1,3 +1,5 @@
+import Wording
+
 /// Reads a document into a lab.
 struct LabReader {
     private let document: Document
@@ -122,7 +124,7 @@ struct LabReader {
                 } else {
                     document.findings.report(
                         .blockPlace, at: fence.offset,
-                        "\(Wording.capitalised(kind.phrase)) stands before the first step",
+                        "\(capitalised(kind.phrase)) stands before the first step",
                         "Move it under a heading `## ...`")
                 }
             }

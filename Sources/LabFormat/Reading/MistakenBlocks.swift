@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// Finds blocks that Markdown reads as foreign code or as text because of a typing mistake.
 extension Document {
@@ -17,7 +18,7 @@ extension Document {
             findings.report(
                 .unknownBlock, at: info.language.offset,
                 "There is no block `\(info.language.text)` that could have `\(attribute.key.text)=`",
-                "Write \(Wording.list(BlockKind.with(attribute: attribute.key.text), "or"))")
+                "Write \(listed(BlockKind.with(attribute: attribute.key.text), "or"))")
         }
     }
 
@@ -48,7 +49,7 @@ extension Document {
 
     private func reportMistaken(_ kind: BlockKind, _ line: Range<Int>, fence: Int, width: Int) {
         let isBackticks = source.bytes[fence] == Byte.backtick
-        let name = Wording.capitalised(kind.phrase)
+        let name = capitalised(kind.phrase)
         if width == 2, isBackticks {
             findings.report(
                 .unknownBlock, at: fence, "\(name) begins with two backticks", "Write three, also behind its last line")

@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// Reads the front matter's `variables`.
 enum VariableReader {
@@ -62,11 +63,11 @@ enum VariableReader {
             return integers(fields, int)
         case (nil, nil):
             fields.findings.report(
-                .missingKey, at: fields.place, "\(Wording.capitalised(what)) has neither `pick` nor `int`",
+                .missingKey, at: fields.place, "\(capitalised(what)) has neither `pick` nor `int`",
                 "Write { pick: [a, b] } or { int: [1, 9] }")
         case (.some, .some(let int)):
             fields.findings.report(
-                .unknownKey, at: int.keyOffset, "\(Wording.capitalised(what)) has `pick` and `int`",
+                .unknownKey, at: int.keyOffset, "\(capitalised(what)) has `pick` and `int`",
                 "Keep one of the two")
         }
         return nil

@@ -1,3 +1,5 @@
+import Wording
+
 extension ViewBlock.Kind {
     /// The block's keys apart from its title.
     var keys: [String] {
@@ -38,9 +40,9 @@ extension BlockReader {
             kind.defaultTitle != nil && fields.entry("title") == nil
             ? kind.defaultTitle : fields.text("title", required: "Write what the picture shows: `title: ...`")?.text
         if !kind.sources.isEmpty, kind.sources.allSatisfy({ fields.entry($0) == nil }) {
-            let keys = Wording.list(kind.sources.map { "`\($0)`" }, "or")
+            let keys = listed(kind.sources.map { "`\($0)`" }, "or")
             findings.report(
-                .missingKey, at: fence.offset, "\(Wording.capitalised(block.phrase)) lacks the key \(keys)",
+                .missingKey, at: fence.offset, "\(capitalised(block.phrase)) lacks the key \(keys)",
                 "Write where its values come from")
         }
         if kind == .chart { _ = fields.choice("type", of: ChartType.self) }

@@ -1,3 +1,5 @@
+import Wording
+
 extension Fields {
     /// A whole number, 0 or more, in decimal digits.
     func count(_ key: String, atLeast low: Int = 0, atMost high: Int = 1_000_000) -> Int? {
@@ -46,8 +48,8 @@ extension Fields {
         if let choice = Choice(rawValue: text.text) { return choice }
         let words = Choice.allCases.map(\.rawValue)
         findings.report(
-            .value, at: text.offset, "\(Wording.capitalised(name)) cannot be `\(text.text)`",
-            "Write " + Wording.list(words, "or"))
+            .value, at: text.offset, "\(capitalised(name)) cannot be `\(text.text)`",
+            "Write " + listed(words, "or"))
         return nil
     }
 
@@ -90,7 +92,7 @@ extension Fields {
             return nil
         case .scalar, .sequence:
             findings.report(
-                .value, at: value.offset, "\(Wording.capitalised(what)) must be a mapping, not \(value.kindName)",
+                .value, at: value.offset, "\(capitalised(what)) must be a mapping, not \(value.kindName)",
                 "Write { \(keys.first ?? "key"): ... }, or lines of `key: value`")
             return nil
         }

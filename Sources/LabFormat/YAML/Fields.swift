@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// Reads typed values from a YAML mapping, and reports missing and unknown keys and wrong types.
 struct Fields {
@@ -18,9 +19,9 @@ struct Fields {
         for entry in entries where !keys.contains(entry.key) && !findings.isFull {
             let remedy =
                 nearest(entry.key, in: keys).map { "Did you mean `\($0)`?" }
-                ?? "It has \(Wording.list(keys.map { "`\($0)`" }))"
+                ?? "It has \(listed(keys.map { "`\($0)`" }))"
             findings.report(
-                .unknownKey, at: entry.keyOffset, "\(Wording.capitalised(what)) has no key `\(entry.key)`", remedy)
+                .unknownKey, at: entry.keyOffset, "\(capitalised(what)) has no key `\(entry.key)`", remedy)
         }
     }
 
@@ -31,7 +32,7 @@ struct Fields {
     /// A required key; its absence is reported.
     func required(_ key: String, _ remedy: String) -> YAMLEntry? {
         if let entry = entry(key) { return entry }
-        findings.report(.missingKey, at: place, "\(Wording.capitalised(what)) lacks the key `\(key)`", remedy)
+        findings.report(.missingKey, at: place, "\(capitalised(what)) lacks the key `\(key)`", remedy)
         return nil
     }
 
@@ -51,13 +52,13 @@ struct Fields {
             return nil
         case .sequence, .mapping:
             findings.report(
-                .value, at: value.offset, "\(Wording.capitalised(name)) must be a text, not \(value.kindName)",
+                .value, at: value.offset, "\(capitalised(name)) must be a text, not \(value.kindName)",
                 "Put the value in quotation marks if it begins with { or [")
             return nil
         case .scalar(let text, let isPlain):
             if text.allSatisfy(\.isWhitespace) {
                 findings.report(
-                    .emptyText, at: value.offset, "\(Wording.capitalised(name)) is empty",
+                    .emptyText, at: value.offset, "\(capitalised(name)) is empty",
                     "Write its text, or remove the key")
                 return nil
             }
@@ -82,7 +83,7 @@ struct Fields {
         while at < end, source.bytes[at] == Byte.space { at += 1 }
         guard at < end, source.bytes[at] == Byte.hash else { return }
         findings.report(
-            .yamlComment, at: at, "\(Wording.capitalised(name)) ends here: YAML takes ` #` and the rest for a comment",
+            .yamlComment, at: at, "\(capitalised(name)) ends here: YAML takes ` #` and the rest for a comment",
             "Put the whole value in quotation marks")
     }
 }

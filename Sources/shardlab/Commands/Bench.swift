@@ -1,10 +1,13 @@
 import ArgumentParser
+import Benchmarks
 import CloudPlatform
 import ClusterSwarm
 import ElasticSwarm
+import LabTerminal
 import LabViews
 import ShardCluster
 import ShellSyntax
+import SystemIO
 
 /// Measures this program on this machine.
 struct Bench: ParsableCommand {
@@ -53,7 +56,7 @@ struct Bench: ParsableCommand {
     func run() throws {
         if seed != nil || seeds != nil { return try runSwarm() }
         let chosen = try names.isEmpty ? Benchmark.all : names.map(Self.benchmark)
-        let results = try chosen.flatMap { try $0.run() }
+        let results = try chosen.flatMap { try $0.run(.current) }
         if json {
             try Console.print(try JSONText.pretty(results))
         } else {
@@ -73,8 +76,8 @@ struct Bench: ParsableCommand {
             let injectedBugs = Set(try Self.choice(plant, of: InjectedElasticBug.allCases, option: "--plant"))
             try runSeeds(SwarmRun(goesOn: goOn) { ElasticSwarm.run(seed: $0, injectedBugs: injectedBugs) })
         case ["fuzz"]:
-            if let seed { return try FuzzRun.show(seed) }
-            let run = FuzzRun(first: from ?? 1, count: seeds ?? 1)
+            if let seed { return try FuzzRun.show(seed, library: .current) }
+            let run = FuzzRun(first: from ?? 1, count: seeds ?? 1, library: .current)
             try inProcess ? run.runInProcess() : run.run()
         default:
             throw Problem(

@@ -1,5 +1,9 @@
 import ArgumentParser
+import Grading
+import LabLibrary
+import LabTerminal
 import LabViews
+import SystemIO
 
 /// Shows how a class got on.
 struct ClassCommand: ParsableCommand {
@@ -21,8 +25,8 @@ struct ClassCommand: ParsableCommand {
     var labs: String?
 
     func run() throws {
-        _ = try GradingEditions(folder: labs)
-        let report = ClassReport(try HandIns(files, labs: labs).results)
+        _ = try GradingEditions(folder: labs, library: .current)
+        let report = ClassReport(try HandIns(files, labs: labs, showsProgress: TerminalFacts.canRedrawErrors).results)
         if json { return try Console.print(try JSONText.pretty(report)) }
         guard !report.work.isEmpty else {
             throw Problem(

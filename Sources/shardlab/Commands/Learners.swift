@@ -1,7 +1,9 @@
 import ArgumentParser
 import Foundation
+import LabTerminal
 import LabViews
 import Progress
+import SystemIO
 
 /// Lists, exports and deletes what is stored about learners.
 struct Learners: ParsableCommand {

@@ -1,6 +1,8 @@
 import ArgumentParser
+import Authoring
 import LabFormat
 import LabViews
+import SystemIO
 
 /// Finds mistakes in labs, enhancements and courses.
 struct Lint: ParsableCommand {
@@ -21,7 +23,7 @@ struct Lint: ParsableCommand {
     }
 
     func run() throws {
-        let diagnostics = try LintPaths.diagnostics(paths)
+        let diagnostics = try LintPaths.diagnostics(paths, in: .current)
         if json {
             try Console.print(try JSONText.pretty(diagnostics.map(DiagnosticRecord.init)))
         } else if sarif {

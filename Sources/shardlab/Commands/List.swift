@@ -2,7 +2,10 @@ import ArgumentParser
 import Foundation
 import LabEngine
 import LabFormat
+import LabLibrary
+import LabTerminal
 import LabViews
+import SystemIO
 
 /// Lists the labs in the folder labs, course by course.
 struct List: ParsableCommand {
@@ -19,8 +22,8 @@ struct List: ParsableCommand {
     var courses = false
 
     func run() throws {
-        let folder = LabsFolder.nearest()
-        let courseEntries = folder.courseNames().map { CourseEntry($0, in: folder) }
+        let folder = LabSearchPath.current.nearest
+        let courseEntries = folder.courseNames().map { CourseEntry($0, in: .current) }
         if courses { return try show(courseEntries) }
         let entries = folder.ids().map { LabEntry($0, in: folder) }
         let problems = entries.map { ($0.id, $0.problem) } + courseEntries.map { ($0.id, $0.problem) }
@@ -50,37 +53,5 @@ struct List: ParsableCommand {
             }
         }
         if entries.contains(where: { $0.problem != nil }) { throw ExitStatus.failed }
-    }
-}
-
-/// A lab for `shardlab list`.
-struct LabEntry: Encodable {
-    var id: String
-    var title: String?
-    var difficulty: String?
-    var minutes: Int?
-    var points: Int?
-    var steps: Int?
-    var modes: [String]?
-    /// The same for all copies of the lab that decide points in the same way.
-    var edition: String?
-    /// Why it cannot be played.
-    var problem: String?
-
-    init(_ id: String, in folder: LabsFolder) {
-        self.id = id
-        do throws(Problem) {
-            let found = try PlayableLab.edition(folder.texts(ofLab: id))
-            let lab = found.lab
-            edition = found.name
-            title = lab.withoutValues(lab.title)
-            difficulty = lab.difficulty.rawValue
-            minutes = lab.minutes
-            points = lab.points
-            steps = lab.steps.count
-            modes = lab.modes.map(\.rawValue)
-        } catch {
-            problem = error.message
-        }
     }
 }

@@ -1,5 +1,8 @@
 import ArgumentParser
+import Authoring
 import Foundation
+import LabLibrary
+import SystemIO
 
 /// Writes a lab to begin with.
 struct New: ParsableCommand {
@@ -17,8 +20,8 @@ struct New: ParsableCommand {
         else {
             throw Problem("\"\(lab)\" is no name for a lab. Write topic/name in small letters, digits and dashes.")
         }
-        let folder = LabsFolder.nearest().diskPath ?? "labs"
-        let path = RunPath.relative("\(folder)/\(lab).md")
+        let folder = LabSearchPath.current.nearest.diskPath ?? "labs"
+        let path = DisplayPath.relative("\(folder)/\(lab).md")
         try Self.write(LabTemplate.text(title: Self.title(parts[1])), to: path)
         let next = ["preview \(lab)", "lint \(path)", "run \(lab)", "test \(lab) --seeds 5"].map { "  shardlab \($0)" }
         try Console.print((["\(path) is written. Change it in an editor, then:"] + next).joined(separator: "\n"))
@@ -41,7 +44,7 @@ struct New: ParsableCommand {
     }
 
     /// Creates the file; one that exists is left alone.
-    private static func write(_ text: String, to path: String) throws(Problem) {
+    private static func write(_ text: String, to path: String) throws {
         do {
             try FileManager.default.createDirectory(
                 atPath: LabFolderFiles.parent(path), withIntermediateDirectories: true)
@@ -52,14 +55,5 @@ struct New: ParsableCommand {
             }
             throw Problem("\(path) exists and is left as it is. Choose another name.")
         }
-    }
-}
-
-/// Paths as a reader expects them.
-enum RunPath {
-    /// Relative to the current folder where it lies in there.
-    static func relative(_ path: String) -> String {
-        let here = FileManager.default.currentDirectoryPath + "/"
-        return path.hasPrefix(here) ? String(path.dropFirst(here.count)) : path
     }
 }

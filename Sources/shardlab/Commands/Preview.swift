@@ -3,8 +3,10 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabHosting
+import LabLibrary
 import LabServer
 import Progress
+import SystemIO
 
 /// Shows a lab in a browser while it is written.
 struct Preview: ParsableCommand {
@@ -39,15 +41,15 @@ struct Preview: ParsableCommand {
     }
 
     /// The file to follow.
-    private static func path(of lab: String) throws(Problem) -> String {
-        let folder = LabsFolder.nearest()
+    private static func path(of lab: String) throws -> String {
+        let folder = LabSearchPath.current.nearest
         if folder.ids().contains(lab) {
             guard folder.diskPath != nil else {
                 throw Problem("\(lab) is part of the program and does not change. Name a lab's file.")
             }
-            return RunPath.relative(folder.path(lab + ".md"))
+            return DisplayPath.relative(folder.path(lab + ".md"))
         }
-        _ = try LabsFolder.texts(of: lab)
+        _ = try LabSearchPath.current.texts(of: lab)
         return lab
     }
 }

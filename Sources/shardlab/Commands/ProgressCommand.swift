@@ -1,8 +1,12 @@
 import ArgumentParser
 import LabEngine
 import LabFormat
+import LabLibrary
+import LabTerminal
 import LabViews
 import Progress
+import SystemIO
+import Wording
 
 /// Shows the progress of learners.
 struct ProgressCommand: ParsableCommand {
@@ -45,7 +49,7 @@ struct ProgressCommand: ParsableCommand {
     private func rows(_ attempts: [AttemptSummary], _ store: ProgressStore) -> [AttemptRow] {
         var logics: [String: String] = [:]
         for lab in Set(attempts.map(\.attempt.header.lab)) {
-            logics[lab] = try? PlayableLab.edition(LabsFolder.texts(of: lab)).logic
+            logics[lab] = try? PlayableLab.edition(LabSearchPath.current.texts(of: lab)).logic
         }
         return attempts.map { summary in
             var row = AttemptRow(summary, store: store)
@@ -55,11 +59,11 @@ struct ProgressCommand: ParsableCommand {
     }
 
     /// Each learner's progress in the courses that the learner has begun.
-    private func courseProgress(_ rows: [AttemptRow], _ store: ProgressStore) throws(Problem) -> [CourseProgress] {
+    private func courseProgress(_ rows: [AttemptRow], _ store: ProgressStore) throws -> [CourseProgress] {
         var courses: [CourseProgress] = []
-        for name in Set(LabsFolder.shelf().flatMap { $0.courseNames() }).sorted() {
+        for name in Set(LabSearchPath.current.folders.flatMap { $0.courseNames() }).sorted() {
             let learners = rows.filter { $0.course == name && !$0.practice }.map(\.learner)
-            guard !learners.isEmpty, let course = try? LabsFolder.course(named: name) else { continue }
+            guard !learners.isEmpty, let course = try? LabSearchPath.current.course(named: name) else { continue }
             for learner in Set(learners).sorted() {
                 courses.append(try CourseProgress(course, learner: learner, store: store))
             }
@@ -79,7 +83,7 @@ struct ProgressCommand: ParsableCommand {
             try Console.print(TerminalText.cleanLine("\(course.learner), \(course.course.title)"))
             for lab in course.labs {
                 let state =
-                    lab.steps.map { "\(lab.passed) of \($0) steps, \(Wording.count(lab.points, "point"))" }
+                    lab.steps.map { "\(lab.passed) of \($0) steps, \(counted(lab.points, "point"))" }
                     ?? "not begun"
                 try Console.print("  [\(lab.isDone ? "x" : " ")] \(lab.lab): \(state)")
             }

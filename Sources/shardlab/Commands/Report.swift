@@ -1,8 +1,13 @@
 import ArgumentParser
+import Evidence
+import Grading
 import LabEngine
 import LabFormat
+import LabLibrary
 import LabViews
 import Progress
+import SystemIO
+import Wording
 
 /// Writes an evidence page of a learner's work, with the measured series beside it.
 struct Report: ParsableCommand {
@@ -37,7 +42,7 @@ struct Report: ParsableCommand {
 
     func run() throws {
         // A folder that cannot be written into is refused before the work is replayed.
-        let named = try output.map { path throws(Problem) in try ReportFolder(path) }
+        let named = try output.map { path throws in try ReportFolder(path) }
         let shown = SubmittedWork.isFile(lab) ? try submitted() : try stored()
         let path = output ?? ReportFolder.name(learner: shown.report.learner, lab: shown.session.plan.lab.id)
         try (named ?? ReportFolder(path)).write(page: ReportPage.document(shown.report), series: shown.series.file)
@@ -66,11 +71,11 @@ struct Report: ParsableCommand {
         }
     }
 
-    private func submitted() throws(Problem) -> Shown {
+    private func submitted() throws -> Shown {
         guard learner.name == nil, course.isEmpty else {
             throw Problem("\(lab) says whose work it is. Leave --learner and --course out.")
         }
-        let work = try SubmittedWork(file: lab, labs: labs)
+        let work = try SubmittedWork(file: lab, labs: labs, library: .current)
         var shown = Shown(
             work.session, work.evidence, edition: work.edition, digest: work.submission.seal.digest)
         shown.report.learner = work.submission.learner
@@ -87,7 +92,7 @@ struct Report: ParsableCommand {
         guard labs == nil else { throw Problem("--labs is for submissions. Leave it out.") }
         let store = try data.storeToRead()
         let learner = try learner.stored(in: store)
-        let submitted = SubmittedAttempt(store: store, learner: learner, course: course)
+        let submitted = SubmittedAttempt(library: .current, store: store, learner: learner, course: course)
         let attempt = try submitted.best(lab, orPractice: true)
         var evidence = EvidenceCollector()
         let replayed = try submitted.replayed(attempt) { evidence.observe($0, $1) }
@@ -95,7 +100,9 @@ struct Report: ParsableCommand {
         // Work without a name is handed in under one, which changes the file.
         let text = learner == SessionIdentity.unnamed ? nil : try Submission.text(of: session, edition: replayed.texts)
         let edition = LabEdition(lab: session.plan.lab, enhancements: [])
-        let known = try GradingEditions(folder: nil).editions(attempt.header).first { $0.logic == edition.logic }
+        let known = try GradingEditions(folder: nil, library: .current).editions(attempt.header).first {
+            $0.logic == edition.logic
+        }
         var shown = Shown(
             session, evidence,
             edition: "\(known?.source ?? "the learner's copy of \(attempt.header.lab)"), edition \(edition.name)",
@@ -124,7 +131,7 @@ private struct WrittenReport: Encodable {
     var reason: String?
 
     var line: String {
-        "\(folder): \(files.joined(separator: ", ")). \(lab), \(points) of \(Wording.count(of, "point")), \(passed) of \(steps) steps passed."
+        "\(folder): \(files.joined(separator: ", ")). \(lab), \(points) of \(counted(of, "point")), \(passed) of \(steps) steps passed."
             + (reason.map { " verify refuses it: \($0)" } ?? "")
     }
 }

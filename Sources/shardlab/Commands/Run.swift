@@ -2,8 +2,11 @@ import ArgumentParser
 import Foundation
 import LabEngine
 import LabFormat
+import LabLibrary
+import LabTerminal
 import LabViews
 import Progress
+import SystemIO
 
 /// Plays a lab, step by step.
 struct Run: ParsableCommand {
@@ -63,15 +66,16 @@ struct Run: ParsableCommand {
         if step != nil, again { throw Problem("Nothing of practice with --step is kept. Leave --again out.") }
         if mode == .demo, script != nil { throw Problem("A demonstration plays by itself. Leave --script out.") }
         let player = SessionPlayer(
-            script: script, isJSON: json, isPlain: plain,
+            library: .current, script: script, isJSON: json, isPlain: plain,
             historyPath: isStored ? data.url.appending(path: "history").path : nil)
         let store = isStored ? try data.store() : nil
         let learner = try learner(store, canAsk: player.isTyped)
-        let guide = try LabsFolder.course(played: course).map { found throws(Problem) in
-            try CourseGuide(found, learner: learner, data: data)
+        let guide = try LabSearchPath.current.course(played: course).map { found throws in
+            try CourseGuide(
+                found, learner: learner, library: .current, store: data.existingStore(), dataPath: data.path)
         }
         let lab = try chosenLab(guide)
-        let texts = try LabsFolder.texts(of: lab)
+        let texts = try LabSearchPath.current.texts(of: lab)
         let edition = try PlayableLab.edition(texts)
         try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try guide?.checkEdition(edition, path: texts.path)
@@ -88,7 +92,9 @@ struct Run: ParsableCommand {
         let status = try player.play(
             KeptSession(attempt), player.display(call), comeBack: call.text, notice: notice)
         if let course = guide?.progress.course, !json {
-            let after = try CourseGuide(course, learner: learner, data: data).conclusion(of: edition.lab.id)
+            let after = try CourseGuide(
+                course, learner: learner, library: .current, store: data.existingStore(), dataPath: data.path
+            ).conclusion(of: edition.lab.id)
             for line in after { try Console.print(TerminalText.cleanLine(line)) }
         }
         try end(status)
@@ -97,7 +103,7 @@ struct Run: ParsableCommand {
     /// Nothing is kept of a demonstration, nor of a session that begins at a later step.
     private var isStored: Bool { mode != .demo && step == nil }
 
-    private func learner(_ store: ProgressStore?, canAsk: Bool) throws(Problem) -> String {
+    private func learner(_ store: ProgressStore?, canAsk: Bool) throws -> String {
         guard let store else { return try learner.stored(in: nil) }
         return try learner.player(in: store, canAsk: canAsk)
     }
@@ -123,7 +129,7 @@ struct Run: ParsableCommand {
     }
 
     /// The attempt that this call continues or begins, from 1.
-    private func attemptNumber(_ identity: SessionIdentity, _ store: ProgressStore) throws(Problem) -> Int {
+    private func attemptNumber(_ identity: SessionIdentity, _ store: ProgressStore) throws -> Int {
         let count = try Problem.wrapping { () throws(ProgressError) in
             try store.attemptCount(of: identity, mode: mode.rawValue)
         }
@@ -131,7 +137,7 @@ struct Run: ParsableCommand {
     }
 
     /// The lab that the call names, or the next one of the course.
-    private func chosenLab(_ guide: CourseGuide?) throws(Problem) -> String {
+    private func chosenLab(_ guide: CourseGuide?) throws -> String {
         if let lab { return lab }
         guard let guide else {
             throw Problem(

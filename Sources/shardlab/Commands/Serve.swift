@@ -2,7 +2,9 @@ import ArgumentParser
 import Foundation
 import LabHosting
 import LabServer
+import LabTerminal
 import Progress
+import SystemIO
 
 /// Opens the labs in a browser.
 struct Serve: ParsableCommand {

@@ -1,4 +1,7 @@
 import ArgumentParser
+import LabLibrary
+import LabTerminal
+import SystemIO
 
 /// A cluster to try commands on, without a lab.
 struct ShellCommand: ParsableCommand {
@@ -35,7 +38,7 @@ struct ShellCommand: ParsableCommand {
     func run() throws {
         let session = try ClusterShell.session(
             sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed)
-        let player = SessionPlayer(script: script, isJSON: json, isPlain: plain, historyPath: nil)
+        let player = SessionPlayer(library: .current, script: script, isJSON: json, isPlain: plain, historyPath: nil)
         let status = try player.play(
             KeptSession(session), ClusterDisplay(base: player.display(RunCall())), comeBack: "shardlab shell")
         if status != .success { throw status }

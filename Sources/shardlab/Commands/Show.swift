@@ -1,7 +1,11 @@
 import ArgumentParser
 import LabEngine
 import LabFormat
+import LabLibrary
+import LabTerminal
 import LabViews
+import SystemIO
+import Wording
 
 /// Describes a lab or a course without starting it.
 struct Show: ParsableCommand {
@@ -12,12 +16,12 @@ struct Show: ParsableCommand {
     var lab: String
 
     func run() throws {
-        if let course = try LabsFolder.course(named: lab) {
-            let text = CourseText(course: course, labs: LabsFolder.labs(of: course))
+        if let course = try LabSearchPath.current.course(named: lab) {
+            let text = CourseText(course: course, labs: LabSearchPath.current.labs(of: course))
             for line in text.lines { try Console.print(TerminalText.clean(line)) }
             return
         }
-        let edition = try PlayableLab.edition(LabsFolder.texts(of: lab))
+        let edition = try PlayableLab.edition(LabSearchPath.current.texts(of: lab))
         for line in lines(edition.lab, edition.name) { try Console.print(TerminalText.clean(line)) }
     }
 
@@ -25,7 +29,7 @@ struct Show: ParsableCommand {
         let words = lab.withoutValues
         var lines = [
             "\(words(lab.title)) (\(lab.id))",
-            "\(lab.difficulty.rawValue), \(lab.minutes) min, \(Wording.count(lab.points, "point")), modes: \(lab.modes.map(\.rawValue).joined(separator: ", ")), edition \(edition)",
+            "\(lab.difficulty.rawValue), \(lab.minutes) min, \(counted(lab.points, "point")), modes: \(lab.modes.map(\.rawValue).joined(separator: ", ")), edition \(edition)",
         ]
         if !lab.prerequisites.isEmpty {
             lines.append("After: \(lab.prerequisites.map(\.name).joined(separator: ", "))")
@@ -36,7 +40,7 @@ struct Show: ParsableCommand {
         for (index, step) in lab.steps.enumerated() {
             lines += [
                 "",
-                "Step \(index + 1): \(words(step.title)) (\(Wording.count(step.points, "point")), about \(step.minutes) min)",
+                "Step \(index + 1): \(words(step.title)) (\(counted(step.points, "point")), about \(step.minutes) min)",
             ]
             lines += step.checks.map { "  [ ] \(words($0.title)) (\($0.points))" }
             lines += step.goals.map { "  [ ] \(words($0.title)) (\($0.points), golf)" }

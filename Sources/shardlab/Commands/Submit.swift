@@ -2,8 +2,12 @@ import ArgumentParser
 import Foundation
 import LabEngine
 import LabFormat
+import LabLibrary
+import LabTerminal
 import LabViews
 import Progress
+import SystemIO
+import Wording
 
 /// Writes a learner's work into submissions.
 struct Submit: ParsableCommand {
@@ -56,9 +60,9 @@ struct Submit: ParsableCommand {
     }
 
     /// The lab that the call names, or those of the course that are begun.
-    private func labs(of name: String, _ store: ProgressStore) throws(Problem) -> [String] {
+    private func labs(of name: String, _ store: ProgressStore) throws -> [String] {
         if let lab { return [lab] }
-        guard let played = try LabsFolder.course(played: course) else {
+        guard let played = try LabSearchPath.current.course(played: course) else {
             throw Problem(
                 course.isEmpty
                     ? "Name a lab, or a course with --course." : "There is no course \"\(course)\". Name the lab.")
@@ -85,7 +89,7 @@ struct Submit: ParsableCommand {
         try write(text, to: file)
         try Console.print(
             TerminalText.cleanLine(
-                "\(file): \(session.plan.lab.id), \(session.points) of \(Wording.count(session.plan.points, "point")), "
+                "\(file): \(session.plan.lab.id), \(session.points) of \(counted(session.plan.points, "point")), "
                     + "\(session.passedSteps) of \(session.plan.steps.count) steps passed."))
         for remark in remarks(replayed, attempt.header, isUnnamed: isUnnamed) {
             try Console.print(TerminalText.cleanLine(remark))
@@ -95,13 +99,13 @@ struct Submit: ParsableCommand {
     /// The learner's best attempt, or one that was recorded without a name.
     private func attempt(
         on lab: String, of name: String, _ store: ProgressStore
-    ) throws(Problem) -> (SavedAttempt, SubmittedAttempt) {
-        let own = SubmittedAttempt(store: store, learner: name, course: course, mode: mode)
+    ) throws -> (SavedAttempt, SubmittedAttempt) {
+        let own = SubmittedAttempt(library: .current, store: store, learner: name, course: course, mode: mode)
         do {
             return (try own.best(lab), own)
         } catch {
             let unnamed = SubmittedAttempt(
-                store: store, learner: SessionIdentity.unnamed, course: course, mode: mode)
+                library: .current, store: store, learner: SessionIdentity.unnamed, course: course, mode: mode)
             guard let attempt = try? unnamed.best(lab) else { throw error }
             return (attempt, unnamed)
         }
@@ -144,7 +148,7 @@ struct Submit: ParsableCommand {
     }
 
     /// Replaces only an older submission, unless `--force` is given.
-    private func write(_ text: String, to file: String) throws(Problem) {
+    private func write(_ text: String, to file: String) throws {
         let attributes = try? FileManager.default.attributesOfItem(atPath: file)
         if !force, attributes?[.type] as? FileAttributeType == .typeRegular, attributes?[.size] as? Int != 0,
             !Submission.isSubmission(FileManager.default.contents(atPath: file) ?? Data())

@@ -1,7 +1,12 @@
 import ArgumentParser
+import Authoring
 import LabEngine
 import LabFormat
+import LabLibrary
+import LabTerminal
 import LabViews
+import SystemIO
+import Wording
 
 /// Tests labs.
 struct Test: ParsableCommand {
@@ -50,15 +55,15 @@ struct Test: ParsableCommand {
     }
 
     func run() throws {
-        if watch { try TestWatch(names: paths, test: passes).run() }
-        guard try passes(LabPaths.texts(paths)) else { throw ExitStatus.failed }
+        if watch { try TestWatch(names: paths, library: .current, test: passes).run() }
+        guard try passes(LabPaths.texts(paths, in: .current)) else { throw ExitStatus.failed }
     }
 
     /// Tests labs and prints what was found.
-    private func passes(_ texts: [LogicTexts]) throws(Problem) -> Bool {
+    private func passes(_ texts: [LogicTexts]) throws -> Bool {
         let editions = try texts.map(PlayableLab.edition)
         if let step, let short = editions.first(where: { $0.lab.steps.count < step }) {
-            throw Problem("\(short.lab.id) has \(Wording.count(short.lab.steps.count, "step")), and no step \(step).")
+            throw Problem("\(short.lab.id) has \(counted(short.lab.steps.count, "step")), and no step \(step).")
         }
         var options = LabTest.Options()
         options.seeds = seeds
@@ -73,13 +78,13 @@ struct Test: ParsableCommand {
             try Console.print(try JSONText.pretty(reports))
         } else {
             for report in reports {
-                for line in LabReportText.lines(report) { try Console.print(TerminalText.clean(line)) }
+                for line in LabReportText.lines(report, in: .current) { try Console.print(TerminalText.clean(line)) }
             }
         }
         return reports.allSatisfy(\.passed)
     }
 
-    private func write(_ text: String, to path: String) throws(Problem) {
+    private func write(_ text: String, to path: String) throws {
         do {
             try OutputFile.write(text, to: path)
         } catch {

@@ -1,8 +1,12 @@
 import ArgumentParser
 import Foundation
+import Grading
 import LabEngine
 import LabFormat
+import LabLibrary
+import LabTerminal
 import LabViews
+import SystemIO
 
 /// Verifies submissions.
 struct Verify: ParsableCommand {
@@ -53,12 +57,12 @@ struct Verify: ParsableCommand {
     }
 
     func run() throws {
-        let editions = try GradingEditions(folder: labs)
+        let editions = try GradingEditions(folder: labs, library: .current)
         if inProcess { return try GradingProcess.serve(editions) }
-        let due = try due.map { text throws(Problem) in try DueDate(text) }
-        let list = try classList.map { path throws(Problem) in try ClassList(path: path) }
+        let due = try due.map { text throws in try DueDate(text) }
+        let list = try classList.map { path throws in try ClassList(path: path) }
         try checkGradebookFile()
-        let handIns = try HandIns(files, labs: labs, due: due)
+        let handIns = try HandIns(files, labs: labs, due: due, showsProgress: TerminalFacts.canRedrawErrors)
         let results = lab.map { lab in handIns.results.map { $0.expected(on: lab) } } ?? handIns.results
         if json {
             try Console.print(try JSONText.pretty(results))
@@ -82,14 +86,14 @@ struct Verify: ParsableCommand {
     }
 
     /// On standard error where standard output is for a program.
-    private func show(_ remarks: [String]) throws(Problem) {
+    private func show(_ remarks: [String]) throws {
         for remark in remarks.map({ TerminalText.cleanLine($0) }) {
             if json || csv == "-" { Console.printError(remark) } else { try Console.print(remark) }
         }
     }
 
     /// `--csv *.submission` would name the first submission.
-    private func checkGradebookFile() throws(Problem) {
+    private func checkGradebookFile() throws {
         guard let csv, HandedInFile.isFile(csv) else { return }
         guard csv != classList, !files.contains(csv),
             !Submission.isSubmission(FileManager.default.contents(atPath: csv) ?? Data())
@@ -98,7 +102,7 @@ struct Verify: ParsableCommand {
         }
     }
 
-    private func write(_ text: String, to file: String) throws(Problem) {
+    private func write(_ text: String, to file: String) throws {
         if file == "-" { return try Console.write(text) }
         do {
             try OutputFile.write(text, to: file)

@@ -1,6 +1,8 @@
 import Foundation
 import LabEngine
+import LabLibrary
 import Synchronization
+import SystemIO
 
 /// Labs that are parsed once and shared by all learners, until one of their files changes.
 final class ParsedLabs: Sendable {
@@ -13,9 +15,9 @@ final class ParsedLabs: Sendable {
 
     private let known = Mutex<[Key: Parsed]>([:])
 
-    func lab(_ id: String, in folder: LabsFolder) throws(Problem) -> Parsed {
+    func lab(_ id: String, in folder: LabsFolder) throws(LibraryError) -> Parsed {
         let key = Key(id: id, folder: folder.diskPath)
-        if let lab = known.withLock({ $0[key] }), folder.isCarried || Self.isOnDisk(lab.texts) { return lab }
+        if let lab = known.withLock({ $0[key] }), folder.isBundled || Self.isOnDisk(lab.texts) { return lab }
         let texts = try folder.texts(ofLab: id)
         let lab = (try PlayableLab.edition(texts), texts)
         known.withLock { $0[key] = lab }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import LabServer
+import SystemIO
 
 /// The port at which a server answers.
 struct PortOption: ParsableArguments {

@@ -1,9 +1,12 @@
+import Authoring
 import Foundation
 import LabEngine
 import LabFormat
 import LabHosting
+import LabLibrary
 import LabServer
 import Synchronization
+import SystemIO
 
 /// Reads a lab's file whenever it is saved, then lints and tests it.
 final class PreviewFollower: Sendable {
@@ -49,8 +52,8 @@ final class PreviewFollower: Sendable {
             return number
         }
         let texts: LogicTexts
-        do throws(Problem) {
-            texts = try LabsFolder.texts(of: path)
+        do throws(LibraryError) {
+            texts = try LabSearchPath.current.texts(of: path)
         } catch {
             let mistake = Diagnostic(path: path, line: 1, column: 1, message: error.message, remedy: "", rule: "")
             feed.change { $0.note(mistakes: [mistake]) }

@@ -1,6 +1,8 @@
 import LabEngine
 import LabServer
+import LabTerminal
 import LabViews
+import SystemIO
 
 /// Answers words such as `:status`, typed in a browser.
 enum SiteLook {
@@ -16,7 +18,7 @@ enum SiteLook {
         case "wrong": return look("Wrong answers are played in shardlab preview.", hasFailed: true)
         default: break
         }
-        switch SessionView(session: session, surface: surface).lines(word, argument) {
+        switch SessionView(session: session, library: .current, surface: surface).lines(word, argument) {
         case .success(let lines): return SiteConfiguration.Look(lines: lines, hasFailed: false)
         case .failure(let problem): return look(problem.message, hasFailed: true)
         }

@@ -2,8 +2,10 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabHosting
+import LabLibrary
 import LabServer
 import Synchronization
+import SystemIO
 
 /// The labs and courses of `shardlab serve`: those that `shardlab run` plays, read again when their files change.
 final class SiteSupply: Sendable {
@@ -23,7 +25,7 @@ final class SiteSupply: Sendable {
 
     init(data: DataFolder) {
         self.data = data
-        folder = LabsFolder.nearest()
+        folder = LabSearchPath.current.nearest
         state = Mutex(State(files: FileWatch(Self.paths(folder))))
         // The first learner should not have to wait for it.
         _ = catalogue()
@@ -52,10 +54,10 @@ final class SiteSupply: Sendable {
     /// Only labs of the catalogue: a name never becomes a path.
     @Sendable
     func edition(_ id: String) throws(HostingError) -> (LabEdition, LogicTexts) {
-        guard let source = LabsFolder.shelf().first(where: { $0.ids().contains(id) }) else {
+        guard let source = LabSearchPath.current.folders.first(where: { $0.ids().contains(id) }) else {
             throw .noLab("There is no lab \"\(id)\".")
         }
-        do throws(Problem) {
+        do throws(LibraryError) {
             return try parsed.lab(id, in: source)
         } catch {
             throw .noLab(error.message)
@@ -66,14 +68,16 @@ final class SiteSupply: Sendable {
     @Sendable
     func refusal(_ key: AttemptKey) -> String? {
         guard !key.course.isEmpty else { return nil }
-        do throws(Problem) {
-            guard let course = try LabsFolder.course(played: key.course) else { return nil }
+        do {
+            guard let course = try LabSearchPath.current.course(played: key.course) else { return nil }
             let counts = key.mode.counts && key.practiceSeed == nil
-            try CourseGuide(course, learner: key.learner, data: data).checkMayPlay(
+            try CourseGuide(
+                course, learner: key.learner, library: .current, store: data.existingStore(), dataPath: data.path
+            ).checkMayPlay(
                 key.lab, mode: key.mode, counts: counts)
             return nil
         } catch {
-            return error.message
+            return "\(error)"
         }
     }
 }

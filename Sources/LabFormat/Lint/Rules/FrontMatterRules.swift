@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// The steps' minutes add up to the lab's.
 enum MinutesSum: LabRule {
@@ -36,7 +37,7 @@ enum SandboxKeys: LabRule {
         for parameter in linted.lab.sandbox where !known.contains(parameter.key) {
             let remedy =
                 nearest(parameter.key, in: known).map { "Did you mean `\($0)`?" }
-                ?? "It has \(Wording.list(known.map { "`\($0)`" }))"
+                ?? "It has \(listed(known.map { "`\($0)`" }))"
             linted.findings.report(
                 .unknownKey, at: parameter.position, "`sandbox` has no key `\(parameter.key)`", remedy)
         }

@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// `needs` names steps that come before.
 enum StepNeeds: LabRule {
@@ -14,7 +15,7 @@ enum StepNeeds: LabRule {
                     nearest(need.name, in: earlier).map { "Did you mean `\($0)`?" }
                     ?? (earlier.isEmpty
                         ? "Remove it: this is the first step"
-                        : "It may be \(Wording.list(earlier.map { "`\($0)`" }, "or"))")
+                        : "It may be \(listed(earlier.map { "`\($0)`" }, "or"))")
                 linted.findings.report(.stepNeeds, at: need.position, message, remedy)
             }
         }

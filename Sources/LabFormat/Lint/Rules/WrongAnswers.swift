@@ -1,4 +1,5 @@
 import ShellSyntax
+import Wording
 
 /// Each wrong answer names the checks that it fails, and each `check keep` has a wrong answer that breaks it.
 enum WrongAnswers: LabRule {
@@ -26,7 +27,7 @@ enum WrongAnswers: LabRule {
             if !titles.contains(title.name) {
                 let remedy =
                     nearest(title.name, in: titles).map { "Did you mean `\($0)`?" }
-                    ?? "The step's checks are \(Wording.list(titles.map { "`\($0)`" }))"
+                    ?? "The step's checks are \(listed(titles.map { "`\($0)`" }))"
                 findings.report(.wrongFails, at: title.position, "This step has no check `\(title.name)`", remedy)
             } else if !seen.insert(title.name).inserted {
                 findings.report(.wrongFails, at: title.position, "This check is named twice", "Remove one of the two")

@@ -1,0 +1,47 @@
+package import LabEngine
+import LabFormat
+package import LabLibrary
+import Wording
+
+/// A lab test's report as text: a line per failure with its place, how to play it, and a summary.
+package enum LabReportText {
+    package static func lines(_ report: LabReport, in library: LabSearchPath) -> [String] {
+        var shown: Set<[String]> = []
+        var lines: [String] = []
+        for result in report.failures {
+            let step = result.step.map { "\($0): " } ?? ""
+            let line =
+                "\(report.path):\(result.line): \(step)\(result.kind.name) \"\(result.subject)\" (\(result.learner)): "
+                + (result.failure ?? "")
+            // It may fail in several modes.
+            if lines.contains(line) { continue }
+            lines.append(line)
+            // The same failure of other learners is played in the same way.
+            guard shown.insert([result.kind.rawValue, result.step ?? "", result.subject]).inserted else { continue }
+            if let call = call(result, path: report.path, in: library) { lines.append("  Play it with: \(call)") }
+        }
+        let count = "\(report.results.count) proofs at \(counted(report.seeds, "seed"))"
+        let end =
+            report.passed
+            ? "\(report.lab): \(count) hold." : "\(report.lab): \(report.failures.count) of \(count) fail."
+        return lines + [end]
+    }
+
+    /// How to play the step as the learner for whom it fails; nil where that would show nothing.
+    private static func call(_ result: ProofResult, path: String, in library: LabSearchPath) -> String? {
+        guard let step = result.stepNumber, result.step != nil, let mode = Mode(rawValue: result.mode) else {
+            return nil
+        }
+        let isKnown =
+            library.nearest.ids().contains(result.lab)
+            && library.nearest.path(result.lab + ".md") == path
+        let call = RunCall(lab: isKnown ? result.lab : path, learner: result.learner, mode: mode, step: step).text
+        switch result.kind {
+        case .wrong: return "\(call), then :wrong \"\(result.subject)\""
+        case .untouched: return "\(call), then :check"
+        case .solution: return "\(call), then :solution run"
+        case .blanks, .output: return call
+        case .begins, .keep, .repeats, .asleep, .mutant: return nil
+        }
+    }
+}

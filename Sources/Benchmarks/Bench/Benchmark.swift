@@ -1,0 +1,33 @@
+package import LabLibrary
+
+/// A named measurement; running it takes seconds, never minutes.
+package struct Benchmark: Sendable {
+    package let name: String
+    package let run: @Sendable (LabSearchPath) throws -> [BenchResult]
+
+    init(name: String, run: @escaping @Sendable () throws -> BenchResult) {
+        self.name = name
+        self.run = { _ in [try run()] }
+    }
+
+    /// - Parameter figures: measures several figures in one run.
+    init(name: String, figures: @escaping @Sendable () throws -> [BenchResult]) {
+        self.name = name
+        run = { _ in try figures() }
+    }
+
+    /// - Parameter withLabs: measures something that reads labs.
+    init(name: String, withLabs: @escaping @Sendable (LabSearchPath) throws -> BenchResult) {
+        self.name = name
+        run = { [try withLabs($0)] }
+    }
+
+    /// In the order in which they are printed.
+    package static let all: [Benchmark] = [
+        .proof07, .proof07Billion, .kernel, .traffic, .mm1, .nodes32, .clusterReady, .version, .replayOverview,
+        .replaySetup, .replayExecute, .verify, .insert, .insertMajority, .find, .findMajority, .findScale, .fork,
+        .balancerRound,
+        .elasticDay, .swarm, .elasticSwarm,
+        .lint, .serve,
+    ]
+}

@@ -1,0 +1,58 @@
+import Foundation
+import LabFormat
+import LabLibrary
+import LabShell
+
+extension Benchmark {
+    /// All labs, repeated until they are 3 MB.
+    static let lint = Benchmark(name: "lint") { (labs: LabSearchPath) in
+        let library = try labs.nearest.library()
+        let files = texts(of: library, in: labs.nearest)
+        let once = files.reduce(0) { $0 + $1.bytes.count }
+        guard once > 0 else { throw BenchError("The folder labs has no labs to lint.") }
+        let rounds = 3_000_000 / once + 1
+        let linter = Linter(vocabulary: Shell.vocabulary, index: library.index)
+        let seconds = Stopwatch.seconds {
+            for _ in 0..<rounds {
+                for file in files { _ = linter.lab(bytes: file.bytes, path: file.path) }
+            }
+        }
+        let bytes = rounds * once
+        let peer = try cmark(files.map(\.bytes), rounds: rounds)
+        return .rate(
+            "lint", perSecond: Double(bytes) / seconds, unit: "B/s", wanted: 3_000_000,
+            conditions: Conditions.with(
+                "\(bytes) bytes: the \(files.count) labs of this project \(rounds) times"
+                    + (peer == nil ? "; cmark is not installed here, so no peer" : "")),
+            peers: peer.map { [.init(name: "cmark, the same bytes to HTML in one process", value: Double(bytes) / $0)] }
+                ?? [])
+    }
+
+    private static func texts(of library: Library, in folder: LabsFolder) -> [Library.File] {
+        library.labs.compactMap { parsed in
+            guard let lab = parsed.lab, let bytes = folder.bytes(lab.id + ".md") else { return nil }
+            return Library.File(path: lab.path, bytes: bytes)
+        }
+    }
+
+    /// Seconds that the cmark program takes; nil where there is none.
+    private static func cmark(_ texts: [[UInt8]], rounds: Int) throws -> Double? {
+        let folders = ProcessInfo.processInfo.environment["PATH", default: ""].split(separator: ":")
+        guard
+            let program = folders.map({ "\($0)/cmark" }).first(where: {
+                FileManager.default.isExecutableFile(atPath: $0)
+            })
+        else { return nil }
+        let file = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid()).md")
+        defer { try? FileManager.default.removeItem(at: file) }
+        try Data((0..<rounds).flatMap { _ in texts.joined() }).write(to: file)
+        return try Stopwatch.median(rounds: 3) {
+            let process = Process()
+            process.executableURL = URL(filePath: program)
+            process.arguments = [file.path]
+            process.standardOutput = FileHandle.nullDevice
+            try process.run()
+            process.waitUntilExit()
+        }
+    }
+}

@@ -1,0 +1,105 @@
+import Foundation
+import SystemIO
+
+/// A learner's browser: one connection, one request at a time.
+final class ServeClient {
+    struct Answer {
+        let status: Int
+        let head: String
+        let body: [UInt8]
+        let seconds: Double
+
+        /// The number by which the forms of a lab's page say what it shows.
+        var version: String? {
+            guard let mark = body.firstRange(of: Array("name=\"n\" value=\"".utf8)) else { return nil }
+            return String(decoding: body[mark.upperBound...].prefix { $0 != UInt8(ascii: "\"") }, as: UTF8.self)
+        }
+    }
+
+    private let port: Int
+    private let descriptor: Int32
+    private var cookie = ""
+    private var rest: [UInt8] = []
+
+    init(port: Int) throws(BenchError) {
+        self.port = port
+        descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
+        var address = sockaddr_in()
+        address.sin_family = sa_family_t(AF_INET)
+        address.sin_port = in_port_t(port).bigEndian
+        address.sin_addr.s_addr = inet_addr("127.0.0.1")
+        let status = withUnsafePointer(to: &address) { pointer in
+            pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) {
+                connect(descriptor, $0, socklen_t(MemoryLayout<sockaddr_in>.size))
+            }
+        }
+        guard status == 0 else { throw BenchError("The server of the bench takes no connection.", kind: .bug) }
+        var isOn: Int32 = 1
+        setsockopt(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, &isOn, socklen_t(MemoryLayout<Int32>.size))
+    }
+
+    deinit { close(descriptor) }
+
+    /// Joins, or comes back with the cookie of an earlier client.
+    func join(_ name: String) throws(BenchError) -> String {
+        let answer = try post("/name", [("name", name)])
+        guard let cookie = answer.head.firstMatch(of: /[Ss]et-[Cc]ookie: [^=]+=([^;]+)/) else {
+            throw BenchError("The server of the bench lets nobody join.", kind: .bug)
+        }
+        comeBack(String(cookie.1))
+        return String(cookie.1)
+    }
+
+    func comeBack(_ secret: String) { cookie = "shardlab-\(port)=\(secret)" }
+
+    func get(_ path: String) throws(BenchError) -> Answer { try send("GET \(path)", "") }
+
+    /// Sends a form as the pages' script does.
+    func post(_ path: String, _ fields: [(String, String)]) throws(BenchError) -> Answer {
+        let parts = fields.map { "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" }
+        return try send("POST \(path)", parts.joined(separator: "&"))
+    }
+
+    private func send(_ request: String, _ body: String) throws(BenchError) -> Answer {
+        let text =
+            "\(request) HTTP/1.1\r\nHost: 127.0.0.1:\(port)\r\nX-Fetched: 1\r\nCookie: \(cookie)\r\n"
+            + "Content-Length: \(body.utf8.count)\r\n\r\n\(body)"
+        let start = ContinuousClock.now
+        var sent = Array(text.utf8)[...]
+        while !sent.isEmpty {
+            let count = sent.withUnsafeBytes { write(descriptor, $0.baseAddress, $0.count) }
+            guard count > 0 else { throw Self.broken }
+            sent.removeFirst(count)
+        }
+        let head = try readHead()
+        let length = head.firstMatch(of: /[Cc]ontent-[Ll]ength: (\d+)/).flatMap { Int($0.1) } ?? 0
+        while rest.count < length { try readMore() }
+        let seconds = (ContinuousClock.now - start) / .seconds(1)
+        defer { rest.removeFirst(length) }
+        return Answer(
+            status: Int(head.dropFirst(9).prefix(3)) ?? 0, head: head, body: Array(rest.prefix(length)),
+            seconds: seconds)
+    }
+
+    private func readHead() throws(BenchError) -> String {
+        let end = Array("\r\n\r\n".utf8)
+        while true {
+            if let place = rest.firstRange(of: end) {
+                defer { rest.removeFirst(place.upperBound) }
+                return String(decoding: rest[..<place.lowerBound], as: UTF8.self)
+            }
+            try readMore()
+        }
+    }
+
+    private func readMore() throws(BenchError) {
+        var part = [UInt8](repeating: 0, count: 65_536)
+        let count = read(descriptor, &part, part.count)
+        guard count > 0 else { throw Self.broken }
+        rest += part.prefix(count)
+    }
+
+    private static var broken: BenchError {
+        BenchError("The server of the bench closes a connection.", kind: .bug)
+    }
+}

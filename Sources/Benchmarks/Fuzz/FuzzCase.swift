@@ -1,0 +1,151 @@
+import Foundation
+import LabEngine
+import LabFormat
+import LabLibrary
+import LabSandbox
+import LabShell
+import LabTerminal
+import Progress
+import SimKernel
+
+/// A seeded input of one kind. Any answer is right, as long as the program gives it, in bounded time and memory, and gives
+/// it again.
+struct FuzzCase {
+    enum Kind: String {
+        case script, lab, submission
+        case progressFile = "progress file"
+    }
+
+    let seed: UInt64
+    let kind: Kind
+    private let labs: [LogicTexts]
+
+    /// The work that a lab or a submission may cost, in units of a `WorkMeter`.
+    private static let workLimit = 4_000_000
+
+    init(seed: UInt64, labs: [LogicTexts]) {
+        self.seed = seed
+        self.labs = labs
+        kind =
+            switch seed % 8 {
+            case 0: .lab
+            case 1: .submission
+            case 2: .progressFile
+            default: .script
+            }
+    }
+
+    /// What was tried, and what is wrong, if anything is.
+    func run() throws -> (input: String, problem: String?) {
+        var input = FuzzInput(seed: seed)
+        switch kind {
+        case .script: return try runScript(&input)
+        case .lab: return runLab(&input)
+        case .submission: return try runSubmission(&input)
+        case .progressFile: return try openProgress(&input)
+        }
+    }
+
+    private func runScript(_ input: inout FuzzInput) throws -> (String, String?) {
+        let scripts = (0...input.count(to: 2)).map { _ in input.script() }
+        let text = scripts.joined(separator: "\n\n")
+        let first = Self.outcome(of: scripts, seed: seed)
+        guard seed % 64 == 3 else { return (text, nil) }
+        return (text, Self.outcome(of: scripts, seed: seed) == first ? nil : "The same input gives another result.")
+    }
+
+    private static func outcome(of scripts: [String], seed: UInt64) -> [String] {
+        let configuration = SandboxConfiguration(
+            shards: Int(seed % 4), replicas: seed % 3 == 0 ? 1 : 3, memoryLimitBytes: 128 << 20)
+        var sandbox = Sandbox(configuration, seed: seed)
+        var shell = Shell(database: "test")
+        let start = sandbox
+        let limits = ShellLimits(steps: 250_000, outputBytes: 1 << 18, objects: 500_000)
+        return scripts.map { script in
+            let result = shell.run(script, on: &sandbox, start: start, limits: limits)
+            return "\(result.text) \(result.error?.rendered(source: script) ?? "") \(sandbox.stateHash())"
+        }
+    }
+
+    private func runLab(_ input: inout FuzzInput) -> (String, String?) {
+        let words = [
+            "```", "{{", "}}", "${x}", "---", "&a", "*a", "shards: 99", "points=1e9", "\u{0}", "é", "## ", "- ",
+        ]
+        let text = input.mutated(input.one(of: labs).lab, words: words)
+        let path = "labs/fuzz/lab.md"
+        _ = Library([Library.File(path: path, bytes: Array(text.utf8))]).lint(vocabulary: Shell.vocabulary)
+        let parsed = parseLab(text: text, path: path)
+        guard let lab = parsed.lab, parsed.isPlayable else { return (text, nil) }
+        WorkMeter(limit: Self.workLimit).measure {
+            let identity = SessionIdentity(course: "", lab: lab.id, learner: "me", practiceSeed: seed)
+            guard var session = try? Session(lab, identity: identity, mode: lab.modes.first ?? .lab) else { return }
+            for typed in Self.inputs { _ = session.handle(typed, clock: 0) }
+        }
+        return (text, nil)
+    }
+
+    private static let inputs: [Input] = [
+        .runShown(1), .answer(1, "1"), .check, .hint, .reveal(1), .fill(1, "1"), .command("db.t.insertOne({})"),
+        .undo(1),
+        .solution(run: true), .check, .next, .runShown(1), .check,
+    ]
+
+    private func runSubmission(_ input: inout FuzzInput) throws -> (String, String?) {
+        let edition = try PlayableLab.edition(input.one(of: labs))
+        let identity = SessionIdentity(course: "", lab: edition.lab.id, learner: "me", practiceSeed: nil)
+        var result = ""
+        try WorkMeter(limit: Self.workLimit).measure { () -> Result<Void, any Error> in
+            Result {
+                var session = try Session(
+                    edition.lab, enhancements: edition.enhancements, identity: identity, mode: edition.lab.modes[0])
+                for typed in Self.inputs.prefix(input.count(to: 12)) { _ = session.handle(typed, clock: 0) }
+                let text = try Submission.text(of: session)
+                result = input.mutated(text, words: ["0", "-1", "9e99", "\\u0000", "null", "[]", "\"", "}\n{"])
+                _ = Grading(Array(result.utf8)) { _ in [GradingEdition(edition, source: "labs")] }
+                // Behind the digest, too.
+                let lines = session.journal.lines.compactMap { line in
+                    (try? JSONLine.encode(line)).flatMap { json in
+                        try? JSONLine.decode(
+                            JournalLine.self, from: input.mutated(json, words: ["0", "-1", "9", "1e18"]))
+                    }
+                }
+                _ = try? Replay.session(
+                    edition.lab, enhancements: edition.enhancements, header: session.journal.header, lines: lines)
+            }
+        }.get()
+        return (result, nil)
+    }
+
+    private func openProgress(_ input: inout FuzzInput) throws -> (String, String?) {
+        let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-fuzz-\(UUID().uuidString)")
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let edition = try PlayableLab.edition(labs[0])
+        let identity = SessionIdentity(course: "", lab: edition.lab.id, learner: "me", practiceSeed: nil)
+        func open() throws -> Attempt {
+            try Attempt(
+                edition, texts: labs[0], identity: identity, mode: edition.lab.modes[0],
+                store: try ProgressStore(folder: folder), clock: 1)
+        }
+        do {
+            var kept = KeptSession(try open())
+            for _ in 0..<10 { _ = try kept.handle(.hint) }
+        }
+        let file = folder.appending(path: ProgressStore.fileName)
+        var bytes = Array(try Data(contentsOf: file))
+        var changes: [String] = []
+        for _ in 0...input.count(to: 6) {
+            let place = input.count(to: UInt64(bytes.count - 1))
+            if input.chance(5) { bytes.removeSubrange(place...) }
+            guard place < bytes.count else { break }
+            bytes[place] = UInt8(truncatingIfNeeded: input.generator.next())
+            changes.append("\(place): \(bytes[place])")
+        }
+        try Data(bytes).write(to: file)
+        // Damage is refused with an error, or does no harm.
+        _ = try? ProgressStore(folder: folder).learners()
+        _ = try? ProgressStore(folder: folder).summaries()
+        _ = try? ProgressStore(folder: folder).export(learner: "me")
+        if var kept = (try? open()).map({ KeptSession($0) }) { _ = try? kept.handle(.hint) }
+        return (changes.joined(separator: ", "), nil)
+    }
+}

@@ -1,0 +1,178 @@
+import BSON
+import CloudPlatform
+import Grading
+package import LabEngine
+import LabFormat
+import LabSandbox
+import LabTerminal
+package import LabViews
+import ShardCluster
+import SimKernel
+
+/// Builds the report from the replay's facts, the sandbox at its end and the conditions.
+package struct EvidenceBuilder {
+    package let session: Session
+    package let evidence: EvidenceCollector
+    package let series: SeriesCollector
+    /// The edition of the lab that the work was replayed with.
+    package let edition: String
+    /// The digest in the submission's last line; nil for work that cannot be handed in as it is.
+    package let digest: String?
+
+    package init(
+        session: Session, evidence: EvidenceCollector, series: SeriesCollector, edition: String, digest: String?
+    ) {
+        self.session = session
+        self.evidence = evidence
+        self.series = series
+        self.edition = edition
+        self.digest = digest
+    }
+
+    /// Events that the page lists.
+    private static let eventLimit = 200
+
+    private typealias Fact = EvidenceReport.Fact
+
+    package func report() -> EvidenceReport {
+        let header = session.journal.header
+        var report = EvidenceReport(title: session.plan.replaced(session.plan.lab.title), learner: header.learner)
+        report.caveat = header.practice ? "Practice: the seed was chosen, so this work does not count." : nil
+        report.lead = lead
+        report.points = session.points
+        report.pointsOf = session.plan.points
+        report.counts = session.plan.mode.counts
+        report.facts = facts(header)
+        report.steps = evidence.steps
+        report.before = evidence.before
+        report.after = EvidenceReport.Scene(session.state.sandbox)
+        report.charts = series.shownCharts.map { EvidenceReport.Chart($0) }
+        report.metrics = series.metrics.filter { !$0.chart.isConstant }
+            .map { EvidenceReport.Chart($0.shown, note: $0.help) }
+        report.constants = series.metrics.filter(\.chart.isConstant)
+            .map { Fact("\($0.words.title) (\($0.words.unit))", Self.value(of: $0.shown)) }
+        let joined = joined
+        let result = ResultBuilder(
+            session: session, steps: evidence.steps, series: series, joined: joined, incidents: history.summary)
+        (report.result, report.resultTables) = (result.sentences, result.tables)
+        let events = self.events
+        let joins = joined.map { TimelinePicture.Event(time: $0.time, name: "Shard joined", text: $0.text) }
+        report.timeline = history.adding(joins + events, now: session.state.now.inSeconds)
+        report.marks = report.timeline?.marks(joined: joined, others: Self.marked) ?? []
+        report.events = Array(events.suffix(Self.eventLimit))
+        report.earlierEvents = max(events.count - Self.eventLimit, 0)
+        report.conditions = conditions
+        report.hashes = hashes(header)
+        report.files = [
+            Fact(
+                "series.csv",
+                "every series of this page, one row per sample; of more than \(SeriesFile.pointLimit), the lowest and highest"
+            ),
+            Fact("series.json", "the same for programs"),
+        ]
+        return report
+    }
+
+    /// The first paragraphs of the lab's introduction.
+    private var lead: [String] {
+        let prose = session.plan.lab.intro.compactMap { if case .prose(let prose) = $0 { prose.markdown } else { nil } }
+        let line = ProseLine(surface: .plain, substitute: session.plan.replaced)
+        return prose.flatMap(ProseBlock.blocks).compactMap { block in
+            if case .paragraph(let texts) = block { line.text(texts).replacing("`", with: "") } else { nil }
+        }.prefix(2).map { String($0) }
+    }
+
+    private func facts(_ header: JournalHeader) -> [Fact] {
+        let activity = Activity(session.journal.lines)
+        let help = HelpText.text(
+            hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions)
+        var facts = [Fact("Lab", header.lab), Fact("Edition of the lab", edition), Fact("Mode", header.mode)]
+        if !header.course.isEmpty { facts.append(Fact("Course", header.course)) }
+        if let attempt = header.attempt { facts.append(Fact("Attempt", "\(attempt)")) }
+        if let reached = activity.reached {
+            let doubt = activity.clockWentBack ? " (the learner's clock went back meanwhile)" : ""
+            facts.append(Fact("Points reached", DateFormatting.wall(reached) + doubt))
+        }
+        if let began = activity.began { facts.append(Fact("First input", DateFormatting.wall(began))) }
+        if let ended = activity.ended { facts.append(Fact("Last input", DateFormatting.wall(ended))) }
+        facts += [
+            Fact("Time worked", Figure.span(seconds: Double(activity.worked))),
+            Fact("Help taken", help.isEmpty ? "none" : help),
+            Fact("Inputs", "\(evidence.inputs)"),
+            Fact("Virtual time", Figure.clock(seconds: Int64(session.state.now.inSeconds))),
+        ]
+        return facts + (digest.map { [Fact("Digest of the submission", $0, isExact: true)] } ?? [])
+    }
+
+    private static func value(of data: ChartData) -> String {
+        data.lines.compactMap { line in
+            line.points.first.map { point in
+                (line.name.isEmpty ? "" : "\(line.name) ") + Figure.decimal(point.y)
+            }
+        }.joined(separator: ", ")
+    }
+
+    /// Elections, faults and migrations of the cluster.
+    private var history: TimelinePicture {
+        let sandbox = session.state.sandbox
+        return sandbox.platform.hasCluster ? TimelinePicture(sandbox.cluster) : TimelinePicture(lanes: [], now: 0)
+    }
+
+    /// Shards that were not there from the beginning; each event has the shard's name.
+    private var joined: [TimelinePicture.Event] {
+        let sandbox = session.state.sandbox
+        let shards = sandbox.platform.hasCluster ? sandbox.cluster.shardFacts : []
+        let first = shards.map(\.joinedAt).min() ?? 0
+        return shards.filter { $0.joinedAt > first }.map { shard in
+            .init(time: shard.joinedAt.inSeconds, name: shard.name, text: "\(shard.name) joined")
+        }
+    }
+
+    /// Events of the platform that charts mark: what changes how much there is of something, or who leads.
+    private static let marked = Set(
+        [
+            "NODE_ADDED", "NODE_REMOVED", "NODE_SCALED", "SCALING_COMPLETED", "DATABASE_SCALED", "DATABASE_PROMOTED",
+        ].map(ReaderWords.phrase))
+
+    /// The platform's events, oldest first; queried on a copy.
+    private var events: [TimelinePicture.Event] {
+        var sandbox = session.state.sandbox
+        let told = (try? sandbox.call("events.list", []))?.array ?? []
+        return told.compactMap { notice in
+            guard let fields = notice.document, let name = fields["event"]?.string, case .date(let ms)? = fields["ts"]
+            else { return nil }
+            let text = fields.filter { $0.key != "event" && $0.key != "ts" }
+                .map { "\($0.key) \(ValueText.of($0.value))" }.joined(separator: ", ")
+            return .init(time: VirtualDate.time(ms: ms).inSeconds, name: ReaderWords.phrase(name), text: text)
+        }
+    }
+
+    private var conditions: [Fact] {
+        let sandbox = session.state.sandbox.configuration
+        var facts = [
+            Fact("Engine", "shardlab \(Release.version)"),
+            Fact(
+                "Cluster at the beginning",
+                sandbox.shards == 0 ? "none" : "\(sandbox.shards) shards of \(sandbox.replicas) members"),
+        ]
+        if sandbox.shards > 0 { facts += [Fact("Tier", sandbox.tier), Fact("Region", sandbox.region)] }
+        let costs = Costs(session.plan.mode)
+        if session.plan.mode.counts {
+            facts.append(Fact("Price of help", "hint \(costs.hint), blank \(costs.reveal), solution half of the step"))
+        }
+        for variable in session.plan.variables { facts.append(Fact("Variable \(variable.name)", variable.value)) }
+        return facts
+    }
+
+    private func hashes(_ header: JournalHeader) -> [Fact] {
+        let behaviours = Journal.behaviours(header, session.journal.lines).map { "\($0)" }
+        return [
+            Fact("Seed", header.seed.description, isExact: true),
+            Fact("Behaviour of the engine", behaviours.joined(separator: ", then "), isExact: true),
+            Fact("Lab's logic", header.logic, isExact: true),
+            Fact("Lab's text", header.text, isExact: true),
+            Fact("State at the end", Hex64(session.stateHash()).description, isExact: true),
+            Fact("Trace of all events", Hex64(session.state.sandbox.traceHash).description, isExact: true),
+        ]
+    }
+}

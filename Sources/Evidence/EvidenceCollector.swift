@@ -1,0 +1,119 @@
+package import LabEngine
+import LabFormat
+package import LabViews
+import SimKernel
+
+/// Collects a report's facts during a replay: each step's verdicts, answers and inputs, and the sandbox at the beginning.
+package struct EvidenceCollector {
+    package private(set) var steps: [EvidenceReport.Step] = []
+    private(set) var before: EvidenceReport.Scene?
+    private(set) var inputs = 0
+    private var current = 0
+    /// The current step's predictions that are not graded yet: indices of the quiz and of its answer.
+    private var waiting: [(quiz: Int, answer: Int)] = []
+
+    /// The most inputs of a step, and the most characters of an input's output, that are shown.
+    static let inputLimit = 400
+    static let outputLimit = 4_000
+
+    package init() {}
+
+    package mutating func observe(_ session: Session, _ event: ReplayEvent) {
+        switch event {
+        case .begun:
+            before = EvidenceReport.Scene(session.state.sandbox)
+            steps = session.plan.steps.map { step in
+                var shown = EvidenceReport.Step(
+                    number: step.number, title: session.plan.replaced(step.title), of: step.points)
+                shown.quizzes = step.quizzes.map { .init(ask: $0.ask, isPrediction: $0.predict) }
+                return shown
+            }
+        case .done(let line, let effects):
+            inputs += 1
+            note(line, effects, session)
+            for effect in effects { note(effect, line.input, session) }
+            if session.stepNumber - 1 != current {
+                current = session.stepNumber - 1
+                waiting = []
+            }
+            for index in steps.indices {
+                steps[index].points = session.points(ofStep: index + 1).points
+                steps[index].hasPassed = session.hasPassed(step: index + 1)
+            }
+        }
+    }
+
+    private mutating func note(_ line: JournalLine, _ effects: [Effect], _ session: Session) {
+        guard steps[current].inputs.count < Self.inputLimit else {
+            steps[current].furtherInputs += 1
+            return
+        }
+        let told = InputText(input: line.input, effects: effects)
+        steps[current].inputs.append(
+            .init(
+                number: line.n, time: line.at.inSeconds, text: told.text, outcome: told.outcome,
+                output: told.output(most: Self.outputLimit), hasFailed: told.hasFailed))
+    }
+
+    private mutating func note(_ effect: Effect, _ input: Input, _ session: Session) {
+        switch effect {
+        case .verdicts(let verdicts): note(verdicts)
+        case .hint(let number, _, _, let cost): help("hint \(number)", cost)
+        case .revealed(let blank, _, let cost): help("blank \(blank) shown", cost)
+        case .solution: help("solution shown", 0)
+        case .answered(let quiz, let right, _):
+            if case .answer(_, let text) = input {
+                answer(text, to: quiz, right, session)
+            } else if steps[current].quizzes.indices.contains(quiz - 1) {
+                steps[current].quizzes[quiz - 1].answers.append(.init(text: "(by the solution)", isRight: right))
+            }
+        default: break
+        }
+    }
+
+    /// Keeps the check that passed, or the latest one before it.
+    private mutating func note(_ verdicts: [Verdict]) {
+        guard !steps[current].hasPassed else { return }
+        steps[current].parts = verdicts.map { verdict in
+            let reasons = verdict.reasons.flatMap { reason in
+                [([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: "; ")]
+                    + (reason.message.map { [$0] } ?? [])
+            }
+            return .init(
+                kind: verdict.part.rawValue, title: verdict.title, holds: verdict.holds, points: verdict.points,
+                of: verdict.of, reasons: reasons.filter { !$0.isEmpty })
+        }
+        gradePredictions(verdicts)
+    }
+
+    /// Settles predictions; the verdicts are in the order of the step's questions.
+    private mutating func gradePredictions(_ verdicts: [Verdict]) {
+        let settled = verdicts.filter { $0.part == .quiz }
+        waiting.removeAll { quiz, answer in
+            guard settled.indices.contains(quiz), settled[quiz].state != .waiting else { return false }
+            steps[current].quizzes[quiz].answers[answer].isRight = settled[quiz].holds
+            return true
+        }
+    }
+
+    private mutating func answer(_ text: String, to number: Int, _ right: Bool?, _ session: Session) {
+        let quiz = number - 1
+        guard steps[current].quizzes.indices.contains(quiz) else { return }
+        steps[current].quizzes[quiz].answers.append(
+            .init(text: Self.words(text, session.plan.steps[current].quizzes[quiz]), isRight: right))
+        if right == nil { waiting.append((quiz, steps[current].quizzes[quiz].answers.count - 1)) }
+    }
+
+    /// The texts of the chosen options, or the value as entered.
+    private static func words(_ text: String, _ quiz: QuizPlan) -> String {
+        guard case .options(let options) = quiz.response else { return text }
+        let numbers = text.split { $0 == "," || $0 == " " }.compactMap { Int($0) }
+        let chosen = numbers.filter { options.indices.contains($0 - 1) }.map { options[$0 - 1].text }
+        return chosen.isEmpty ? text : chosen.joined(separator: "; ")
+    }
+
+    private mutating func help(_ text: String, _ cost: Int) {
+        let words = cost == 0 ? text : "\(text) (\(cost == 1 ? "1 point" : "\(cost) points"))"
+        if !steps[current].help.contains(words) { steps[current].help.append(words) }
+    }
+}

@@ -1,0 +1,65 @@
+import LabEngine
+import LabShell
+import LabViews
+import Wording
+
+/// An input as it was typed, and its outcome.
+struct InputText {
+    let input: Input
+    let effects: [Effect]
+
+    /// What was typed; for a command's number, also the command.
+    var text: String {
+        var lines = [input.line()]
+        switch input {
+        case .runShown, .solution: lines += effects.compactMap { if case .echo(let text) = $0 { text } else { nil } }
+        default: break
+        }
+        return lines.joined(separator: "\n")
+    }
+
+    /// The session's answer in one line.
+    var outcome: String {
+        effects.compactMap { effect in
+            switch effect {
+            case .failed(let text), .refused(let text): text
+            case .verdicts(let verdicts): "\(verdicts.count { $0.holds }) of \(verdicts.count) parts hold."
+            case .points(let points): "\(points.points) of \(counted(points.of, "point"))."
+            case .hint(let number, let count, _, _): "Hint \(number) of \(count) is shown."
+            case .solution: "The solution is shown."
+            case .filled(let blank, _, _): "Blank \(blank) is filled."
+            case .revealed(let blank, _, _): "Blank \(blank) is shown."
+            case .answered(_, let right, _): right.map { $0 ? "Right." : "Not right." } ?? "Noted."
+            case .broken(let title, _): "\"\(title)\" is no longer kept."
+            case .undone(let inputs): inputs.count == 1 ? "An input is undone." : "\(inputs.count) inputs are undone."
+            case .passed(let step, _): "Step \(step) passed."
+            case .entered(let step): "Step \(step) begins."
+            case .finished: "The lab is done."
+            case .output, .error, .echo: nil
+            }
+        }.joined(separator: " ")
+    }
+
+    /// What the shell printed, cut after `most` characters.
+    func output(most: Int) -> String {
+        let texts = effects.compactMap { effect -> String? in
+            switch effect {
+            case .output(let text, _): text
+            case .error(let error, let source): error.rendered(source: source)
+            default: nil
+            }
+        }
+        var text = texts.joined(separator: "\n")
+        while text.last?.isNewline == true { text.removeLast() }
+        return text.count > most ? text.prefix(most) + "\n(cut)" : text
+    }
+
+    var hasFailed: Bool {
+        effects.contains { effect in
+            switch effect {
+            case .error, .failed, .refused, .broken: true
+            default: false
+            }
+        }
+    }
+}

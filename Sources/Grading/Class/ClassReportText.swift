@@ -1,0 +1,105 @@
+package import LabViews
+import Wording
+
+/// The report on a class for people: an overview first, then who needs help, then everybody.
+package struct ClassReportText {
+    let report: ClassReport
+    let surface: Surface
+
+    package init(report: ClassReport, surface: Surface) {
+        self.report = report
+        self.surface = surface
+    }
+
+    private static let longestList = 10
+
+    package var lines: [String] {
+        let sections = [
+            ("", labs), ("Checks that fail for most learners", checks), ("Stuck", stuck), ("Everybody", everybody),
+        ]
+        var lines = [overview]
+        for (title, table) in sections where !table.rows.isEmpty {
+            lines.append("")
+            if !title.isEmpty { lines.append(surface.paint(title, .bold)) }
+            lines += table.lines(on: surface)
+        }
+        if !report.equalInputs.isEmpty { lines.append("") }
+        return lines + report.equalInputs.map { TerminalText.cleanLine($0.line) }
+    }
+
+    private var overview: String {
+        let stuck = Set(report.work.filter { !$0.stuck.isEmpty }.map(\.learner)).count
+        let parts = [
+            counted(report.learners, "learner"), counted(report.labs.count, "lab"), "\(stuck) stuck",
+            report.refused > 0 ? "\(counted(report.refused, "file")) refused (shardlab verify says why)" : nil,
+        ]
+        return parts.compactMap(\.self).joined(separator: ", ") + "."
+    }
+
+    private var labs: TextTable {
+        var table = TextTable([
+            .init("lab", isWhole: true), .init("learners", isNumeric: true), .init("done", isNumeric: true),
+            .init("median points", isNumeric: true), .init("median time", isNumeric: true),
+            .init("took help", isNumeric: true),
+        ])
+        for lab in report.labs {
+            table.append([
+                lab.lab, "\(lab.learners)", "\(lab.done)", "\(lab.points) of \(lab.of)", Self.span(lab.workedSeconds),
+                "\(lab.tookHelp)",
+            ])
+        }
+        return table
+    }
+
+    private var checks: TextTable {
+        var table = TextTable([
+            .init("lab", isWhole: true), .init("step", isNumeric: true), .init("check"),
+            .init("learners", isNumeric: true), .init("still fails", isNumeric: true),
+        ])
+        for check in report.checks.prefix(Self.longestList) {
+            table.append([check.lab, "\(check.step)", check.check, "\(check.learners)", "\(check.unsolved)"])
+        }
+        return table
+    }
+
+    private var stuck: TextTable {
+        var table = TextTable([
+            .init("learner"), .init("lab", isWhole: true), .init("step", isNumeric: true), .init("check"),
+            .init("failed", isNumeric: true),
+        ])
+        for work in report.work {
+            for stuck in work.stuck {
+                table.append([work.learner, work.lab, "\(stuck.step)", stuck.check, "\(stuck.times) times"])
+            }
+        }
+        return table
+    }
+
+    private var everybody: TextTable {
+        var table = TextTable([
+            .init("learner"), .init("lab", isWhole: true), .init("steps", isNumeric: true),
+            .init("points", isNumeric: true), .init("time", isNumeric: true), .init("help taken"),
+        ])
+        for work in report.work {
+            table.append([
+                work.learner, work.lab, "\(work.passed) of \(work.steps)", "\(work.points) of \(work.of)",
+                Self.span(work.workedSeconds),
+                HelpText.text(hints: work.hints, revealedBlanks: work.revealedBlanks, solutions: work.solutions),
+            ])
+        }
+        return table
+    }
+
+    private static func span(_ seconds: Int64) -> String {
+        seconds == 0 ? "" : Figure.span(seconds: Double(seconds))
+    }
+}
+
+/// The help that a learner took, in words.
+package enum HelpText {
+    /// Empty without any.
+    package static func text(hints: Int, revealedBlanks: Int, solutions: Int) -> String {
+        [(hints, "hint"), (revealedBlanks, "revealed blank"), (solutions, "solution")].filter { $0.0 > 0 }
+            .map { counted($0, $1) }.joined(separator: ", ")
+    }
+}

@@ -1,0 +1,76 @@
+import LabEngine
+
+/// Submissions of one lab that hold the same inputs in the same order.
+package struct EqualWork: Encodable {
+    /// Commands of their own that two learners do not type by chance in the same order.
+    private static let fewestOwnCommands = 3
+    private static let fewestInputs = 6
+    /// Inputs that a class may give in the same seconds, because somebody says so.
+    private static let fewestTimedInputs = 3
+
+    package let lab: String
+    /// The inputs also arrived at the same times, as in copies of one file.
+    let sameTimes: Bool
+    package let inputs: Int
+    package let files: [File]
+
+    package struct File: Encodable {
+        package let file: String
+        package let learner: String
+    }
+
+    /// In the order of the files. Inputs that only repeat what the lab shows say nothing, unless their times are equal, too.
+    package static func find(in results: [VerifiedFile]) -> [EqualWork] {
+        var groups: [String: [VerifiedFile]] = [:]
+        var order: [String] = []
+        for result in results where result.verification.accepted && result.verification.inputs ?? 0 > 0 {
+            let key = "\(result.verification.lab ?? "") \(result.verification.activity?.inputsHash ?? "")"
+            if groups[key] == nil { order.append(key) }
+            groups[key, default: []].append(result)
+        }
+        return order.flatMap { equal(groups[$0] ?? []) }
+    }
+
+    /// `results` have equal inputs.
+    private static func equal(_ results: [VerifiedFile]) -> [EqualWork] {
+        guard results.count > 1, let first = results.first?.verification, let activity = first.activity else {
+            return []
+        }
+        let inputs = first.inputs ?? 0
+        var byTimes: [[VerifiedFile]] = []
+        for result in results {
+            let hash = result.verification.activity?.timedInputsHash
+            if let place = byTimes.firstIndex(where: { $0[0].verification.activity?.timedInputsHash == hash }) {
+                byTimes[place].append(result)
+            } else {
+                byTimes.append([result])
+            }
+        }
+        let learners = { (files: [VerifiedFile]) in Set(files.map { $0.verification.learner ?? "" }).count }
+        let copies = byTimes.filter { files in
+            files.count > 1 && activity.began != nil && (inputs >= fewestTimedInputs || learners(files) == 1)
+        }
+        var found = copies.map { EqualWork($0, sameTimes: true) }
+        if byTimes.count > 1, learners(results) > 1, inputs >= fewestInputs,
+            activity.ownCommands >= fewestOwnCommands
+        {
+            found.append(EqualWork(results, sameTimes: false))
+        }
+        return found
+    }
+
+    private init(_ results: [VerifiedFile], sameTimes: Bool) {
+        lab = results[0].verification.lab ?? ""
+        self.sameTimes = sameTimes
+        inputs = results[0].verification.inputs ?? 0
+        files = results.map { File(file: $0.file, learner: $0.verification.learner ?? "") }
+    }
+
+    package var line: String {
+        let names = files.map { "\($0.file) (\($0.learner))" }.joined(separator: ", ")
+        let what = inputs == 1 ? "The same input" : "The same \(inputs) inputs"
+        return sameTimes
+            ? "\(what) at the same times, as in copies of one file: \(names)."
+            : "\(what) in the same order, at other times: \(names)."
+    }
+}

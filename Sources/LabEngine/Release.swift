@@ -1,0 +1,4 @@
+/// The version of this program.
+package enum Release {
+    package static let version = "0.3.0"
+}

@@ -1,0 +1,28 @@
+import LabFormat
+
+/// A course for `shardlab list`.
+package struct CourseEntry: Encodable {
+    package var id: String
+    package var title: String?
+    package var labs: [String]?
+    package var minutes: Int?
+    package var points: Int?
+    package var modes: [String]?
+    /// Why it cannot be played.
+    package var problem: String?
+
+    package init(_ id: String, in library: LabSearchPath) {
+        self.id = id
+        do throws(LibraryError) {
+            guard let course = try library.nearest.course(id) else { return }
+            let found = library.labs(of: course)
+            title = course.title
+            labs = course.labs.map(\.lab.name)
+            minutes = found.reduce(0) { $0 + $1.minutes }
+            points = found.reduce(0) { $0 + $1.points }
+            modes = course.modes.map(\.rawValue)
+        } catch {
+            problem = error.message
+        }
+    }
+}

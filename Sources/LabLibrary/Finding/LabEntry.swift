@@ -1,0 +1,34 @@
+import LabEngine
+import LabFormat
+
+/// A lab for `shardlab list`.
+package struct LabEntry: Encodable {
+    package var id: String
+    package var title: String?
+    package var difficulty: String?
+    package var minutes: Int?
+    package var points: Int?
+    package var steps: Int?
+    package var modes: [String]?
+    /// The same for all copies of the lab that decide points in the same way.
+    package var edition: String?
+    /// Why it cannot be played.
+    package var problem: String?
+
+    package init(_ id: String, in folder: LabsFolder) {
+        self.id = id
+        do throws(LibraryError) {
+            let found = try PlayableLab.edition(folder.texts(ofLab: id))
+            let lab = found.lab
+            edition = found.name
+            title = lab.withoutValues(lab.title)
+            difficulty = lab.difficulty.rawValue
+            minutes = lab.minutes
+            points = lab.points
+            steps = lab.steps.count
+            modes = lab.modes.map(\.rawValue)
+        } catch {
+            problem = error.message
+        }
+    }
+}

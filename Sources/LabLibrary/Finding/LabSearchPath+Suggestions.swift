@@ -1,0 +1,28 @@
+import LabFormat
+import ShellSyntax
+import Wording
+
+extension LabSearchPath {
+    /// For a name that is no lab's: the labs that may be meant, or the course that has this name.
+    func unknownLab(_ name: String) -> LibraryError {
+        let ids = folders.flatMap { $0.ids() }.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
+        let meant = Self.meant(by: name, ids)
+        let hint =
+            folders.contains { $0.courseNames().contains(name) }
+            ? "It is a course: use --course \(name). "
+            : meant.isEmpty ? "" : "Did you mean \(listed(meant, "or"))? "
+        return LibraryError("There is no lab \"\(name)\". \(hint)shardlab list shows what there is.")
+    }
+
+    /// Labs of this name in any topic, else the nearest name, else the labs of the topic.
+    private static func meant(by name: String, _ ids: [String]) -> [String] {
+        let same = ids.filter { $0.hasSuffix("/\(name)") }
+        if !same.isEmpty { return same }
+        if let near = ShellSyntax.nearest(name, in: ids) { return [near] }
+        let names = ids.map { String($0.drop { $0 != "/" }.dropFirst()) }
+        if !name.contains("/"), let near = ShellSyntax.nearest(name, in: names) {
+            return ids.filter { $0.hasSuffix("/\(near)") }
+        }
+        return ids.filter { $0.hasPrefix("\(name)/") }
+    }
+}

@@ -1,0 +1,32 @@
+package import LabEngine
+import LabFormat
+import Progress
+
+/// Parses a lab that is to be played; an error in it ends the command.
+package enum PlayableLab {
+    package static func edition(_ texts: LogicTexts) throws(LibraryError) -> LabEdition {
+        let parsed = parseLab(text: texts.lab, path: texts.path)
+        guard let lab = parsed.lab, parsed.isPlayable else {
+            throw problem(texts.path, parsed.diagnostics)
+        }
+        var enhancements: [Enhancement] = []
+        for text in texts.enhancements {
+            let parsed = parseEnhancements(bytes: Array(text.text.utf8), path: text.path)
+            guard let file = parsed.file else { throw problem(text.path, parsed.diagnostics) }
+            enhancements += file.enhancements
+        }
+        return LabEdition(lab: lab, enhancements: enhancements)
+    }
+
+    private static func problem(_ path: String, _ diagnostics: [Diagnostic]) -> LibraryError {
+        let errors = diagnostics.filter { $0.severity == .error }
+        let first = errors.first.map { "\($0.rendered) " } ?? ""
+        let more =
+            switch errors.count {
+            case 0, 1: ""
+            case 2: "There is one more mistake. "
+            default: "There are \(errors.count - 1) more mistakes. "
+            }
+        return LibraryError("\(first)\(more)Run shardlab lint \(path).")
+    }
+}

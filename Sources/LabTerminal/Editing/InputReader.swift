@@ -1,0 +1,96 @@
+import LabEngine
+import ShellSyntax
+import SystemIO
+
+/// The result of reading an input of one or more lines.
+enum WholeInput: Equatable {
+    /// `isAsTyped` is false if a copied prompt was taken off, so that columns differ from those on the screen.
+    case text(String, isAsTyped: Bool)
+    /// Control-C: what was typed is dropped.
+    case interrupted
+    case end
+}
+
+/// Joins lines into whole inputs: while one breaks off, as in an open bracket, or the next line can only continue it.
+struct InputReader {
+    private let source: any LineSource
+
+    /// The most bytes of an input; beyond it, an open one no longer continues.
+    private static let mostBytes = 1 << 20
+
+    init(_ source: any LineSource) {
+        self.source = source
+    }
+
+    /// The next whole input, without a prompt that was copied along. At the end of the source, an unfinished input is
+    /// returned as it is.
+    func next(prompt: String, isVariable: (String) -> Bool) throws -> WholeInput {
+        var input = TypedInput()
+        while true {
+            switch try source.next(prompt: input.isEmpty ? prompt : Self.continuation(under: prompt)) {
+            case .interrupted: return .interrupted
+            case .end: return input.isEmpty ? .end : .text(input.text, isAsTyped: !input.hadPrompt)
+            case .text(let line):
+                if !input.isEmpty, try isLost(line, in: input) { continue }
+                input.append(line, isVariable: isVariable)
+                if input.text.utf8.count < Self.mostBytes,
+                    input.isOpen || (input.isCommand && source.upcoming() == .continuation)
+                {
+                    continue
+                }
+                if !input.text.allSatisfy(\.isWhitespace), !Self.runsShown(input.text) { source.remember(input.text) }
+                return .text(input.text, isAsTyped: !input.hadPrompt)
+            }
+        }
+    }
+
+    /// Whether a line is `:3`: the learner gets back the command that it runs.
+    static func runsShown(_ line: String) -> Bool {
+        if case .input(.runShown) = TypedLine(line) { true } else { false }
+    }
+
+    /// Keeps an input for later runs.
+    func remember(_ input: String) { source.remember(input) }
+
+    /// Tells a learner who wants to leave an open input how; true if the line is not part of the input.
+    private func isLost(_ line: String, in input: TypedInput) throws -> Bool {
+        guard source.isTyped, source.upcoming() == .nothing else { return false }
+        let isWord = TypedLine.isWord(line)
+        guard isWord || line.allSatisfy(\.isWhitespace) else { return false }
+        try Console.print("The input is still open. Ctrl-C drops it.")
+        return isWord
+    }
+
+    /// Dots, aligned with the end of the prompt.
+    private static func continuation(under prompt: String) -> String {
+        String(repeating: " ", count: max(prompt.count - 4, 0)) + "... "
+    }
+}
+
+/// The lines of an input so far.
+private struct TypedInput {
+    private(set) var text = ""
+    private(set) var isEmpty = true
+    private(set) var isOpen = false
+    private var brackets = OpenInput()
+    private(set) var hadPrompt = false
+
+    /// A command of the shell; a session's own, such as `:fill 2 {`, ends with its line.
+    var isCommand: Bool { text.first { !$0.isWhitespace }.map { $0 != ":" } ?? false }
+
+    /// Adds a line, or several that history gave back as one.
+    mutating func append(_ typed: String, isVariable: (String) -> Bool) {
+        var line = typed
+        if isEmpty, let command = CopiedPrompt.removed(from: typed, isVariable: isVariable) {
+            line = command
+            hadPrompt = true
+        } else if hadPrompt {
+            line = CopiedPrompt.dotsRemoved(from: typed)
+        }
+        if !isEmpty { text += "\n" }
+        text += line
+        isEmpty = false
+        guard isCommand else { return }
+        for part in line.split(separator: "\n", omittingEmptySubsequences: false) { isOpen = brackets.append(part) }
+    }
+}

@@ -1,0 +1,30 @@
+import Foundation
+import SystemIO
+
+/// Reads lines without editing or cursor movement, for screen readers and terminals that libedit does not support.
+final class PlainPrompt: LineSource {
+    private let bytes = ArrivingBytes(STDIN_FILENO)
+
+    var isTyped: Bool { true }
+
+    func next(prompt: String) throws -> InputLine {
+        try Console.write(prompt)
+        let signals = SignalWatch()
+        defer { signals.end() }
+        let line = try bytes.line {
+            if signals.wasInterrupted { return false }
+            if signals.takeResumed() { try Console.write(prompt) }
+            return true
+        }
+        guard let line else {
+            guard signals.wasInterrupted else { return .end }
+            try Console.write("\n")
+            return .interrupted
+        }
+        return .text(String(decoding: line, as: UTF8.self))
+    }
+
+    func upcoming() -> UpcomingLine { UpcomingLine(bytes.arrived(within: UpcomingLine.pasteGapMs)) }
+
+    func remember(_ input: String) {}
+}

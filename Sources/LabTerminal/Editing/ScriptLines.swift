@@ -1,0 +1,83 @@
+import Foundation
+import SystemIO
+
+/// Lines of a file, or of standard input or a pipe as they arrive.
+final class ScriptLines: LineSource {
+    private enum Source {
+        case text([String], next: Int)
+        case arriving(ArrivingBytes, name: String)
+    }
+
+    private var source: Source
+    private var number = 0
+
+    var isTyped: Bool { false }
+
+    /// A file's text as a whole.
+    init(text: String) {
+        // Not by characters: CR and LF are one.
+        var lines = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map { String(Substring($0)) }
+        if lines.last?.isEmpty == true { lines.removeLast() }
+        source = .text(lines, next: 0)
+    }
+
+    /// Standard input, a line at a time.
+    init() {
+        source = .arriving(ArrivingBytes(STDIN_FILENO), name: "Standard input")
+    }
+
+    /// `-` is standard input. A pipe, such as `<(...)`, is read as it arrives.
+    convenience init(path: String) throws(Problem) {
+        if path == "-" {
+            self.init()
+            return
+        }
+        let file = open(path, O_RDONLY | O_CLOEXEC)
+        guard file >= 0, let facts = FileFacts(descriptor: file), facts.kind != .folder else {
+            if file >= 0 { close(file) }
+            throw Problem("\(path) cannot be read. Give a script's path, or - for standard input.")
+        }
+        let bytes = ArrivingBytes(file)
+        guard facts.kind == .file else {
+            self.init()
+            source = .arriving(bytes, name: path)
+            return
+        }
+        defer { close(file) }
+        guard let text = String(validating: bytes.rest(), as: UTF8.self) else {
+            throw Problem("\(path) is not UTF-8. Save it as UTF-8.")
+        }
+        self.init(text: text)
+    }
+
+    func next(prompt: String) throws -> InputLine {
+        guard var line = try read() else { return .end }
+        if line.hasSuffix("\r") { line.removeLast() }
+        return .text(line)
+    }
+
+    private func read() throws -> String? {
+        switch source {
+        case .text(let lines, let next):
+            guard next < lines.count else { return nil }
+            source = .text(lines, next: next + 1)
+            return lines[next]
+        case .arriving(let bytes, let name):
+            guard let line = try bytes.line() else { return nil }
+            number += 1
+            guard let text = String(validating: line, as: UTF8.self) else {
+                throw Problem("\(name) is not UTF-8 in line \(number). Write it as UTF-8; what came before is kept.")
+            }
+            return text
+        }
+    }
+
+    func upcoming() -> UpcomingLine {
+        switch source {
+        case .text(let lines, let next): UpcomingLine(lines[next...])
+        case .arriving(let bytes, _): UpcomingLine(bytes.arrived(within: 0))
+        }
+    }
+
+    func remember(_ input: String) {}
+}

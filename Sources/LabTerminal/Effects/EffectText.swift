@@ -1,0 +1,121 @@
+import LabEngine
+import LabFormat
+import LabShell
+import LabViews
+import Wording
+
+/// The effects of an input, as lines for the learner.
+struct EffectText {
+    let surface: Surface
+    let plan: LabPlan
+
+    private var prose: ProseView { ProseView(surface: surface, substitute: plan.replaced) }
+
+    /// The prefix of an echoed command.
+    private static let echoMark = "> "
+
+    /// `promptWidth` is the width of the prompt, if the learner's line, `command`, is the last on the screen.
+    func lines(_ effects: [Effect], command: String = "", promptWidth: Int?) -> [String] {
+        var width = promptWidth
+        var command = command
+        var lines: [String] = []
+        for effect in effects {
+            switch effect {
+            case .error(let error, let source): lines += self.error(error, in: source, promptWidth: width)
+            case .echo(let text):
+                let shown = self.lines(effect)
+                lines += shown
+                width = shown.count == 1 ? Self.echoMark.count : nil
+                command = text
+            case .output(let text, let brief) where brief.isEmpty && HelpLines.areShown(by: command):
+                lines += HelpLines.broken(rows(text), on: surface)
+                width = nil
+            default:
+                let shown = self.lines(effect)
+                lines += shown
+                if !shown.isEmpty { width = nil }
+            }
+        }
+        return lines
+    }
+
+    /// The page of an entered step is drawn separately, from the session.
+    private func lines(_ effect: Effect) -> [String] {
+        switch effect {
+        case .output(let text, let brief):
+            brief.isEmpty ? rows(text) : brief.flatMap { BriefText(surface: surface).lines($0) }
+        case .error(let error, let source): self.error(error, in: source, promptWidth: nil)
+        case .failed(let text): surface.sentence(TerminalText.clean(text)).map { surface.paint($0, .red) }
+        case .refused(let text): TextWrapping.wrap(TerminalText.clean(text), width: surface.width)
+        case .echo(let text):
+            surface.command(TerminalText.clean(text), indent: Self.echoMark.count).enumerated()
+                .map { surface.paint(($0 == 0 ? Self.echoMark : "  ") + $1, .dim) }
+        case .verdicts(let verdicts): VerdictText(surface: surface).lines(verdicts)
+        case .points(let points): plan.mode.counts ? [Self.sentence(points)] : []
+        case .hint(let number, let count, let text, let cost): hint(number, count, text, cost)
+        case .solution(let solutions): solutions.flatMap(solution)
+        case .filled(let blank, _, let file): ["Blank \(blank) is filled.\(file.map { " \($0) is in place." } ?? "")"]
+        case .revealed(let blank, let answer, let cost):
+            ["Blank \(blank): \(TerminalText.cleanLine(answer))\(Self.price(cost))"]
+        case .answered(_, let right, let why): answered(right, why)
+        case .broken(let title, let reasons): broken(title, reasons)
+        case .undone(let inputs): inputs.flatMap { rows("Undone: \($0)") }
+        case .passed(let step, let words): passed(step, words)
+        case .entered: []
+        case .finished(let points, let of): finished(points, of)
+        }
+    }
+
+    private func error(_ error: ShellError, in source: String, promptWidth: Int?) -> [String] {
+        ErrorText(surface: surface).rows(error, in: source, promptWidth: promptWidth).map { surface.paint($0, .red) }
+    }
+
+    private func rows(_ text: String) -> [String] { ErrorText.rows(text) }
+
+    static func sentence(_ points: StepPoints) -> String {
+        "\(points.points) of \(counted(points.of, "point")) in this step, \(points.total) of \(points.totalOf) in the lab."
+    }
+
+    private static func price(_ cost: Int) -> String {
+        cost == 0 ? "" : " (costs \(counted(cost, "point")))"
+    }
+
+    private func hint(_ number: Int, _ count: Int, _ text: String, _ cost: Int) -> [String] {
+        [surface.paint("Hint \(number) of \(count)\(Self.price(cost)):", .yellow)] + prose.lines(text)
+    }
+
+    private func solution(_ solution: NamedSolution) -> [String] {
+        let name = solution.name.isEmpty ? "Solution:" : "Solution \"\(TerminalText.cleanLine(solution.name))\":"
+        return [surface.paint(name, .yellow)] + prose.commands(solution.text)
+    }
+
+    private func answered(_ right: Bool?, _ why: [String]) -> [String] {
+        let verdict =
+            switch right {
+            case true?: surface.paint("Right.", .boldGreen)
+            case false?: surface.paint("Not right.", .boldRed)
+            case nil: "Noted: the next :check will show."
+            }
+        return [verdict] + why.flatMap { prose.lines($0) }
+    }
+
+    private func broken(_ title: String, _ reasons: [Reason]) -> [String] {
+        let verdict = Verdict(.keep, title, .fails, points: 0, of: 0, reasons: reasons)
+        return [surface.paint("No longer kept:", .boldRed)] + VerdictText(surface: surface).lines([verdict])
+            + ["    :undo takes the last input back."]
+    }
+
+    private func passed(_ step: Int, _ words: [String]) -> [String] {
+        let isLast = step == plan.steps.count || plan.mode == .demo
+        return [surface.paint("Step passed.", .boldGreen)] + words.flatMap { prose.lines($0) }
+            + (isLast ? [] : [":next continues."])
+    }
+
+    private func finished(_ points: Int, _ of: Int) -> [String] {
+        [
+            surface.paint(
+                plan.mode.counts ? "The lab is done: \(points) of \(counted(of, "point"))." : "The lab is done.",
+                .boldGreen)
+        ]
+    }
+}

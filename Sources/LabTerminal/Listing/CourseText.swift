@@ -1,0 +1,86 @@
+package import LabFormat
+package import LabLibrary
+package import LabViews
+import Wording
+
+/// A course for `shardlab show`.
+package struct CourseText {
+    package let course: Course
+    /// The labs that can be read, in the course's order.
+    package let labs: [Lab]
+
+    package init(course: Course, labs: [Lab]) {
+        self.course = course
+        self.labs = labs
+    }
+
+    package var lines: [String] {
+        let minutes = labs.reduce(0) { $0 + $1.minutes }
+        let points = labs.reduce(0) { $0 + $1.points }
+        var lines = [
+            "\(course.title) (course \(course.id))",
+            "\(counted(course.labs.count, "lab")), \(minutes) min, \(counted(points, "point")), modes: \(course.modes.map(\.rawValue).joined(separator: ", "))",
+        ]
+        if !course.audience.isEmpty { lines.append("For: \(course.audience)") }
+        if !course.story.isEmpty { lines += ["", course.story] }
+        lines += prose
+        lines += ["", "Labs:"]
+        for (index, entry) in course.labs.enumerated() {
+            let about =
+                labs.first { $0.id == entry.lab.name }.map { ": \($0.withoutValues($0.title)) (\($0.minutes) min)" }
+                ?? ""
+            let needs = entry.requires.isEmpty ? "" : ", after \(entry.requires.map(\.name).joined(separator: ", "))"
+            lines.append("  \(index + 1). \(entry.lab.name)\(about)\(needs)")
+        }
+        if !course.resources.isEmpty {
+            lines += ["", "To read:"]
+            lines += course.resources.flatMap { ["  \($0.title): \($0.url)", "    \($0.reason)"] }
+        }
+        if !course.questions.isEmpty {
+            lines += ["", "Questions, with model answers:"]
+            for (index, question) in course.questions.enumerated() {
+                lines += ["  \(index + 1). \(question.ask)", "     \(question.answer)"]
+            }
+        }
+        return lines + ["", "Begin with: shardlab run --course \(course.id)"]
+    }
+
+    private var prose: [String] {
+        let view = ProseView(surface: .plain)
+        return course.nodes.flatMap { node -> [String] in
+            guard case .prose(let prose) = node else { return [] }
+            return [""] + view.lines(prose.markdown)
+        }
+    }
+}
+
+/// Tables of courses.
+package enum CourseTable {
+    package static func all(_ entries: [CourseEntry]) -> TextTable {
+        var table = TextTable([
+            .init("course", isWhole: true), .init("title"), .init("labs", isNumeric: true),
+            .init("minutes", isNumeric: true), .init("points", isNumeric: true), .init("modes"),
+        ])
+        for entry in entries where entry.problem == nil {
+            table.append([
+                entry.id, entry.title ?? "", "\((entry.labs ?? []).count)", "\(entry.minutes ?? 0)",
+                "\(entry.points ?? 0)", (entry.modes ?? []).joined(separator: ", "),
+            ])
+        }
+        return table
+    }
+
+    package static func progress(_ courses: [CourseProgress]) -> TextTable {
+        var table = TextTable([
+            .init("learner"), .init("course", isWhole: true), .init("labs done", isNumeric: true),
+            .init("points", isNumeric: true), .init("next"),
+        ])
+        for course in courses {
+            table.append([
+                course.learner, course.course.id, "\(course.done) of \(course.labs.count)", "\(course.points)",
+                course.next?.lab ?? "",
+            ])
+        }
+        return table
+    }
+}

@@ -1,0 +1,71 @@
+package import LabEngine
+package import LabFormat
+import LabViews
+package import Progress
+import SystemIO
+
+/// Opens a learner's attempt. If it was recorded under another behaviour of the engine, a replay is offered.
+package struct AttemptOpening {
+    package let edition: LabEdition
+    package let texts: LogicTexts
+    let identity: SessionIdentity
+    package let mode: Mode
+    package let store: ProgressStore
+    /// Whether a learner types at a terminal and can answer a question.
+    let canAsk: Bool
+
+    package init(
+        edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: ProgressStore,
+        canAsk: Bool
+    ) {
+        self.edition = edition
+        self.texts = texts
+        self.identity = identity
+        self.mode = mode
+        self.store = store
+        self.canAsk = canAsk
+    }
+
+    /// Nil if the learner declines the replay; the stored work is then unchanged.
+    package func attempt(replaying: Bool) throws -> Attempt? {
+        do {
+            return try open(replaying: replaying)
+        } catch {
+            guard case .offersReplay(let offer) = error else { throw problem(error) }
+            guard canAsk else {
+                throw Problem("\(error.description) Add --replay to the call to go on.")
+            }
+            guard try accepts(offer) else {
+                try Console.print("Nothing has changed. The same call offers it again.")
+                return nil
+            }
+        }
+        do {
+            return try open(replaying: true)
+        } catch {
+            throw problem(error)
+        }
+    }
+
+    private func problem(_ error: AttemptError) -> Problem {
+        Problem(error.description, kind: error.isInternalError ? .bug : .invalidInput)
+    }
+
+    private func open(replaying: Bool) throws(AttemptError) -> Attempt {
+        try Attempt(
+            edition, texts: texts, identity: identity, mode: mode, store: store, clock: KeptSession.now(),
+            replaying: replaying)
+    }
+
+    private func accepts(_ offer: ReplayOffer) throws -> Bool {
+        try Console.print(TerminalText.clean(offer.description))
+        while true {
+            try Console.write("Replay it and go on? [y/n] ")
+            switch readLine(strippingNewline: true)?.lowercased() {
+            case "y", "yes": return true
+            case "n", "no", nil: return false
+            default: continue
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package import LabEngine
+import LabFormat
+package import SystemIO
+
+/// A session without a lab: a cluster to try commands on.
+package enum ClusterShell {
+    /// The path, and so the id, of the text that stands for a lab; no file has it.
+    private static let path = ""
+
+    /// Words of a session that need a lab.
+    static let labWords: Set<Substring> = [
+        "1", "check", "next", "hint", "fill", "reveal", "answer", "solution", "text", "status", "wrong",
+    ]
+
+    /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.
+    package static func session(sandbox: String, seed: UInt64) throws(Problem) -> Session {
+        let text = """
+            ---
+            title: A cluster
+            difficulty: beginner
+            minutes: 1
+            modes: [lab]
+            sandbox: \(sandbox)
+            ---
+
+            ## Try commands
+
+            ```step
+            minutes: 1
+            points: 0
+            ```
+            """
+        let parsed = parseLab(text: text, path: path)
+        guard let lab = parsed.lab, parsed.isPlayable else {
+            throw Problem(parsed.diagnostics.first?.sentences ?? "There is no such cluster.")
+        }
+        do throws(SessionError) {
+            return try Session(
+                lab, identity: SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed))
+        } catch {
+            guard case .sandbox(_, let message) = error else { throw Problem(error.description) }
+            throw Problem(message)
+        }
+    }
+
+    fileprivate static func holds(_ session: Session) -> Bool { session.plan.lab.path == path }
+}
+
+extension Session {
+    /// False in `shardlab shell`.
+    var hasLab: Bool { !ClusterShell.holds(self) }
+}
+
+extension TypedLine {
+    /// Whether the line asks for something that only a lab has.
+    var needsLab: Bool {
+        switch self {
+        case .input(.command), .input(.undo), .empty, .problem: false
+        case .input: true
+        case .view(let word, _): ClusterShell.labWords.contains(word[...])
+        }
+    }
+}
+
+/// Shows what the commands of `shardlab shell` print, without a lab's pages and points.
+package struct ClusterDisplay: Display {
+    let base: any Display
+
+    package init(base: any Display) {
+        self.base = base
+    }
+
+    package func welcome(_ session: Session) throws {
+        try base.tell(
+            ["An empty cluster to try commands on. help shows them, :help what else there is. Nothing is kept."],
+            word: "welcome")
+    }
+
+    package func page(_ session: Session, held: Set<String>) throws {}
+    package func echo(_ line: String, prompt: String) throws { try base.echo(line, prompt: prompt) }
+
+    package func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
+        try base.show(effects, in: session, promptWidth: promptWidth)
+    }
+
+    package func tell(_ lines: [String], word: String) throws { try base.tell(lines, word: word) }
+    package func problem(_ message: String) throws { try base.problem(message) }
+    package func farewell(_ session: Session) throws { try base.tell([], word: "end") }
+}

@@ -1,0 +1,18 @@
+package import LabEngine
+
+/// Shows a session: as text for a learner, or as JSON for a program.
+package protocol Display {
+    /// The first thing that is shown.
+    func welcome(_ session: Session) throws
+    /// A step's page.
+    func page(_ session: Session, held: Set<String>) throws
+    /// Shows an input that was not typed at a terminal, so that a transcript is complete.
+    func echo(_ line: String, prompt: String) throws
+    /// `promptWidth` is the width of the prompt, if the learner's line is the last on the screen.
+    func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws
+    /// Shows the answer to a word such as `:status`.
+    func tell(_ lines: [String], word: String) throws
+    /// An input that was not understood.
+    func problem(_ message: String) throws
+    func farewell(_ session: Session) throws
+}

@@ -1,0 +1,53 @@
+import LabEngine
+import LabFormat
+import LabLibrary
+import LabViews
+
+/// What a learner can do after a lab: hand it in, and begin the next one.
+struct LabEnd {
+    let session: Session
+    let library: LabSearchPath
+    /// The call that the lab was played with.
+    let call: RunCall
+
+    /// Whether nothing was done since the lab was finished: then the lines have been shown.
+    var isNew: Bool {
+        let passed = session.journal.lines.suffix(2).map(\.record.passed)
+        return session.isFinished && (passed.count < 2 || passed[0] < passed[1])
+    }
+
+    func lines(on surface: Surface) -> [String] {
+        if call.step != nil { return [] }
+        let isPractice = session.identity.isPractice
+        return (isPractice ? [] : surface.invitation(lead: "Hand it in with:", call.submission)) + next(on: surface)
+    }
+
+    /// The lab that follows in the course; after its last one, the first lab of the next course.
+    private func next(on surface: Surface) -> [String] {
+        guard let (course, later) = course else { return [] }
+        var next = call
+        (next.seed, next.step) = (nil, nil)
+        if let lab = course.labs.drop(while: { $0.lab.name != session.plan.lab.id }).dropFirst().first {
+            next.lab = lab.lab.name
+            return surface.invitation(lead: "Next in the course \(course.id):", next.text)
+        }
+        let end = "This was the last lab of the course \(course.id)."
+        guard let following = later, let lab = following.labs.first else { return surface.sentence(end) }
+        next.lab = lab.lab.name
+        if next.course == course.id { next.course = following.id }
+        return surface.invitation(end, lead: "The course \(following.id) begins with:", next.text)
+    }
+
+    /// The course that the lab is played in, or else the first that has it; and the course after that.
+    private var course: (Course, next: Course?)? {
+        for folder in library.folders {
+            let courses = folder.coursesInOrder()
+            let own = courses.indices.filter { place in
+                courses[place].labs.contains { $0.lab.name == session.plan.lab.id }
+            }
+            guard let place = own.first(where: { courses[$0].id == call.course }) ?? own.first else { continue }
+            return (courses[place], courses.dropFirst(place + 1).first)
+        }
+        return nil
+    }
+}

@@ -1,0 +1,32 @@
+import LabEngine
+import SystemIO
+
+/// The result of a script's or a demonstration's inputs, for the exit code.
+struct ScriptOutcome {
+    /// Whether the last check of each step, by its number, found all true.
+    private var checks: [Int: Bool] = [:]
+    /// Inputs that were wrong or could not be done.
+    private(set) var failures = 0
+
+    mutating func note(_ effects: [Effect], step: Int) {
+        for effect in effects {
+            switch effect {
+            case .verdicts(let verdicts):
+                checks[step] = verdicts.allSatisfy { $0.holds || $0.part == .goal }
+            case .answered(_, let right, _):
+                if right == false { checks[step] = false }
+            case .error, .failed, .refused: failures += 1
+            default: break
+            }
+        }
+    }
+
+    mutating func noteProblem() {
+        failures += 1
+    }
+
+    var status: ExitStatus {
+        if checks.values.contains(false) { return .failed }
+        return failures > 0 ? .usageError : .success
+    }
+}

@@ -1,0 +1,109 @@
+import LabEngine
+import LabFormat
+import LabLibrary
+import LabViews
+import SystemIO
+import Wording
+
+/// Text for a learner.
+struct TextDisplay: Display {
+    /// The terminal as it is now: its window may change.
+    let currentSurface: () -> Surface
+    /// The call that resumes this attempt.
+    let call: RunCall
+    let library: LabSearchPath
+
+    private var surface: Surface { currentSurface() }
+
+    func welcome(_ session: Session) throws {
+        let title = TerminalText.cleanLine(session.plan.replaced(session.plan.lab.title))
+        let standing = call.step == nil ? Self.standing(session) : "Practice: it is not graded."
+        try print(surface.sentence(surface.paintWords(title, .boldCyan)) + surface.sentence(standing))
+        if session.isFinished, session.plan.mode.counts, !session.identity.isPractice {
+            let again = surface.invitation("To begin the lab again, with other values:", "\(call.text) --again")
+            try print(LabEnd(session: session, library: library, call: call).lines(on: surface) + again)
+        }
+        if session.journal.lines.isEmpty {
+            let intro = IntroPage(plan: session.plan, surface: surface).lines()
+            if !intro.isEmpty { try print([""] + intro + [""]) }
+        }
+    }
+
+    static func standing(_ session: Session) -> String {
+        let steps = session.plan.steps.count == 1 ? "1 step" : "\(session.plan.steps.count) steps"
+        guard session.plan.mode.counts else { return "A demonstration of \(steps): it is not graded." }
+        let mode = session.plan.mode == .lab ? "" : "In \(session.plan.mode.rawValue) mode. "
+        let practice = session.identity.isPractice ? "Practice with a chosen seed: it is not graded. " : ""
+        let points = "\(session.points) of \(counted(session.plan.points, "point"))."
+        if session.isFinished { return mode + practice + "Done: \(points)" }
+        if session.journal.lines.isEmpty {
+            return mode + practice
+                + "\(steps), \(counted(session.plan.points, "point")), about \(session.plan.lab.minutes) min."
+        }
+        if session.passedSteps == 0 { return mode + practice + "Resumed in step \(session.stepNumber): \(points)" }
+        let next = session.hasPassed(step: session.stepNumber) ? " :next continues." : ""
+        return mode + practice + "Resumed after step \(session.passedSteps): \(points)\(next)"
+    }
+
+    func page(_ session: Session, held: Set<String>) throws {
+        let page = StepPage(
+            plan: session.plan, step: session.step, surface: surface, entered: session.state.entered, held: held)
+        let keys = session.plan.mode.counts ? KeyLine(session: session, surface: surface).lines() : []
+        try print(page.lines() + keys + [""])
+    }
+
+    func echo(_ line: String, prompt: String) throws {
+        try print([surface.paint(prompt, .boldCyan) + TerminalText.clean(line)])
+    }
+
+    func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
+        let text = EffectText(surface: surface, plan: session.plan)
+        var command = ""
+        if case .command(let typed)? = session.journal.lines.last?.input { command = typed }
+        try print(
+            text.lines(effects, command: command, promptWidth: promptWidth)
+                + TroubleshootingText(plan: session.plan, surface: surface).lines(effects))
+        let isDone = effects.contains { if case .finished = $0 { true } else { false } }
+        if isDone, session.plan.mode.counts {
+            try print(LabEnd(session: session, library: library, call: call).lines(on: surface))
+        }
+    }
+
+    func tell(_ lines: [String], word: String) throws {
+        try print(lines)
+    }
+
+    func problem(_ message: String) throws {
+        try print(surface.sentence(TerminalText.clean(message)).map { surface.paint($0, .yellow) })
+    }
+
+    func farewell(_ session: Session) throws {
+        if call.step != nil { return try print(["This was practice: nothing of it is kept."]) }
+        let points = "\(session.points) of \(counted(session.plan.points, "point"))"
+        guard session.plan.mode.counts else {
+            let end =
+                session.isFinished
+                ? "The demonstration is over: all its checks held."
+                : "The demonstration ends here: a check does not hold."
+            return try print(surface.invitation(end, lead: "Play it yourself:", "shardlab run \(session.plan.lab.id)"))
+        }
+        if session.isFinished {
+            let end = LabEnd(session: session, library: library, call: call)
+            if !end.isNew { try print(end.lines(on: surface)) }
+            try print(surface.invitation("Done with \(points).", lead: "Look back with:", call.text))
+        } else {
+            if session.isDoneUnchecked {
+                try print(
+                    surface.sentence(
+                        "Step \(session.stepNumber) is done but not checked, so it does not count yet. Type :check."))
+            }
+            let place = "You are in step \(session.stepNumber) of \(session.plan.steps.count), \(points)."
+            try print(surface.invitation(place, lead: "Come back with:", call.text))
+        }
+    }
+
+    private func print(_ lines: [String]) throws {
+        guard !lines.isEmpty else { return }
+        try Console.write(lines.joined(separator: "\n") + "\n")
+    }
+}

@@ -1,0 +1,77 @@
+import LabEngine
+import LabFormat
+import LabViews
+import SystemIO
+
+/// `:chart NAME`: a picture of the lab, a metric, or a chart that the learner has built.
+struct ChartPage {
+    let session: Session
+    let surface: Surface
+
+    private var charts: SandboxCharts { SandboxCharts(session.state.sandbox) }
+
+    /// Without a name, lists the charts of the lab so far; with `table` after the name, shows the values.
+    func lines(_ argument: String) -> Result<[String], Problem> {
+        guard !argument.isEmpty else { return .success(listing()) }
+        if argument == "all", data(named: argument) == nil { return .success(charts.metrics.map { "  \($0)" }) }
+        let isTable = argument.hasSuffix(" table")
+        let name = isTable ? String(argument.dropLast(" table".count)) : argument
+        guard let data = data(named: name) else {
+            return .failure(Problem("There is no chart \"\(name)\". :chart lists them."))
+        }
+        if data.isEmpty || !isTable { return .success(ChartText.lines(data, on: surface, height: 12)) }
+        return .success([surface.paint(data.title, .bold)] + ChartText.table(data, on: surface))
+    }
+
+    func drawing(_ name: String) -> Result<String, Problem> {
+        guard let data = data(named: name) else {
+            return .failure(Problem("There is no chart \"\(name)\". :chart lists them."))
+        }
+        return .success(ChartSVG.document(data))
+    }
+
+    /// What the steps so far show, what the learner has built, and the metrics in which something has happened.
+    private func listing() -> [String] {
+        let metrics = charts.metrics
+        let groups = [
+            ("Charts of the lab:", session.chartBlocks.map { session.plan.replaced($0.title) }),
+            ("Yours:", charts.built),
+            ("Metrics that have changed:", metrics.filter { charts.metric($0, title: $0).hasChanged }),
+        ]
+        let lists = groups.filter { !$0.1.isEmpty }.flatMap { title, names in
+            [surface.paint(title, .bold)] + names.map { "  \(TerminalText.cleanLine($0))" }
+        }
+        return (lists.isEmpty ? ["Nothing has changed yet."] : lists)
+            + surface.sentence(":chart NAME shows one. :chart all lists all \(metrics.count) metrics.")
+    }
+
+    private func data(named name: String) -> ChartData? {
+        let wanted = name.lowercased()
+        if let block = session.chartBlocks.first(where: { session.plan.replaced($0.title).lowercased() == wanted }),
+            let metric = block["series"]
+        {
+            return charts.metric(
+                metric, title: session.plan.replaced(block.title), last: block["last"],
+                form: block["type"].flatMap(ChartData.Form.init) ?? .line)
+        }
+        if let title = charts.built.first(where: { $0.lowercased() == wanted }), let chart = charts.chart(title) {
+            return chart
+        }
+        guard let metric = charts.metrics.first(where: { $0.lowercased() == wanted }) else { return nil }
+        return charts.metric(metric, title: metric)
+    }
+}
+
+extension ChartData {
+    /// Whether a line has two values.
+    fileprivate var hasChanged: Bool {
+        lines.contains { line in line.points.contains { $0.y != line.points.first?.y } }
+    }
+}
+
+extension Session {
+    /// The chart and table blocks of the steps so far, the current one's first.
+    fileprivate var chartBlocks: [ViewBlock] {
+        plan.steps.prefix(stepNumber).reversed().flatMap(\.pictures).filter { $0.kind == .chart || $0.kind == .table }
+    }
+}

@@ -1,0 +1,52 @@
+import LabEngine
+import LabFormat
+import LabLibrary
+import LabViews
+
+/// `:help TERM`: a term that the lab explains, or else another lab.
+struct TermHelp {
+    let session: Session
+    let library: LabSearchPath
+    let surface: Surface
+
+    /// All terms of the lab, as it introduces them.
+    static func terms(of session: Session) -> [String] {
+        session.plan.lab.concepts.map { TerminalText.cleanLine($0.term) }
+    }
+
+    /// Nil for a term of other labs only.
+    func own(_ term: String) -> [String]? {
+        Self.concept(term, in: session.plan.lab).map { lines($0, session.plan.replaced($0.means)) }
+    }
+
+    /// Nil if no lab explains it. Reads all labs.
+    func any(_ term: String) -> [String]? {
+        if let own = own(term) { return own }
+        for folder in library.folders {
+            for id in folder.ids() {
+                guard let lab = (try? folder.texts(ofLab: id)).flatMap({ try? PlayableLab.edition($0).lab }),
+                    let concept = Self.concept(term, in: lab)
+                else { continue }
+                return lines(concept, "\(lab.withoutValues(concept.means)) (from \(id))")
+            }
+        }
+        return nil
+    }
+
+    private func lines(_ concept: Concept, _ means: String) -> [String] {
+        TextWrapping.wrap(
+            TerminalText.clean(means), width: min(surface.width, 92),
+            first: surface.paint(TerminalText.cleanLine(concept.term), .bold) + ": ", rest: "  ")
+    }
+
+    private static func concept(_ term: String, in lab: Lab) -> Concept? {
+        let wanted = key(term)
+        return wanted.isEmpty ? nil : lab.concepts.first { key($0.term) == wanted }
+    }
+
+    /// The same for "time-outs", "Timeout" and "time out".
+    private static func key(_ term: String) -> String {
+        let letters = term.lowercased().filter { $0.isLetter || $0.isNumber }
+        return letters.count > 3 && letters.hasSuffix("s") ? String(letters.dropLast()) : letters
+    }
+}

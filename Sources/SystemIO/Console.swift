@@ -1,0 +1,48 @@
+import Foundation
+
+/// Standard output and standard error.
+package enum Console {
+    /// Writing to a closed pipe then fails with an error instead of ending the process by SIGPIPE.
+    package static func ignoreClosedPipes() {
+        signal(SIGPIPE, SIG_IGN)
+    }
+
+    /// Keeps a file that is opened later from taking the place of a closed standard input, output or error.
+    package static func reserveClosedDescriptors() {
+        for descriptor in STDIN_FILENO...STDERR_FILENO where fcntl(descriptor, F_GETFD) == -1 {
+            // The lowest free number is given out, so that this is `descriptor`. Writing to it fails.
+            _ = open("/dev/null", O_RDONLY)
+        }
+    }
+
+    package static func write(_ text: String) throws(OutputError) {
+        guard put(text, STDOUT_FILENO) else {
+            throw OutputError(message: "Cannot write to standard output: \(String(cString: strerror(errno))).")
+        }
+    }
+
+    package static func print(_ line: String) throws(OutputError) {
+        try write(line + "\n")
+    }
+
+    /// Writes `shardlab: message` to standard error. A failure is ignored, since it could not be reported anywhere.
+    package static func printError(_ message: String) {
+        _ = put("shardlab: \(message)\n", STDERR_FILENO)
+    }
+
+    private static func put(_ text: String, _ descriptor: Int32) -> Bool {
+        var text = text
+        return text.withUTF8 { bytes in
+            var sent = 0
+            while sent < bytes.count {
+                let count = Foundation.write(descriptor, bytes.baseAddress! + sent, bytes.count - sent)
+                if count < 0 {
+                    if errno == EINTR { continue }
+                    return false
+                }
+                sent += count
+            }
+            return true
+        }
+    }
+}

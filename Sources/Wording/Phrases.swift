@@ -1,0 +1,21 @@
+/// A number with its noun: "1 point", "2 points". `plural` is for nouns that do not add an s.
+package func counted(_ number: some BinaryInteger, _ noun: String, plural: String? = nil) -> String {
+    "\(number) \(inflected(noun, for: number, plural: plural))"
+}
+
+/// The singular or the plural alone, for numbers that are formatted separately and for verbs.
+package func inflected(_ word: String, for number: some BinaryInteger, plural: String? = nil) -> String {
+    number == 1 ? word : plural ?? word + "s"
+}
+
+/// "a", "a and b", "a, b and c"; "none" without words.
+package func listed(_ words: [String], _ conjunction: String = "and") -> String {
+    guard let last = words.last else { return "none" }
+    if words.count == 1 { return last }
+    return words.dropLast().joined(separator: ", ") + " \(conjunction) " + last
+}
+
+package func capitalised(_ text: String) -> String {
+    guard let first = text.first else { return text }
+    return first.uppercased() + text.dropFirst()
+}

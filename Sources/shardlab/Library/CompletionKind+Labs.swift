@@ -1,6 +1,0 @@
-import ArgumentParser
-
-extension CompletionKind {
-    /// A shell completes the names of labs, such as `scale-out/overview`.
-    static let labs = custom { _, _, _ in Set(LabsFolder.shelf().flatMap { $0.ids() }).sorted() }
-}

@@ -1,0 +1,43 @@
+import ArgumentParser
+import Foundation
+import Progress
+import SystemIO
+
+/// The option `--data-dir` of all commands that use stored progress.
+struct DataFolder: ParsableArguments {
+    @Option(name: .customLong("data-dir"), help: "The folder that holds your progress.", completion: .directory)
+    var path: String?
+
+    func validate() throws {
+        if path == "" { throw ValidationError("--data-dir needs the name of a folder.") }
+    }
+
+    /// Without the option, `shardlab` in the user's XDG data home.
+    var url: URL {
+        if let path { return URL(filePath: path, directoryHint: .isDirectory) }
+        let environment = ProcessInfo.processInfo.environment
+        if let home = environment["XDG_DATA_HOME"], home.hasPrefix("/") {
+            return URL(filePath: home, directoryHint: .isDirectory).appending(path: "shardlab")
+        }
+        let home =
+            environment["HOME"].flatMap { $0.hasPrefix("/") ? URL(filePath: $0, directoryHint: .isDirectory) : nil }
+            ?? FileManager.default.homeDirectoryForCurrentUser
+        return home.appending(path: ".local/share/shardlab")
+    }
+
+    /// Nil if nothing has been stored yet; the folder is not created then.
+    func existingStore() throws(Problem) -> ProgressStore? {
+        let file = url.appending(path: ProgressStore.fileName)
+        return FileManager.default.fileExists(atPath: file.path) ? try store() : nil
+    }
+
+    /// For a command that changes nothing: an empty store where nothing has been stored yet.
+    func storeToRead() throws(Problem) -> ProgressStore {
+        if let store = try existingStore() { return store }
+        return try Problem.wrapping { () throws(ProgressError) in try ProgressStore() }
+    }
+
+    func store() throws(Problem) -> ProgressStore {
+        try Problem.wrapping { () throws(ProgressError) in try ProgressStore(folder: url) }
+    }
+}

@@ -1,0 +1,74 @@
+import Foundation
+import Testing
+
+/// The compiler accepts an import of any module that happens to be built, so the rules of Package.swift are checked here.
+@Suite struct ImportRuleTests {
+    private static let sources = Manifest.root.appending(path: "Sources")
+    private static let system: Set = ["Foundation", "Glibc", "Synchronization", "Dispatch", "CDispatch"]
+
+    private struct Import: Hashable, CustomStringConvertible {
+        let file: String
+        let module: String
+        var description: String { "\(file) imports \(module)" }
+    }
+
+    private func imports(of module: String) throws -> [Import] {
+        let root = Self.sources.appending(path: module)
+        let paths = try FileManager.default.subpathsOfDirectory(atPath: root.path)
+        return try paths.filter { $0.hasSuffix(".swift") }.sorted().flatMap { path in
+            let text = try String(contentsOf: root.appending(path: path), encoding: .utf8)
+            return text.split(separator: "\n").compactMap { line in
+                importedModule(line).map { Import(file: "\(module)/\(path)", module: $0) }
+            }
+        }
+    }
+
+    /// The module's name in a line such as `@preconcurrency package import struct Glibc.timespec`. An indented
+    /// line is not one of ours: it stands in a text.
+    private func importedModule(_ line: Substring) -> String? {
+        guard line.first?.isWhitespace == false else { return nil }
+        let words = line.split(whereSeparator: { $0 == " " || $0 == "\t" })
+        guard let keyword = words.firstIndex(of: "import"),
+            words[..<keyword].allSatisfy({ $0.hasPrefix("@") || accessLevels.contains($0) })
+        else { return nil }
+        let name = words[(keyword + 1)...].first { !kinds.contains($0) }
+        return name.map { String($0.prefix { $0 != "." && $0 != ";" }) }
+    }
+
+    private let accessLevels: Set<Substring> = ["public", "package", "internal", "fileprivate", "private"]
+    private let kinds: Set<Substring> = ["struct", "class", "enum", "protocol", "func", "var", "let", "typealias"]
+
+    @Test func simulationUsesNothingOfTheSystem() throws {
+        let simulation = try Manifest.loaded.get().importable(by: "LabSandbox")
+        #expect(simulation.contains("SimKernel"))
+        for module in simulation.union(["LabSandbox", "ClusterSwarm", "ElasticSwarm"]) {
+            #expect(try imports(of: module).filter { Self.system.contains($0.module) } == [])
+        }
+    }
+
+    @Test func modulesImportOnlyTheirDependencies() throws {
+        let manifest = try Manifest.loaded.get()
+        for module in manifest.modules.map(\.name) {
+            let allowed = manifest.importable(by: module).union(Self.system)
+            #expect(try imports(of: module).filter { !allowed.contains($0.module) } == [])
+        }
+    }
+
+    @Test(arguments: [
+        ("LabFormat", "CCMark"), ("Grading", "CArchive"), ("LabTerminal", "CEditLine"), ("Benchmarks", "CPeerHeap"),
+        ("LabLibrary", "CLabs"),
+    ])
+    func systemLibraryIsImportedInOneFile(module: String, library: String) throws {
+        let files = try imports(of: module).filter { $0.module == library }
+        #expect(files.count == 1, "\(files)")
+    }
+
+    @Test func readsImportsInEveryForm() {
+        #expect(importedModule("import Testing") == "Testing")
+        #expect(importedModule("@testable import SimKernel") == "SimKernel")
+        #expect(importedModule("@preconcurrency package import struct Glibc.timespec") == "Glibc")
+        #expect(importedModule("/// import nothing") == nil)
+        #expect(importedModule("let text = \"import x\"") == nil)
+        #expect(importedModule("    import time") == nil)
+    }
+}

@@ -1,0 +1,58 @@
+import Foundation
+
+/// The targets of Package.swift, as the package manager reads them.
+struct Manifest: Decodable {
+    struct Target: Decodable {
+        let name: String
+        let type: String
+        fileprivate let dependencies: [[String: [Name?]]]
+
+        var dependencyNames: [String] { dependencies.compactMap { $0.values.first?.first??.text } }
+    }
+
+    /// A dependency's name is a string; the values beside it may be objects.
+    fileprivate struct Name: Decodable {
+        let text: String?
+
+        init(from decoder: any Decoder) throws {
+            text = try? decoder.singleValueContainer().decode(String.self)
+        }
+    }
+
+    private let targets: [Target]
+
+    static let root = URL(filePath: #filePath)
+        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+
+    static let loaded = Result { try JSONDecoder().decode(Manifest.self, from: dump()) }
+
+    var modules: [Target] { targets.filter { $0.type != "test" } }
+
+    /// A module's dependencies, and the Swift modules of ours that they depend on in turn.
+    func importable(by name: String) -> Set<String> {
+        let direct = modules.first { $0.name == name }?.dependencyNames ?? []
+        let ours = Set(modules.map(\.name).filter { !Self.isC($0) })
+        return direct.reduce(into: Set(direct)) { $0.formUnion(importable(by: $1).intersection(ours)) }
+    }
+
+    /// C targets are named like `CArchive`.
+    static func isC(_ name: String) -> Bool { name.prefixMatch(of: /C[A-Z]/) != nil }
+
+    /// Uses its own build folder, since the usual one may be locked while the tests run.
+    private static func dump() throws -> Data {
+        let scratch = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID())")
+        defer { try? FileManager.default.removeItem(at: scratch) }
+        let process = Process()
+        process.executableURL = URL(filePath: "/usr/bin/env")
+        process.arguments = [
+            "swift", "package", "--package-path", root.path, "--scratch-path", scratch.path, "dump-package",
+        ]
+        let output = Pipe()
+        process.standardOutput = output
+        process.standardError = FileHandle.nullDevice
+        try process.run()
+        let data = output.fileHandleForReading.readDataToEndOfFile()
+        process.waitUntilExit()
+        return data
+    }
+}
