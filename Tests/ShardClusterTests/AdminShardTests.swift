@@ -142,23 +142,23 @@ struct AdminShardTests {
     }
 
     /// Nothing traps without shards, or on a single replica set.
-    @Test func otherTopologies() {
+    @Test func otherTopologies() throws {
+        func reply(_ cluster: inout Cluster, _ command: BSONDocument, database: String) throws -> BSONDocument {
+            var immediate: BSONDocument?
+            if case .reply(let reply, _) = cluster.begin(command, database: database) { immediate = reply }
+            return try #require(immediate, "The command must be answered without waiting.")
+        }
         var empty = Cluster(Topology(shards: []), generator: Generator(seed: 1))
-        guard case .reply(let reply, _) = empty.begin(["create": "plain"], database: "test") else { return }
-        #expect(reply["code"]?.int64 == 70)
+        #expect(try reply(&empty, ["create": "plain"], database: "test")["code"]?.int64 == 70)
         empty.advance(to: .minutes(120))
         var set = Cluster(Topology(shards: ["rs0"], sharded: false), generator: Generator(seed: 1))
-        guard case .reply(let hello, _) = set.begin(["hello": 1], database: "admin"),
-            case .reply(let created, _) = set.begin(["create": "plain"], database: "test"),
-            case .reply(let refused, _) = set.begin(["addShard": "x"], database: "admin")
-        else { return }
+        let hello = try reply(&set, ["hello": 1], database: "admin")
         #expect(hello["setName"]?.string == "rs0")
         #expect(hello["me"]?.string == "rs0-a.shardlab.test:27017")
-        #expect(created["ok"]?.double == 1)
-        #expect(refused["code"]?.int64 == 59)
+        #expect(try reply(&set, ["create": "plain"], database: "test")["ok"]?.double == 1)
+        #expect(try reply(&set, ["addShard": "x"], database: "admin")["code"]?.int64 == 59)
         var none = Cluster(Topology(shards: [], sharded: false), generator: Generator(seed: 1))
-        guard case .reply(let unreachable, _) = none.begin(["ping": 1], database: "admin") else { return }
-        #expect(unreachable["code"]?.int64 == 6)
+        #expect(try reply(&none, ["ping": 1], database: "admin")["code"]?.int64 == 6)
     }
 
     /// One primary, the others have applied all that it wrote.
