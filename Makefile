@@ -1,6 +1,6 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
-.PHONY: run serve test record setup build demo package install uninstall lint format clean
+.PHONY: run serve test test-all build-tests record setup build demo package install uninstall lint format clean
 
 # Start the first lab at a terminal; without one, play the SCALE-OUT labs and show each verdict.
 run: build
@@ -16,16 +16,14 @@ demo: build
 		.build/release/shardlab run scale-out/$$lab --mode demo --plain --data-dir "$$data" || failed=1; \
 	done; exit $$failed
 
-# Debug information would take a sixth of the build's time. BSON is built first because the longest chain of modules
-# depends on it, and the package manager would begin with others.
-RELEASE := -c release -debug-info-format none
-BUILD := $(RELEASE) --static-swift-stdlib
-
-build: setup
-	swift build $(BUILD) --target BSON
-	swift build $(BUILD) --product shardlab
-
+# The program and the tests share one build. Debug information would take a sixth of its time.
+BUILD := swift build -c release -debug-info-format none
 PROGRAM := .build/release/shardlab
+
+# BSON is built first because the longest chain of modules depends on it, and the package manager would begin with others.
+build: setup
+	@[ -e .build/release/Modules/BSON.swiftmodule ] || $(BUILD) --target BSON
+	$(BUILD) --product shardlab
 
 # Write a Debian package into this folder.
 package: build
@@ -48,30 +46,13 @@ uninstall:
 setup:
 	@.ci/setup
 
-# One release build with testing enabled, then everything that must hold.
-TEST_BUILD := $(RELEASE) --scratch-path .build-test -Xswiftc -enable-testing
-SHARDLAB := .build-test/release/shardlab
+build-tests: build
+	$(BUILD) --product ShardLabPackageTests
 
-# Seeds that must hold: of each lab, of the swarm and of the elastic swarm. For more: make test SWARM_SEEDS=100000.
-LAB_SEEDS := 5
-SWARM_SEEDS := 1000
-ELASTIC_SEEDS := 100
-# Random scripts, labs, submissions and progress files that must not end the program.
-FUZZ_SEEDS := 2000
-
-test: setup lint
-	swift build $(TEST_BUILD) --target BSON
-	swift build $(TEST_BUILD) --build-tests
-	$(SHARDLAB) lint labs
-	$(SHARDLAB) test labs --strict
-	$(SHARDLAB) test labs --seeds $(LAB_SEEDS)
-	$(SHARDLAB) bench swarm --seeds $(SWARM_SEEDS)
-	$(SHARDLAB) bench elastic-swarm --seeds $(ELASTIC_SEEDS)
-	$(SHARDLAB) bench fuzz --seeds $(FUZZ_SEEDS)
-	Tests/Durability/run --program $(SHARDLAB)
-	Tests/Package/run --program $(SHARDLAB)
-	Tests/Browser/run --program $(SHARDLAB)
-	swift test $(TEST_BUILD) --skip-build
+# Long suites run a seeded sample in `test`, and in full in `test-all`. For more seeds: make test SWARM_SEEDS=100000.
+test test-all: lint build-tests
+	@.ci/setup test
+	@.ci/test $(if $(filter test-all,$@),--all) $(SUITES)
 
 # Write what the tests compare with again: the shell's reference, diagnostics, outputs, transcripts and pictures.
 record: setup
@@ -80,10 +61,11 @@ record: setup
 	git status --short
 
 lint:
-	swift format lint --strict --recursive --parallel Package.swift Sources Tests
+	@.ci/setup lint
+	@.ci/lint
 
 format:
 	swift format --in-place --recursive --parallel Package.swift Sources Tests
 
 clean:
-	rm -rf .build .build-test shardlab_*.deb
+	rm -rf .build shardlab_*.deb

@@ -1,0 +1,33 @@
+# shellcheck shell=bash
+# Shared by .ci/lint and .ci/test: runs suites, and prints one line for each and the output of those that fail.
+
+logs=.build/logs
+failed=()
+mkdir -p $logs
+PATH=$PWD/.build/tools/oxlint/bin:$PWD/.build/tools/mongod/bin:$PWD/.build/tools/python/bin:$PATH
+
+# suite NAME COMMAND...: the last line of the command's output is shown as its summary.
+suite() {
+    local name=$1 log=$logs/$1.log start=$SECONDS result=ok
+    shift
+    "$@" >"$log" 2>&1 </dev/null || result=FAILED
+    printf '%-6s  %-18s %4d s  %s\n' $result "$name" $((SECONDS - start)) "$(tail -n 1 "$log" | cut -c 1-110)"
+    grep -E '^➜ Test |: skipped' "$log" | sed 's/^/        /' || true
+    [ $result = ok ] && return
+    failed+=("$name")
+    grep -vE '^(◇|✔) ' "$log" | tail -n 200 | sed 's/^/        /' || true
+    echo "        Full output: $log"
+}
+
+# requires PROGRAM SUITE: fails, and reports the suite as skipped, if a program from conda-forge is missing.
+requires() {
+    command -v "$1" >/dev/null && return
+    printf '%-6s  %-18s         %s\n' skip "$2" "$1 is not installed. Put it on PATH, or install micromamba and run this again."
+    return 1
+}
+
+finish() {
+    [ ${#failed[@]} -eq 0 ] && return
+    echo "Failed: ${failed[*]}"
+    exit 1
+}
