@@ -14,12 +14,12 @@ package enum AttemptError: Error, Sendable, Hashable, CustomStringConvertible {
         case .progress(let error): error.description
         case .session(let error): error.description
         case .replay(.differs(let line, let what)):
-            "Your saved work does not replay: line \(line), \(what). This is a fault of shardlab, or the progress file was changed: please report it, with what shardlab learners export prints."
+            "Cannot replay your saved work: line \(line), \(what). Unless the progress file was edited, this is a bug in shardlab. Please report it with the output of shardlab learners export."
         case .replay(let error):
-            "Your saved work does not replay. \(error)"
+            "Cannot replay your saved work. \(error)"
         case .offersReplay(let offer): "\(offer) Nothing has changed yet."
         case .logicLost(let lab):
-            "The text of \(lab) with which you began is lost. Restore a copy of the progress file, or begin with another --data-dir."
+            "The edition of \(lab) that you started with is missing from the progress file. Restore a backup, or start over with another --data-dir."
         }
     }
 

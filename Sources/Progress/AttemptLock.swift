@@ -9,7 +9,7 @@ package final class AttemptLock: Sendable {
     /// - Throws: an error that names the other process if the attempt is locked already.
     package init(attempt: SavedAttempt, folder: URL) throws(ProgressError) {
         let path = Self.path(attempt, in: folder)
-        let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        let descriptor = FileAccess(folder: folder).openOrCreate(path)
         guard descriptor >= 0 else {
             throw .unusable(path: path, detail: String(cString: strerror(errno)))
         }

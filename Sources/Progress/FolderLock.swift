@@ -12,7 +12,7 @@ enum FolderLock {
         fileprivate var operation: Int32 { (self == .reading ? LOCK_SH : LOCK_EX) | LOCK_NB }
     }
 
-    private static let longestWait: Duration = .seconds(30)
+    private static let timeout: Duration = .seconds(30)
 
     /// Runs `body` when it is this program's turn; without a folder, at once.
     static func during<Result>(_ kind: Kind, in folder: URL?, _ body: () throws -> Result) rethrows -> Result {
@@ -26,7 +26,7 @@ enum FolderLock {
     private static func wait(for descriptor: Int32, _ kind: Kind) {
         let start = ContinuousClock.now
         while flock(descriptor, kind.operation) != 0 {
-            guard errno == EWOULDBLOCK || errno == EINTR, ContinuousClock.now - start < longestWait else { return }
+            guard errno == EWOULDBLOCK || errno == EINTR, ContinuousClock.now - start < timeout else { return }
             usleep(.random(in: 500...8_000))
         }
     }

@@ -5,7 +5,7 @@ import GRDB
 package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     case damaged(path: String, detail: String)
     case newer(path: String)
-    /// There is no room for an input.
+    /// There is no disk space for an input.
     case full(path: String)
     /// An input cannot be written for another reason.
     case unwritten(path: String, detail: String)
@@ -28,31 +28,31 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     package var description: String {
         switch self {
         case .damaged(let path, let detail):
-            "\(path) is damaged or no progress file (\(detail)). Restore a copy of it, or move it away to start over."
+            "\(path) is damaged or is not a progress file (\(detail)). Delete \(ProgressFile.journal(ProgressStore.fileName)) and restore a backup, or move both files away to start over."
         case .newer(let path):
-            "\(path) was written by a newer shardlab. Use that version, or another --data-dir."
+            "\(path) was written by a newer version of shardlab. Use that version, or another --data-dir."
         case .full(let path):
-            "The disk of \(path) is full; your last input was not saved and not counted. Make room and type it again."
+            "The disk that holds \(path) is full; your last input was not saved and not counted. Free some space and enter it again."
         case .unwritten(let path, let detail):
-            "\(path) could not be written (\(detail)); your last input was not saved and not counted. Make room, or lift what limits the file's size, and type it again."
+            "Cannot write \(path) (\(detail)); your last input was not saved and not counted. Free some space or raise the file size limit, then enter it again."
         case .noRoom(let path, let detail):
-            "\(path) cannot be written (\(detail)). Make room on its disk and try again, or choose another --data-dir."
+            "Cannot write \(path) (\(detail)). Free some disk space and try again, or choose another --data-dir."
         case .unlockable(let folder, let detail):
-            "No lock can be had in \(folder) (\(detail)), so two runs could spoil each other's work. Choose a folder on another disk with --data-dir."
+            "Cannot lock files in \(folder) (\(detail)), so two processes could overwrite each other's work. Choose a folder on another file system with --data-dir."
         case .unusable(let path, let detail):
-            "\(path) cannot be used (\(detail)). Check the folder's permissions, or choose another --data-dir."
+            "Cannot use \(path) (\(detail)). Check its permissions, or choose another --data-dir."
         case .busy(let path):
-            "\(path) is in use by another program for too long. Close it and try again."
+            "Timed out waiting for another program to unlock \(path). Close that program and try again."
         case .attemptTaken(let lab, let holder):
-            "\(lab) is already open in another run (\(holder)). Go on there, or end it first."
+            "\(lab) is already open in another run (\(holder)). Continue there, or quit that run first."
         case .learnerBusy(let learner, let lab, let holder):
             "\(learner) has \(lab) open in another run (\(holder)), and nothing was deleted. End that run with :quit, then try again."
         case .changedElsewhere(let lab):
-            "The saved work on \(lab) was changed or deleted since this run opened it; your last input was not saved and not counted. Start the lab again to continue with what is saved."
+            "The saved work on \(lab) was changed or deleted after you opened it; your last input was not saved and not counted. Open the lab again to continue from the saved state."
         case .replaced(let path):
-            "\(path) was moved, deleted or replaced since this run opened it; your last input was not saved and not counted. Start the lab again to continue with what is there."
+            "\(path) was moved, deleted or replaced while it was open; your last input was not saved and not counted. Open the lab again to continue from the saved state."
         case .unknownLearner(let id):
-            "There is no learner \"\(id)\" here. shardlab learners list shows who is."
+            "There is no learner \"\(id)\". Run shardlab learners list to see all learners."
         }
     }
 
@@ -71,7 +71,9 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
         let detail = error.message ?? "SQLite error \(error.resultCode.rawValue)"
         switch error.resultCode {
         case .SQLITE_READONLY where error.extendedResultCode == .SQLITE_READONLY_DBMOVED: self = .replaced(path: path)
-        case .SQLITE_IOERR where Self.isOfWriting(error.extendedResultCode):
+        case .SQLITE_IOERR where Self.isJournalReadOnly(path), .SQLITE_CANTOPEN where Self.isJournalReadOnly(path):
+            self = .unusable(path: ProgressFile.journal(path), detail: "permission denied")
+        case .SQLITE_IOERR where Self.isWriteFailure(error.extendedResultCode):
             self = savesInput ? .unwritten(path: path, detail: detail) : .noRoom(path: path, detail: detail)
         case .SQLITE_FULL: self = savesInput ? .full(path: path) : .noRoom(path: path, detail: detail)
         // A sound file never gives these: a table or column is missing, or an index contradicts its table.
@@ -83,7 +85,11 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
         }
     }
 
-    private static func isOfWriting(_ code: ResultCode) -> Bool {
+    private static func isJournalReadOnly(_ path: String) -> Bool {
+        access(ProgressFile.journal(path), W_OK) != 0 && errno == EACCES
+    }
+
+    private static func isWriteFailure(_ code: ResultCode) -> Bool {
         [.SQLITE_IOERR_WRITE, .SQLITE_IOERR_FSYNC, .SQLITE_IOERR_DIR_FSYNC, .SQLITE_IOERR_TRUNCATE].contains(code)
     }
 }

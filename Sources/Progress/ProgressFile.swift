@@ -9,20 +9,55 @@ enum ProgressFile {
     static func open(_ path: String, in folder: URL) throws -> DatabaseQueue {
         try FolderLock.during(.writing, in: folder) {
             if !FileManager.default.fileExists(atPath: path) { try create(path, in: folder) }
-            guard try FileManager.default.attributesOfItem(atPath: path)[.size] as? Int != 0 else {
+            guard size(of: path) != 0 else {
                 throw ProgressError.damaged(path: path, detail: "it is empty")
             }
+            setPermissions(path, in: folder)
+            let wasInterrupted = size(of: journal(path)) ?? 0 > 0
             let database = try DatabaseQueue(path: path, configuration: configuration)
+            if wasInterrupted { try checkIntegrity(database, path: path) }
             try migrate(database, path: path)
             return database
         }
     }
 
-    /// The tables are made in another file, which gets its name when it is complete. So an empty file is one that was
-    /// emptied, not one whose maker was interrupted.
+    /// SQLite's rollback journal, which belongs to the file beside it.
+    static func journal(_ path: String) -> String { path + "-journal" }
+
+    private static func size(of path: String) -> Int? {
+        (try? FileManager.default.attributesOfItem(atPath: path))?[.size] as? Int
+    }
+
+    /// The journal is created here because SQLite would not give it the group of a shared folder.
+    private static func setPermissions(_ path: String, in folder: URL) {
+        let access = FileAccess(folder: folder)
+        for file in [path, journal(path)] { access.correct(file, from: [0o644, 0o664]) }
+        guard access.isShared else { return }
+        if size(of: journal(path)) == nil, case let created = access.openOrCreate(journal(path)), created >= 0 {
+            close(created)
+        }
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
+        for name in names where name.hasSuffix(".lock") {
+            access.correct(folder.appendingPathComponent(name).path, from: [0o600])
+        }
+    }
+
+    /// SQLite rolls a journal back into whichever file is beside it, even if that was restored from a backup meanwhile.
+    private static func checkIntegrity(_ database: DatabaseQueue, path: String) throws {
+        guard try database.read({ try String.fetchOne($0, sql: "PRAGMA integrity_check(1)") }) == "ok" else {
+            throw ProgressError.damaged(path: path, detail: "it does not match its journal")
+        }
+    }
+
+    /// The tables are created in a temporary file, which is renamed when it is complete. So an empty file was truncated
+    /// later, and is never the result of an interrupted creation.
     private static func create(_ path: String, in folder: URL) throws {
         let new = path + ".new"
-        for leftover in [new, new + "-journal"] { try? FileManager.default.removeItem(atPath: leftover) }
+        // The journal of a file that was moved away would be rolled back into the new one.
+        for leftover in [new, journal(new), journal(path)] { try? FileManager.default.removeItem(atPath: leftover) }
+        let created = FileAccess(folder: folder).openOrCreate(new)
+        guard created >= 0 else { throw ProgressError.unusable(path: path, detail: String(cString: strerror(errno))) }
+        close(created)
         let database = try DatabaseQueue(path: new)
         try Schema.migrator.migrate(database)
         try database.close()

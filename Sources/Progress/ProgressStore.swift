@@ -18,9 +18,9 @@ package struct ProgressStore: Sendable {
     package init(folder: URL) throws(ProgressError) {
         let path = folder.appendingPathComponent(Self.fileName).path
         do {
-            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+            try FileAccess.createFolder(folder)
         } catch {
-            throw .unusable(path: folder.path, detail: "the folder cannot be made")
+            throw .unusable(path: folder.path, detail: "the folder cannot be created")
         }
         try self.init(folder: folder, path: path) { try ProgressFile.open(path, in: folder) }
     }

@@ -24,7 +24,7 @@ extension CommandLineTests {
                 #expect(result.status == 2)
                 #expect(
                     result.error.hasSuffix(
-                        "was written by a newer shardlab. Use that version, or another --data-dir.\n"))
+                        "was written by a newer version of shardlab. Use that version, or another --data-dir.\n"))
             }
             #expect(try Data(contentsOf: file) == before)
         }

@@ -149,7 +149,7 @@ extension CommandLineTests {
                 #expect(result.output == "")
                 #expect(
                     result.error.hasPrefix(
-                        "shardlab: Your saved work does not replay: line 1, state: recorded 0000000000000007, replayed "
+                        "shardlab: Cannot replay your saved work: line 1, state: recorded 0000000000000007, replayed "
                     ))
                 #expect(result.error.contains("This is a fault of shardlab, or the progress file was changed"))
             }

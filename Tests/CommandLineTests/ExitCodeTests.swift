@@ -43,11 +43,11 @@ extension CommandLineTests {
                 ),
                 (
                     ["learners", "forget", "eve"],
-                    "shardlab: There is no learner \"eve\" here. shardlab learners list shows who is.\n"
+                    "shardlab: There is no learner \"eve\". Run shardlab learners list to see all learners.\n"
                 ),
                 (
                     ["progress", "--learner", "eve"],
-                    "shardlab: There is no learner \"eve\" here. shardlab learners list shows who is.\n"
+                    "shardlab: There is no learner \"eve\". Run shardlab learners list to see all learners.\n"
                 ),
             ])
         func wrongCalls(arguments: [String], message: String) throws {

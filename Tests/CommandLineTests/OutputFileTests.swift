@@ -98,7 +98,7 @@ extension CommandLineTests {
             #expect(result.status == 2)
             #expect(
                 result.error.hasSuffix(
-                    "is damaged or no progress file (it is empty). Restore a copy of it, or move it away to start over.\n"
+                    "is damaged or is not a progress file (it is empty). Delete progress.sqlite-journal and restore a backup, or move both files away to start over.\n"
                 ))
         }
     }

@@ -126,15 +126,15 @@ extension CommandLineTests {
             for (command, message) in [
                 (
                     "mount --bind old old; mount -o remount,ro,bind old",
-                    "old/progress.sqlite cannot be used (attempt to write a readonly database)"
+                    "old/progress.sqlite (attempt to write a readonly database)"
                 ),
                 (
                     "mount -t tmpfs -o size=256k tmpfs full; cp old/progress.sqlite full; dd if=/dev/zero of=full/x 2>&-; mount --bind full old",
-                    "old/progress.sqlite cannot be written (database or disk is full)"
+                    "old/progress.sqlite (database or disk is full)"
                 ),
                 (
                     "mount -t tmpfs -o size=8k tmpfs full; dd if=/dev/zero of=full/x 2>&-; mount --bind full old",
-                    "old/progress.sqlite cannot be written"
+                    "Cannot write old/progress.sqlite"
                 ),
             ] {
                 try FileManager.default.createDirectory(
@@ -156,7 +156,7 @@ extension CommandLineTests {
             let newer = try shardlab("serve", "--port", "0", "--data-dir", "old")
             #expect(newer.status == 2)
             #expect(
-                newer.error.hasSuffix("was written by a newer shardlab. Use that version, or another --data-dir.\n"))
+                newer.error.hasSuffix("was written by a newer version of shardlab. Use that version, or another --data-dir.\n"))
         }
 
         /// Runs a shell command, in which `$0` is the program; a server that starts is ended.

@@ -118,7 +118,7 @@ extension CommandLineTests {
             try shardlab.write(String(repeating: "noise\n", count: 1000), to: "d/progress.sqlite")
             let run = try shardlab("run", "sample/shop", "--script", "-", "--data-dir", "d", input: solved)
             #expect(run.status == 2)
-            #expect(run.error.contains("is damaged or no progress file"))
+            #expect(run.error.contains("is damaged or is not a progress file"))
             #expect(try shardlab.read("d/progress.sqlite").hasPrefix("noise\nnoise\n"))
         }
     }

@@ -146,6 +146,6 @@ struct BadFileTests {
     @Test("A folder that cannot be made is said so")
     func noFolder() throws {
         let folder = URL(fileURLWithPath: "/dev/null/progress")
-        #expect(error(opening: folder) == .unusable(path: "/dev/null/progress", detail: "the folder cannot be made"))
+        #expect(error(opening: folder) == .unusable(path: "/dev/null/progress", detail: "the folder cannot be created"))
     }
 }
