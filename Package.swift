@@ -108,7 +108,8 @@ let package = Package(
         tests("LabShellTests", ["LabShell"]),
         tests("LabViewsTests", ["LabViews"], reading: ["Golden"]),
         tests("LabEngineTests", ["LabEngine"]),
-        tests("ProgressTests", ["Progress"]),
+        tests("ProgressTests", ["Progress", grdb]),
+        tests("LabLibraryTests", ["LabLibrary"]),
         tests("LabHostingTests", ["LabHosting", grdb]),
         tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         tests(

@@ -74,12 +74,10 @@ extension HostedAttempt {
     private func open(replaying: Bool, beginning: Bool) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
         let (edition, texts) = try host.labs.edition(key.lab)
         guard key.isStored else { return (try openUnstored(edition, beginning: beginning), nil) }
-        var identity = key.identity
-        let count = try Self.stored(
+        let identity = try Self.stored(
             Result { () throws(ProgressError) in
-                try host.store.attemptCount(of: key.identity, mode: key.mode.rawValue)
+                try host.store.identity(opening: key.identity, mode: key.mode, again: beginning)
             })
-        identity.attempt = max(1, beginning ? count + 1 : count)
         var exchanges: [Exchange] = []
         do throws(AttemptError) {
             let attempt = try Attempt(

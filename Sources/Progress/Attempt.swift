@@ -18,10 +18,11 @@ package final class Attempt: Sendable {
     /// If the lab has changed, the attempt continues with the present edition where its inputs lead to the same results,
     /// and otherwise with the edition that was stored. If an earlier behaviour recorded the attempt and its inputs earn
     /// something else now, it is only opened with `replaying`; without it, the error offers the replay. `watch` sees the
-    /// inputs that are replayed.
+    /// inputs that are replayed. Without `addsLearner`, the learner must already be stored.
     package init(
         _ edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: ProgressStore,
-        clock: Int64, replaying: Bool = false, watch: (Session, ReplayEvent) -> Void = { _, _ in }
+        clock: Int64, replaying: Bool = false, addsLearner: Bool = true,
+        watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws(AttemptError) {
         let header = JournalHeader(
             edition.lab, enhancements: edition.enhancements, identity: identity, mode: mode)
@@ -30,7 +31,7 @@ package final class Attempt: Sendable {
         // The session comes first, so that a lab that cannot begin leaves no attempt behind.
         let begun = isNew ? try Self.begun(edition, identity, mode) : nil
         let (held, lock) = try Self.stored { () throws(ProgressError) in
-            try store.lockedAttempt(header, texts: texts, clock: clock)
+            try store.lockedAttempt(header, texts: texts, clock: clock, addsLearner: addsLearner)
         }
         self.lock = lock
         let lines = try Self.stored { () throws(ProgressError) in try store.lines(of: held) }

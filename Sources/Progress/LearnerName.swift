@@ -1,28 +1,40 @@
 import Foundation
+import LabEngine
 
 /// Names of learners in one normal form, so that the same name typed in two ways is one learner.
 package enum LearnerName {
-    package static let longest = 100
+    package static let maxLength = 100
 
-    /// Zero width, but part of how Persian and Indic names are written.
-    private static let joiners: Set<Unicode.Scalar> = ["\u{200C}", "\u{200D}"]
-
-    /// Composed characters, single spaces, nothing invisible but joiners; nil if nothing is left or the name is too long.
+    /// Composed characters and single spaces; nil if nothing visible is left or the name is too long.
+    ///
+    /// Of the invisible characters only joiners and variation selectors stay: Persian, Indic and Japanese names use them.
     package static func normalized(_ text: String) -> String? {
-        let visible = text.precomposedStringWithCanonicalMapping.unicodeScalars.map { scalar -> Character in
-            let isSpace = scalar.properties.isWhitespace || scalar.properties.generalCategory == .control
-            return isSpace ? " " : Character(scalar)
-        }.filter { character in
-            character.unicodeScalars.allSatisfy { $0.properties.generalCategory != .format || joiners.contains($0) }
-        }
-        let name = String(visible).split(separator: " ").joined(separator: " ")
-        let isBlank = name.unicodeScalars.allSatisfy { $0 == " " || joiners.contains($0) }
-        return isBlank || name.count > longest ? nil : name
+        let name = cleaned(text) { $0.properties.isJoinControl || $0.properties.isVariationSelector }
+        return cleaned(name).isEmpty || name.count > maxLength ? nil : name
     }
 
-    /// What names are compared by: case and joiners do not matter either.
+    /// What names are compared by: neither case nor any invisible character matters.
     package static func key(_ text: String) -> String {
-        let plain = String(String.UnicodeScalarView(text.unicodeScalars.filter { !joiners.contains($0) }))
-        return (normalized(plain) ?? plain).lowercased()
+        let visible = cleaned(text)
+        return (visible.isEmpty ? text : visible).lowercased()
+    }
+
+    /// Whether a name would be mistaken for that of work without a name.
+    static func isReserved(_ name: String) -> Bool { key(name) == SessionIdentity.unnamed }
+
+    /// Hangul fillers and the empty Braille pattern, which look like spaces.
+    private static let blanks: Set<Unicode.Scalar> = ["\u{115F}", "\u{1160}", "\u{2800}", "\u{3164}", "\u{FFA0}"]
+
+    private static func cleaned(_ text: String, keeping: (Unicode.Scalar) -> Bool = { _ in false }) -> String {
+        let scalars = text.unicodeScalars.compactMap { scalar -> Unicode.Scalar? in
+            let properties = scalar.properties
+            if properties.isWhitespace || properties.generalCategory == .control || blanks.contains(scalar) {
+                return " "
+            }
+            let isInvisible = properties.isDefaultIgnorableCodePoint || properties.generalCategory == .format
+            return isInvisible && !keeping(scalar) ? nil : scalar
+        }
+        let words = scalars.split(separator: " ").map { String(String.UnicodeScalarView($0)) }
+        return words.joined(separator: " ").precomposedStringWithCanonicalMapping
     }
 }

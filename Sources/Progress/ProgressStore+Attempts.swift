@@ -7,14 +7,17 @@ extension ProgressStore {
         try read { db in try Self.attempt(like: header, db) }
     }
 
-    /// Stores a new attempt with the texts of its lab, or returns the one that exists.
+    /// Stores a new attempt with the texts of its lab and makes it the current one, or returns the one that exists.
+    ///
+    /// - Throws: `ProgressError.unknownLearner` if the learner is not stored and `addsLearner` is false.
     package func begin(
-        _ header: JournalHeader, texts: LogicTexts, clock: Int64
+        _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true
     ) throws(ProgressError) -> SavedAttempt {
         try write { db in
             if let saved = try Self.attempt(like: header, db) { return saved }
             try db.execute(
                 sql: "INSERT OR IGNORE INTO learner (id, since) VALUES (?, ?)", arguments: [header.learner, clock])
+            guard addsLearner || db.changesCount == 0 else { throw ProgressError.unknownLearner(header.learner) }
             try Self.store(texts, of: header, db)
             try db.execute(
                 sql: """
@@ -24,10 +27,12 @@ extension ProgressStore {
                     """,
                 arguments: [
                     try Self.newID(db, clock: clock), header.learner, header.course, header.lab, header.mode,
-                    header.seed.description, header.practice, header.attempt ?? 1,
+                    header.seed.description, header.practice, header.number,
                     (header.options ?? .file).rawValue, header.behaviour, header.logic, header.text, clock,
                 ])
-            return SavedAttempt(id: db.lastInsertedRowID, header: header, began: clock)
+            let saved = SavedAttempt(id: db.lastInsertedRowID, header: header, began: clock)
+            try Self.select(saved, db)
+            return saved
         }
     }
 
@@ -46,8 +51,8 @@ extension ProgressStore {
         }
     }
 
-    /// All attempts, or those of one learner, sorted by learner, lab, course, mode and begin.
-    package func summaries(learner: String? = nil) throws(ProgressError) -> [AttemptSummary] {
+    /// All attempts, or those of one learner or lab, sorted by learner, lab, course, mode and start.
+    package func summaries(learner: String? = nil, lab: String? = nil) throws(ProgressError) -> [AttemptSummary] {
         try read { db in
             let rows = try Row.fetchAll(
                 db,
@@ -56,16 +61,23 @@ extension ProgressStore {
                         (SELECT COUNT(*) FROM line WHERE line.attempt = attempt.id
                             AND json_extract(json, '$.input.do') <> 'replay') AS inputs,
                         (SELECT json FROM line WHERE line.attempt = attempt.id ORDER BY n DESC LIMIT 1) AS last
-                    FROM attempt WHERE ? IS NULL OR learner = ?
+                    FROM attempt WHERE (? IS NULL OR learner = ?) AND (? IS NULL OR lab = ?)
                     ORDER BY learner, lab, course, mode, id
                     """,
-                arguments: [learner, learner])
-            return try rows.map { row in
+                arguments: [learner, learner, lab, lab])
+            var summaries = try rows.map { row in
                 let last: String? = try row.decode(forColumn: "last")
                 return AttemptSummary(
                     attempt: try Self.attempt(row), inputs: try row.decode(forColumn: "inputs"),
-                    last: try last.map { try JSONLine.decode(JournalLine.self, from: $0) })
+                    last: try last.map { try JSONLine.decode(JournalLine.self, from: $0) },
+                    isSelected: try row.decode(forColumn: "selected"))
             }
+            let series = Dictionary(grouping: summaries, by: \.attempt.header.series)
+            let current = Set(series.values.compactMap { $0.current(preferring: nil)?.attempt.id })
+            for index in summaries.indices {
+                summaries[index].isCurrent = current.contains(summaries[index].attempt.id)
+            }
+            return summaries
         }
     }
 
@@ -100,43 +112,9 @@ extension ProgressStore {
                 """,
             arguments: [
                 header.learner, header.course, header.lab, header.mode, header.seed.description, header.practice,
-                header.attempt ?? 1,
+                header.number,
             ]
         ).map(attempt)
-    }
-
-    /// How often the learner has begun this lab in this course and mode; practice is counted for its seed.
-    package func attemptCount(of identity: SessionIdentity, mode: String) throws(ProgressError) -> Int {
-        try read { db in
-            try Int.fetchOne(
-                db,
-                sql: """
-                    SELECT MAX(number) FROM attempt WHERE learner = ? AND course = ? AND lab = ? AND mode = ?
-                    AND practice = ? AND (NOT practice OR seed = ?)
-                    """,
-                arguments: [
-                    identity.learner, identity.course, identity.lab, mode, identity.isPractice,
-                    Hex64(identity.seed).description,
-                ]) ?? 0
-        }
-    }
-
-    /// The learner's earlier attempt on the lab; nil if this is the first.
-    func attempt(before header: JournalHeader) throws(ProgressError) -> SavedAttempt? {
-        guard let number = header.attempt, number > 1 else { return nil }
-        return try read { db in
-            try Row.fetchOne(
-                db,
-                sql: """
-                    SELECT * FROM attempt WHERE learner = ? AND course = ? AND lab = ? AND mode = ? AND practice = ?
-                    AND (NOT practice OR seed = ?) AND number = ?
-                    """,
-                arguments: [
-                    header.learner, header.course, header.lab, header.mode, header.practice, header.seed.description,
-                    number - 1,
-                ]
-            ).map(Self.attempt)
-        }
     }
 
     static func attempts(of learner: String, _ db: Database) throws -> [SavedAttempt] {
@@ -152,7 +130,7 @@ extension ProgressStore {
         // Not `row["id"]`, which ends the program if a damaged file has another type there.
         let digits: String = try row.decode(forColumn: "seed")
         guard let seed = UInt64(digits, radix: 16) else {
-            throw DecodingError.dataCorrupted(.init(codingPath: [], debugDescription: "\(digits) is no seed"))
+            throw DecodingError.dataCorrupted(.init(codingPath: [], debugDescription: "\(digits) is not a valid seed"))
         }
         let number: Int = try row.decode(forColumn: "number")
         let options: String = try row.decode(forColumn: "options")

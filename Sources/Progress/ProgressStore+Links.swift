@@ -3,8 +3,9 @@ import GRDB
 
 /// Personal links, by which learners who join over a network come back to their work.
 extension ProgressStore {
-    /// Adds a learner; returns the secret part of the learner's link, or nil if the name is taken.
+    /// Adds a learner; returns the secret part of the learner's link, or nil if the name is taken or reserved.
     package func join(_ name: String, clock: Int64) throws(ProgressError) -> String? {
+        guard !LearnerName.isReserved(name) else { return nil }
         let token = Self.newToken()
         return try write { db in
             let key = LearnerName.key(name)
@@ -26,7 +27,7 @@ extension ProgressStore {
         }
     }
 
-    /// Whose link it is; nil if it is nobody's.
+    /// The learner whose link has this token; nil if the token is not valid.
     package func learner(withToken token: String) throws(ProgressError) -> String? {
         try read { db in
             try String.fetchOne(db, sql: "SELECT learner FROM link WHERE token = ?", arguments: [token])

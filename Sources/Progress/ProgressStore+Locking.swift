@@ -7,22 +7,17 @@ extension ProgressStore {
     /// Another process may forget the learner between the two. It holds the lock while it deletes, so an attempt that
     /// still exists after it was locked is safe.
     func lockedAttempt(
-        _ header: JournalHeader, texts: LogicTexts, clock: Int64
+        _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true
     ) throws(ProgressError) -> (SavedAttempt, AttemptLock?) {
+        let isNew = try attempt(like: header) == nil
         while true {
-            let saved = try begin(header, texts: texts, clock: clock)
+            let saved = try begin(header, texts: texts, clock: clock, addsLearner: addsLearner)
             let lock = try lock(saved)
             if try attempt(like: header) == saved {
-                try touchAttempt(before: header)
+                if isNew { try touchSiblings(of: saved) }
                 return (saved, lock)
             }
         }
-    }
-
-    /// Lets a server that has the learner's earlier attempt in memory notice that the lab was begun again.
-    private func touchAttempt(before header: JournalHeader) throws(ProgressError) {
-        // If it is locked, another run is using it, and has written its own name.
-        if let earlier = try attempt(before: header) { _ = try? lock(earlier) }
     }
 
     /// Locks an attempt until the lock is released; nil for a store in memory.
@@ -51,6 +46,7 @@ extension ProgressStore {
             }
             try db.execute(sql: "DELETE FROM learner WHERE id = ?", arguments: [id])
             guard db.changesCount == 1 else { throw ProgressError.unknownLearner(id) }
+            try Self.forgetSettings(naming: id, db)
             return locks
         }
         for lock in locks { lock?.removeFile() }

@@ -19,4 +19,8 @@ package struct AttemptSummary: Sendable, Hashable {
     package var attempt: SavedAttempt
     package var inputs: Int
     package var last: JournalLine?
+    /// Whether opening the lab in this attempt's course and mode continues it.
+    package var isCurrent = false
+    /// Whether it was begun or resumed after the other attempts of its series.
+    var isSelected = false
 }

@@ -83,6 +83,9 @@ enum Schema {
                     ) WITHOUT ROWID;
                     """)
         }
+        migrator.registerMigration("the selected attempt") { db in
+            try db.execute(sql: "ALTER TABLE attempt ADD COLUMN selected INTEGER NOT NULL DEFAULT 0")
+        }
         return migrator
     }
 }

@@ -88,7 +88,7 @@ extension CommandLineTests {
             #expect(copy.status == 2)
             #expect(
                 copy.error
-                    == "shardlab: own/sample/shop.md is another edition of sample/shop than the one that the course shops plays. Leave --course out to play it, or continue with: shardlab run sample/shop --course shops\n"
+                    == "shardlab: own/sample/shop.md differs from the edition of sample/shop that the course shops uses. Omit --course to run it, or continue with: shardlab run sample/shop --course shops\n"
             )
             try shardlab.write(Shardlab.lab, to: "own/sample/shop.md")
             let equal = try shardlab("run", "own/sample/shop.md", "--course", "shops", input: Self.solved)
@@ -103,31 +103,41 @@ extension CommandLineTests {
             #expect(early.status == 2)
             #expect(
                 early.error.contains(
-                    "sample/second comes after sample/shop in the course shops, and that is not done (not begun)."))
+                    "In the course shops, sample/second requires sample/shop (not started)."))
             let first = try shardlab("run", "--course", "shops", input: Self.solved)
             #expect(first.status == 0)
-            #expect(first.output.contains("Lab 1 of 2 of the course shops: Two Shops\n"))
+            #expect(first.output.contains("Lab 1 of 2 in the course shops: Two Shops\n"))
             #expect(first.output.contains("A shop becomes two."))
             #expect(first.output.contains("1 of 2 labs, 4 points. Next is sample/second: shardlab run --course shops"))
             let second = try shardlab("run", "--course", "shops", input: Self.solved)
             #expect(second.output.contains("The Second"))
-            #expect(second.output.contains("The course shops is done: 2 of 2 labs, 8 points."))
+            #expect(second.output.contains("The course shops is complete: 2 of 2 labs, 8 points."))
             let third = try shardlab("run", "--course", "shops")
             #expect(third.status == 2)
-            #expect(third.error.contains("The course shops is done"))
+            #expect(third.error.contains("The course shops is complete"))
         }
 
         @Test("Progress is shown by course")
         func progress() throws {
             let shardlab = try course()
             defer { shardlab.remove() }
-            #expect(try shardlab("progress", "--courses").output.contains("No course is begun yet."))
+            #expect(try shardlab("progress", "--courses").output.contains("No courses started yet."))
             _ = try shardlab("run", "--course", "shops", input: Self.solved)
             let told = try shardlab("progress", "--plain").output
             #expect(told.contains("learner me, course shops, labs done 1 of 2, points 4, next sample/second"))
             let places = try shardlab("progress", "--courses", "--plain").output
-            #expect(places.contains("[x] sample/shop: 1 of 1 steps, 4 points"))
-            #expect(places.contains("[ ] sample/second: not begun"))
+            #expect(places.contains("[x] sample/shop: 1 of 1 step, 4 points"))
+            #expect(places.contains("[ ] sample/second: not started"))
+        }
+
+        @Test("Work outside the course is continued in it, and counts for it")
+        func outside() throws {
+            let shardlab = try course()
+            defer { shardlab.remove() }
+            _ = try shardlab("run", "sample/shop", input: "db.items.insertOne({ _id: 1 })\n")
+            let inside = try shardlab("run", "--course", "shops", input: ":check\n")
+            #expect(inside.output.contains("1 of 2 labs, 4 points. Next is sample/second"), "\(inside.output)")
+            #expect(try shardlab("learners", "list").output == "me  1 attempt\n")
         }
 
         @Test("What a course does not have is refused")
@@ -136,7 +146,7 @@ extension CommandLineTests {
             defer { shardlab.remove() }
             let mode = try shardlab("run", "sample/shop", "--course", "shops", "--mode", "expert")
             #expect(mode.status == 2)
-            #expect(mode.error.contains("The course shops is played in lab, demo, not in expert."))
+            #expect(mode.error.contains("The course shops does not allow expert mode. Use --mode lab or demo."))
             let name = try shardlab("run", "sample/shop", "--course", "shop")
             #expect(name.error.contains("There is no course \"shop\". Did you mean shops?"))
             #expect(try shardlab("run").error.contains("Name a lab, or a course with --course."))

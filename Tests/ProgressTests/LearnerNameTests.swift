@@ -23,9 +23,40 @@ struct LearnerNameTests {
 
     @Test(
         "Nothing, or more than a name, is none",
-        arguments: ["", " \n", "\u{200D} \u{200C}", String(repeating: "x", count: 101)])
+        arguments: [
+            "", " \n", "\u{200D} \u{200C}", "\u{3164}", "\u{FE0F}", "\u{2800}", String(repeating: "x", count: 101),
+        ])
     func refused(text: String) {
         #expect(LearnerName.normalized(text) == nil)
+    }
+
+    @Test(
+        "Invisible characters do not make a taken name available, and nobody joins as me",
+        arguments: [
+            "Ada\u{FE0F}", "Ada\u{3164}", "A\u{34F}da", "Ada\u{E0100}", "Ada\u{2800}", "me", "ME", "me\u{FE0F}",
+        ])
+    func taken(name: String) throws {
+        let store = try ProgressStore()
+        #expect(try store.join("Ada", clock: 1) != nil)
+        #expect(try store.join(name, clock: 1) == nil)
+    }
+
+    @Test("Learners who are already stored with invisible characters keep their own work")
+    func storedInvisible() throws {
+        let store = try ProgressStore()
+        let names = ["Ada", "Ada\u{FE0F}", "\u{3164}"]
+        for name in names { _ = try store.begin(Samples.header(learner: name), texts: Samples.texts, clock: 1) }
+        #expect(try names.map(store.existing) == names)
+    }
+
+    @Test("Work without a name is claimed once, until the claimant is deleted")
+    func claimed() throws {
+        let store = try ProgressStore()
+        #expect(try store.claimUnnamedWork(for: "Ada", clock: 1) == "Ada")
+        #expect(try store.claimUnnamedWork(for: "Bo", clock: 1) == "Ada")
+        try store.remember(name: "Ada")
+        try store.forget(learner: "Ada")
+        #expect(try store.claimant() == nil && store.rememberedName() == nil)
     }
 
     @Test("A stored learner keeps the first spelling; a name given at a terminal is remembered")

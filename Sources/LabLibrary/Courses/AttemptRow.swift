@@ -1,6 +1,6 @@
 import LabEngine
 import LabFormat
-package import Progress
+import Progress
 
 /// One attempt as `progress` shows it, with the points that were recorded on this machine.
 package struct AttemptRow: Encodable {
@@ -9,7 +9,7 @@ package struct AttemptRow: Encodable {
     package var course: String
     package var mode: String
     package var practice: Bool
-    /// From 2 where the learner began the lab again.
+    /// From 2 where the learner started the lab over.
     package var attempt: Int?
     package var passed: Int
     /// Nil if the lab's text is lost.
@@ -21,16 +21,10 @@ package struct AttemptRow: Encodable {
     /// True if the folder labs has another edition of the lab than the one that was played; nil otherwise.
     package var otherEdition: Bool?
 
-    /// The hash of the edition that was played; not printed.
-    package var logic: String? = nil
-
-    private enum CodingKeys: String, CodingKey {
-        case learner, lab, course, mode, practice, attempt, passed, steps, points, of, inputs, began, otherEdition
-    }
-
     package var isDone: Bool { steps.map { passed >= $0 } ?? false }
 
-    package init(_ summary: AttemptSummary, store: ProgressStore) {
+    /// `played` is the edition of the lab that the attempt uses.
+    init(_ summary: AttemptSummary, lab played: Lab?) {
         let header = summary.attempt.header
         learner = header.learner
         lab = header.lab
@@ -42,9 +36,7 @@ package struct AttemptRow: Encodable {
         points = summary.last?.record.points ?? 0
         inputs = summary.inputs
         began = summary.attempt.began
-        if let edition = try? store.texts(logic: header.logic)?.edition {
-            let played = edition.lab
-            logic = edition.logic
+        if let played {
             let kept = played.steps.filter { $0.modes.isEmpty || $0.modes.map(\.rawValue).contains(header.mode) }
             steps = kept.count
             of = kept.reduce(0) { $0 + $1.points }

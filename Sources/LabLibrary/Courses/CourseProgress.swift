@@ -2,53 +2,75 @@ import LabEngine
 package import LabFormat
 package import Progress
 
-/// A learner's progress in a course: the best attempt on each lab that was played in it.
-package struct CourseProgress {
-    package struct LabProgress: Encodable {
+/// A learner's progress in a course: for each of its labs, the best attempt that counts.
+package struct CourseProgress: Sendable {
+    package struct LabProgress: Sendable, Hashable, Encodable {
         package let lab: String
         package var passed = 0
-        /// Nil until the lab is begun.
+        /// Nil until the lab is started.
         package var steps: Int?
         package var points = 0
         package var of: Int?
+        /// Whether any attempt has passed all steps. It need not be the one with the most points.
+        package var isDone = false
+        /// Whether any attempt has an input.
+        var hasWork = false
 
-        package var isDone: Bool { steps.map { passed >= $0 } ?? false }
+        private enum CodingKeys: String, CodingKey {
+            case lab, passed, steps, points, of
+            case isDone = "done"
+        }
     }
 
     package let course: Course
     package let learner: String
     package let labs: [LabProgress]
 
-    package init(_ course: Course, learner: String, store: ProgressStore?) throws(LibraryError) {
-        self.course = course
-        self.learner = learner
-        var rows: [AttemptRow] = []
-        if let store {
-            rows = try LibraryError.wrapping { () throws(ProgressError) in
-                try store.summaries(learner: learner).map { AttemptRow($0, store: store) }
-            }
-        }
-        labs = course.labs.map { entry in
-            let best = rows.filter { $0.course == course.id && $0.lab == entry.lab.name && !$0.practice }
-                .max { ($0.isDone ? 1 : 0, $0.points, $0.passed) < ($1.isDone ? 1 : 0, $1.points, $1.passed) }
-            guard let best else { return LabProgress(lab: entry.lab.name) }
-            return LabProgress(
-                lab: entry.lab.name, passed: best.passed, steps: best.steps, points: best.points, of: best.of)
-        }
-    }
-
     package var done: Int { labs.count { $0.isDone } }
 
     package var points: Int { labs.reduce(0) { $0 + $1.points } }
 
-    var isBegun: Bool { labs.contains { $0.steps != nil } }
+    package var isStarted: Bool { labs.contains { $0.steps != nil } }
 
     /// The first lab that is not done and whose prerequisites are.
     package var next: LabProgress? { labs.first { !$0.isDone && missing(for: $0.lab).isEmpty } }
 
     /// Prerequisites of a lab that are not done.
-    func missing(for lab: String) -> [LabProgress] {
+    package func missing(for lab: String) -> [LabProgress] {
         let needs = course.labs.first { $0.lab.name == lab }?.requires.map(\.name) ?? []
         return labs.filter { needs.contains($0.lab) && !$0.isDone }
+    }
+
+    /// Why the course does not let the learner open a lab; nil if it does.
+    ///
+    /// Prerequisites do not apply to practice, nor to a lab that the learner has already worked on.
+    package func refusal(toOpen lab: String, mode: Mode, isGraded: Bool) -> CourseRefusal? {
+        guard let progress = labs.first(where: { $0.lab == lab }) else { return .labNotInCourse }
+        guard course.modes.contains(mode) else { return .modeNotOffered }
+        guard isGraded, !progress.hasWork else { return nil }
+        return missing(for: lab).first.map(CourseRefusal.prerequisiteNotDone)
+    }
+}
+
+/// Why a lab cannot be opened in a course.
+package enum CourseRefusal: Sendable, Hashable {
+    case labNotInCourse
+    case modeNotOffered
+    case prerequisiteNotDone(CourseProgress.LabProgress)
+}
+
+extension CourseProgress {
+    /// `store` is nil if nothing has been stored yet.
+    package init(
+        _ course: Course, learner: String, store: ProgressStore?, library: LabSearchPath
+    ) throws(LibraryError) {
+        self = try LibraryError.wrapping { () throws(ProgressError) -> CourseProgress in
+            guard let store else {
+                return CourseProgress(
+                    course: course, learner: learner, labs: course.labs.map { .init(lab: $0.lab.name) })
+            }
+            return try CourseRules(store: store, library: library)
+                .progress(in: course, of: learner, attempts: store.summaries(learner: learner))
+        }
     }
 }

@@ -8,18 +8,26 @@ package final class GradingEditions: Sendable {
     private let folders: [(labs: LabsFolder, release: String?)]
     private let found = Mutex<[String: [GradingEdition]]>([:])
 
-    /// The labs in `folder`; without one, those of the nearest folder, those that the program carries, and those of
-    /// earlier releases.
+    /// The library's labs, and those of earlier releases.
+    package init(library: LabSearchPath) {
+        folders = Self.folders(of: library)
+    }
+
+    /// Only the labs in `folder`, if there is one.
     package init(folder: String?, library: LabSearchPath) throws(LibraryError) {
-        if let folder {
-            let named = LabsFolder(root: URL(filePath: folder, directoryHint: .isDirectory))
-            guard !named.ids().isEmpty else {
-                throw LibraryError("\(folder) holds no labs. Name a folder like labs, with a folder for each topic.")
-            }
-            folders = [(named, nil)]
-        } else {
-            folders = library.folders.map { ($0, nil) } + LabsFolder.released.map { ($0.labs, $0.version) }
+        guard let folder else {
+            folders = Self.folders(of: library)
+            return
         }
+        let named = LabsFolder(root: URL(filePath: folder, directoryHint: .isDirectory))
+        guard !named.ids().isEmpty else {
+            throw LibraryError("No labs found in \(folder). Specify a folder that has a subfolder for each topic.")
+        }
+        folders = [(named, nil)]
+    }
+
+    private static func folders(of library: LabSearchPath) -> [(labs: LabsFolder, release: String?)] {
+        library.folders.map { ($0, nil) } + LabsFolder.released.map { ($0.labs, $0.version) }
     }
 
     /// The edition that a journal was made with, if it is here, and then the others: a replay shows whether the difference

@@ -15,7 +15,7 @@ enum JoinPage {
             "input",
             [
                 "id": "name", "name": "name", "value": name, "autocomplete": "name", "required": "required",
-                "maxlength": "\(LearnerName.longest)", "aria-describedby": "why",
+                "maxlength": "\(LearnerName.maxLength)", "aria-describedby": "why",
             ])
         let refusal = problem.map { [Markup.element("p", ["class": "notice", "role": "alert"], $0)] } ?? []
         return PageFrame.page(

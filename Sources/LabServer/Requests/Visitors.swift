@@ -53,7 +53,7 @@ final class Visitors: Sendable {
     /// Takes the name of a new learner; returns the cookie that brings the learner back.
     func join(_ text: String, of request: Request) async throws -> String? {
         guard let name = LearnerName.normalized(text) else {
-            throw SiteError(.badRequest, "A name has 1 to \(LearnerName.longest) characters.")
+            throw SiteError(.badRequest, "A name has 1 to \(LearnerName.maxLength) characters.")
         }
         switch admission {
         case .owner:

@@ -80,7 +80,11 @@ struct Run: ParsableCommand {
         try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try guide?.checkEdition(edition, path: texts.path)
         var identity = SessionIdentity(course: course, lab: edition.lab.id, learner: learner, practiceSeed: seed)
-        if let store { identity.attempt = try attemptNumber(identity, store) }
+        if let store {
+            identity = try Problem.wrapping { [identity] () throws(ProgressError) in
+                try store.identity(opening: identity, mode: mode, again: again)
+            }
+        }
         let call = RunCall(
             lab: lab, learner: learner, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
             dataPath: data.path)
@@ -126,14 +130,6 @@ struct Run: ParsableCommand {
 
     private func end(_ status: ExitStatus) throws {
         if status != .success { throw status }
-    }
-
-    /// The attempt that this call continues or begins, from 1.
-    private func attemptNumber(_ identity: SessionIdentity, _ store: ProgressStore) throws -> Int {
-        let count = try Problem.wrapping { () throws(ProgressError) in
-            try store.attemptCount(of: identity, mode: mode.rawValue)
-        }
-        return max(1, again ? count + 1 : count)
     }
 
     /// The lab that the call names, or the next one of the course.

@@ -3,25 +3,25 @@ import LabEngine
 import Progress
 import SystemIO
 
-/// The option `--learner`: a name is taken in one normal form, so that two ways to type it are one learner.
+/// The option `--learner`: names are normalized, so that two ways to type it are one learner.
 struct LearnerOption: ParsableArguments {
-    @Option(name: .customLong("learner"), help: "Whose work it is; by default yours, by the name that you gave.")
+    @Option(name: .customLong("learner"), help: "The learner's name. Defaults to the name that you gave earlier.")
     var name: String?
-
-    func validate() throws {
-        if let name, LearnerName.normalized(name) == nil {
-            throw ValidationError("--learner needs a name of 1 to \(LearnerName.longest) characters.")
-        }
-    }
 
     /// The learner whose stored work is meant.
     func stored(in store: ProgressStore?) throws -> String {
-        try Problem.wrapping { () throws(ProgressError) -> String in
-            guard let name = name.flatMap(LearnerName.normalized) else {
-                return try store?.rememberedName() ?? SessionIdentity.unnamed
-            }
-            return try store?.knownName(name) ?? name
+        guard let name else {
+            return try Problem.wrapping { () throws(ProgressError) in try store?.rememberedName() }
+                ?? SessionIdentity.unnamed
         }
+        // Earlier versions stored some names that are not valid any more.
+        if let stored = try Problem.wrapping({ () throws(ProgressError) in try store?.storedName(name) }) {
+            return stored
+        }
+        guard let normalized = LearnerName.normalized(name) else {
+            throw Problem("--learner needs a name of 1 to \(LearnerName.maxLength) visible characters.")
+        }
+        return normalized
     }
 
     /// The learner who begins or continues a lab. At a terminal a name is asked for once.
@@ -33,7 +33,7 @@ struct LearnerOption: ParsableArguments {
         }
         guard isAsked else { return try stored(in: store) }
         let name =
-            try Self.ask("What is your name? It goes into the work that you hand in. ") ?? SessionIdentity.unnamed
+            try Self.ask("What is your name? It will appear in your submissions. ") ?? SessionIdentity.unnamed
         return try Problem.wrapping { () throws(ProgressError) -> String in
             let known = try store.knownName(name)
             try store.remember(name: known)
@@ -47,7 +47,7 @@ struct LearnerOption: ParsableArguments {
             try Console.write(question)
             guard let answer = readLine(strippingNewline: true), !answer.allSatisfy(\.isWhitespace) else { return nil }
             if let name = LearnerName.normalized(answer) { return name }
-            try Console.print("A name has at most \(LearnerName.longest) characters.")
+            try Console.print("A name can have at most \(LearnerName.maxLength) characters.")
         }
     }
 }

@@ -1,0 +1,93 @@
+package import LabEngine
+package import LabFormat
+package import Progress
+import Synchronization
+
+/// Decides which attempts count for a course. How a lab was opened does not matter.
+///
+/// Each edition of a lab is read from the store and parsed once, so a server should keep one instance.
+package final class CourseRules: Sendable {
+    private struct Edition {
+        /// Nil if its text is lost.
+        let lab: Lab?
+        /// It is the library's file, now or before an edit, or a released edition.
+        let isKnown: Bool
+    }
+
+    private let store: ProgressStore
+    private let library: LabSearchPath
+    private let known: GradingEditions
+    /// By the hash of their logic.
+    private let editions = Mutex<[String: Edition]>([:])
+    /// By attempt: whether its journal, up to a line, gives the same results in a known edition.
+    private let replays = Mutex<[Int64: (line: Int?, matches: Bool)]>([:])
+
+    package init(store: ProgressStore, library: LabSearchPath) {
+        self.store = store
+        self.library = library
+        known = GradingEditions(library: library)
+    }
+
+    /// Whether an attempt is graded work on a lab of the course, in one of its modes, and not in a modified copy of the lab.
+    ///
+    /// An attempt that was started in the course was checked then, and counts even if the course has changed since.
+    package func counts(_ summary: AttemptSummary, for course: Course) throws(ProgressError) -> Bool {
+        let header = summary.attempt.header
+        guard header.isGraded else { return false }
+        if header.course == course.id { return true }
+        guard course.contains(lab: header.lab), course.allowsMode(of: header) else { return false }
+        if try edition(header).isKnown { return true }
+        return try replaysInKnownEdition(summary)
+    }
+
+    /// `attempts` are all of the learner's.
+    package func progress(
+        in course: Course, of learner: String, attempts: [AttemptSummary]
+    ) throws(ProgressError) -> CourseProgress {
+        var labs: [CourseProgress.LabProgress] = []
+        for lab in course.labs.map(\.lab.name) {
+            var rows: [(summary: AttemptSummary, row: AttemptRow)] = []
+            for summary in attempts where summary.attempt.header.lab == lab {
+                guard try counts(summary, for: course) else { continue }
+                rows.append((summary, AttemptRow(summary, lab: try edition(summary.attempt.header).lab)))
+            }
+            let best = rows.best { AttemptScore($0.summary) }?.row
+            labs.append(
+                .init(
+                    lab: lab, passed: best?.passed ?? 0, steps: best?.steps, points: best?.points ?? 0, of: best?.of,
+                    isDone: rows.contains { $0.row.isDone }, hasWork: rows.contains { $0.row.inputs > 0 }))
+        }
+        return CourseProgress(course: course, learner: learner, labs: labs)
+    }
+
+    /// The lab as an attempt played it; nil if its text is lost.
+    func playedLab(_ header: JournalHeader) throws(ProgressError) -> Lab? { try edition(header).lab }
+
+    private func edition(_ header: JournalHeader) throws(ProgressError) -> Edition {
+        if let cached = editions.withLock({ $0[header.logic] }) { return cached }
+        let texts = try store.texts(logic: header.logic)
+        let played = texts?.edition
+        let isOwnFile = texts != nil && texts?.path == library.folder(ofLab: header.lab)?.path(header.lab + ".md")
+        // Earlier versions computed the hash differently.
+        let logics = [header.logic, played?.logic]
+        let edition = Edition(
+            lab: played?.lab, isKnown: isOwnFile || known.editions(header).contains { logics.contains($0.logic) })
+        editions.withLock { $0[header.logic] = edition }
+        return edition
+    }
+
+    private func replaysInKnownEdition(_ summary: AttemptSummary) throws(ProgressError) -> Bool {
+        let attempt = summary.attempt
+        if let cached = replays.withLock({ $0[attempt.id] }), cached.line == summary.last?.n { return cached.matches }
+        let lines = try store.lines(of: attempt)
+        let matches = known.editions(attempt.header).contains { $0.edition.replays(attempt.header, lines) }
+        replays.withLock { $0[attempt.id] = (summary.last?.n, matches) }
+        return matches
+    }
+}
+
+extension Course {
+    package func contains(lab: String) -> Bool { labs.contains { $0.lab.name == lab } }
+
+    package func allowsMode(of header: JournalHeader) -> Bool { modes.contains { $0.rawValue == header.mode } }
+}

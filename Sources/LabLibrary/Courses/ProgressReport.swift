@@ -1,0 +1,66 @@
+import LabEngine
+import LabFormat
+package import Progress
+
+/// The attempts in a data folder, and each learner's progress in the courses that they count for.
+package struct ProgressReport {
+    package let attempts: [AttemptRow]
+    private let summaries: [AttemptSummary]
+    private let rules: CourseRules
+    private let library: LabSearchPath
+
+    /// - Throws: an error if `learner` is not stored.
+    package init(store: ProgressStore, learner: String? = nil, library: LabSearchPath) throws(LibraryError) {
+        let rules = CourseRules(store: store, library: library)
+        self.rules = rules
+        self.library = library
+        let summaries = try LibraryError.wrapping { () throws(ProgressError) in
+            try store.summaries(learner: learner.map(store.existing))
+        }
+        self.summaries = summaries
+        var logics: [String: String] = [:]
+        for lab in Set(summaries.map(\.attempt.header.lab)) {
+            logics[lab] = try? PlayableLab.edition(library.texts(of: lab)).logic
+        }
+        attempts = summaries.map { summary in
+            let played = try? rules.playedLab(summary.attempt.header)
+            var row = AttemptRow(summary, lab: played)
+            if let logic = logics[row.lab], let played, logic != LabEdition(lab: played, enhancements: []).logic {
+                row.otherEdition = true
+            }
+            return row
+        }
+    }
+
+    /// Sorted by course and learner, without courses that the learner has not started.
+    package func courses() throws(LibraryError) -> [CourseProgress] {
+        let byLearner = Dictionary(grouping: summaries, by: \.attempt.header.learner).sorted { $0.key < $1.key }
+        var found: [CourseProgress] = []
+        for name in Set(library.folders.flatMap { $0.courseNames() }).sorted() {
+            guard let course = try? library.course(named: name) else { continue }
+            for (learner, own) in byLearner {
+                found.append(
+                    try LibraryError.wrapping { () throws(ProgressError) in
+                        try rules.progress(in: course, of: learner, attempts: own)
+                    })
+            }
+        }
+        return found.filter(\.isStarted)
+    }
+}
+
+extension CourseProgress: Encodable {
+    private enum CodingKeys: String, CodingKey {
+        case learner, course, done, points, next, labs
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        var fields = encoder.container(keyedBy: CodingKeys.self)
+        try fields.encode(learner, forKey: .learner)
+        try fields.encode(course.id, forKey: .course)
+        try fields.encode(done, forKey: .done)
+        try fields.encode(points, forKey: .points)
+        try fields.encodeIfPresent(next?.lab, forKey: .next)
+        try fields.encode(labs, forKey: .labs)
+    }
+}

@@ -1,0 +1,55 @@
+import LabFormat
+package import LabLibrary
+package import LabViews
+import Wording
+
+/// The output of `shardlab progress`.
+package struct ProgressText {
+    private let attempts: [AttemptRow]
+    private let courses: [CourseProgress]
+    private let surface: Surface
+
+    package init(attempts: [AttemptRow], courses: [CourseProgress], surface: Surface) {
+        self.attempts = attempts
+        self.courses = courses
+        self.surface = surface
+    }
+
+    package var byAttempt: [String] {
+        guard !attempts.isEmpty else { return ["No labs started yet. Start with: shardlab run scale-out/overview"] }
+        return table.lines(on: surface)
+            + (courses.isEmpty ? [] : [""] + CourseTable.progress(courses).lines(on: surface))
+    }
+
+    package var byCourse: [String] {
+        guard !courses.isEmpty else { return ["No courses started yet. Run shardlab list --courses to see them."] }
+        return CourseTable.progress(courses).lines(on: surface)
+            + courses.flatMap { course in
+                ["", TerminalText.cleanLine("\(course.learner), \(course.course.title)")] + course.labs.map(Self.line)
+            }
+    }
+
+    private static func line(_ lab: CourseProgress.LabProgress) -> String {
+        let state = lab.steps.map { "\(lab.passed) of \(counted($0, "step")), \(counted(lab.points, "point"))" }
+        return "  [\(lab.isDone ? "x" : " ")] \(lab.lab): \(state ?? "not started")"
+    }
+
+    private var table: TextTable {
+        var table = TextTable([
+            .init("learner"), .init("lab", isWhole: true), .init("mode"), .init("steps passed", isNumeric: true),
+            .init("points", isNumeric: true), .init("inputs", isNumeric: true), .init(""),
+        ])
+        for row in attempts {
+            let notes = [
+                row.practice ? "practice" : nil, row.otherEdition == true ? "another edition of the lab" : nil,
+            ]
+            table.append([
+                row.learner, row.course.isEmpty ? row.lab : "\(row.lab) (\(row.course))", row.mode,
+                row.steps.map { "\(row.passed) of \($0)" } ?? "\(row.passed)",
+                row.of.map { "\(row.points) of \($0)" } ?? "\(row.points)", "\(row.inputs)",
+                notes.compactMap(\.self).joined(separator: ", "),
+            ])
+        }
+        return table
+    }
+}

@@ -1,0 +1,101 @@
+import GRDB
+package import LabEngine
+package import LabFormat
+
+/// A learner has one current attempt for each lab and mode, whether the lab is opened in a course or not.
+extension ProgressStore {
+    /// The identity of the attempt that opening a lab continues, or with `again` of the one that it begins.
+    ///
+    /// An existing attempt keeps its course, and so its seed. The course of `requested` is recorded in new attempts.
+    package func identity(
+        opening requested: SessionIdentity, mode: Mode, again: Bool = false
+    ) throws(ProgressError) -> SessionIdentity {
+        let attempts = try attempts(like: requested, mode: mode)
+        var identity = requested
+        identity.attempt = (attempts.map(\.attempt.header.number).max() ?? 0) + 1
+        guard let current = attempts.current(preferring: requested.course)?.attempt.header else { return identity }
+        if !again { identity.attempt = current.number }
+        if !again || requested.course.isEmpty { identity.course = current.course }
+        return identity
+    }
+
+    /// The learner's attempts on a lab in a mode, in any course, oldest first. Each practice seed has its own attempts.
+    package func attempts(like identity: SessionIdentity, mode: Mode) throws(ProgressError) -> [AttemptSummary] {
+        let series = AttemptSeries(
+            learner: identity.learner, lab: identity.lab, mode: mode.rawValue, practiceSeed: identity.practiceSeed)
+        return try summaries(learner: identity.learner, lab: identity.lab)
+            .filter { $0.attempt.header.series == series }.sorted { $0.attempt.id < $1.attempt.id }
+    }
+
+    /// The attempt that opening the lab continues; nil if there is none yet.
+    package func currentAttempt(like identity: SessionIdentity, mode: Mode) throws(ProgressError) -> SavedAttempt? {
+        try attempts(like: identity, mode: mode).current(preferring: identity.course)?.attempt
+    }
+
+    /// Makes an earlier attempt the current one again.
+    package func resume(_ attempt: SavedAttempt) throws(ProgressError) {
+        try write { db in
+            guard try Self.attempt(id: attempt.id, db) != nil else {
+                throw ProgressError.changedElsewhere(lab: attempt.header.lab)
+            }
+            try Self.select(attempt, db)
+        }
+        try touchSiblings(of: attempt)
+    }
+
+    static func select(_ attempt: SavedAttempt, _ db: Database) throws {
+        for other in try series(of: attempt, db) {
+            try db.execute(
+                sql: "UPDATE attempt SET selected = ? WHERE id = ?", arguments: [other.id == attempt.id, other.id])
+        }
+    }
+
+    /// Lets a server that has another attempt of the series in memory notice that it is no longer the current one.
+    func touchSiblings(of attempt: SavedAttempt) throws(ProgressError) {
+        // An attempt that is locked is in use by another process, which has already written its name.
+        for other in try read({ try Self.series(of: attempt, $0) }) where other.id != attempt.id {
+            _ = try? lock(other)
+        }
+    }
+
+    private static func series(of attempt: SavedAttempt, _ db: Database) throws -> [SavedAttempt] {
+        try attempts(of: attempt.header.learner, db).filter { $0.header.series == attempt.header.series }
+    }
+}
+
+/// What the attempts have in common of which one is current.
+struct AttemptSeries: Hashable {
+    let learner: String
+    let lab: String
+    let mode: String
+    let practiceSeed: UInt64?
+}
+
+extension JournalHeader {
+    /// The attempt's number, from 1.
+    package var number: Int { attempt ?? 1 }
+
+    /// False for practice and demonstrations.
+    package var isGraded: Bool { !practice && Mode(rawValue: mode)?.counts == true }
+
+    var series: AttemptSeries {
+        AttemptSeries(learner: learner, lab: lab, mode: mode, practiceSeed: practice ? seed.value : nil)
+    }
+}
+
+extension [AttemptSummary] {
+    /// The current attempt of a series: the one that was begun or resumed last.
+    ///
+    /// Up to version 0.2.0 each course had its own attempts, and none is selected. Then it is the last attempt of `course`
+    /// if there is work in that course, and otherwise of the course with the most recent input.
+    func current(preferring course: String?) -> AttemptSummary? {
+        if let selected = first(where: \.isSelected) { return selected }
+        let worked = filter { $0.inputs > 0 }
+        let latest =
+            worked.first { $0.attempt.header.course == course }
+            ?? worked.max { ($0.last?.clock ?? 0, $0.attempt.id) < ($1.last?.clock ?? 0, $1.attempt.id) }
+            ?? self.max { $0.attempt.id < $1.attempt.id }
+        return filter { $0.attempt.header.course == latest?.attempt.header.course }
+            .max { $0.attempt.header.number < $1.attempt.header.number }
+    }
+}
