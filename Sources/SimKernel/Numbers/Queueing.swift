@@ -27,20 +27,4 @@ package enum Queueing {
         guard offeredLoad < Double(servers) else { return .infinity }
         return waiting * meanService / (Double(servers) - offeredLoad)
     }
-
-    /// The mean time in queue and service.
-    package static func meanResponse(servers: Int, offeredLoad: Double, meanService: Double) -> Double {
-        meanWait(servers: servers, offeredLoad: offeredLoad, meanService: meanService) + meanService
-    }
-
-    /// The waiting time that `percent` % of arrivals do not exceed.
-    package static func waitPercentile(
-        _ percent: Double, servers: Int, offeredLoad: Double, meanService: Double
-    ) -> Double {
-        guard offeredLoad < Double(servers) else { return .infinity }
-        let waits = erlangC(servers: servers, offeredLoad: offeredLoad)
-        let exceeding = 1 - percent / 100
-        guard waits > exceeding else { return 0 }
-        return Arithmetic.log(waits / exceeding) * meanService / (Double(servers) - offeredLoad)
-    }
 }

@@ -26,7 +26,7 @@ import Testing
     @Test func latencyIsErlangs() {
         var queue = NodeQueue()
         let outcome = queue.accept(1_710, cores: 1.9, span: 10, objective: 0.05)
-        let expected = Queueing.meanResponse(servers: 2, offeredLoad: 1.8, meanService: 2 / 1_900.0)
+        let expected = 2 / 1_900.0 + Queueing.meanWait(servers: 2, offeredLoad: 1.8, meanService: 2 / 1_900.0)
         #expect(abs(outcome.seconds / outcome.requests - expected) < 1e-9)
         #expect(outcome.withinObjective / outcome.requests > 0.999)
         // Half as much again as it can do: the backlog grows by what is too much, up to ten seconds of work.

@@ -55,7 +55,7 @@ import Testing
                 seconds: 20_000 / Int64(workers))
             means.add(run.mean)
         }
-        let exact = Queueing.meanResponse(servers: workers, offeredLoad: 0.9 * Double(workers), meanService: 1)
+        let exact = 1 + Queueing.meanWait(servers: workers, offeredLoad: 0.9 * Double(workers), meanService: 1)
         #expect(means.agrees(with: exact, slack: 0.003), "\(means.mean) +- \(means.standardError), exact \(exact)")
     }
 
