@@ -1,19 +1,22 @@
 extension BSONDocument {
     /// Whether documents and arrays are nested deeper than `BSONLimits.depth`.
-    package var isTooDeep: Bool {
-        guard bytes.count > BSONLimits.depth * Self.leastLevelBytes else { return false }
-        return withCursor { Self.isTooDeep(&$0, depth: 1) }
+    package var isTooDeep: Bool { isDeeper(than: BSONLimits.depth) }
+
+    /// Whether it has more levels of documents and arrays than this, counting itself. Constant time for a short document.
+    package func isDeeper(than levels: Int) -> Bool {
+        guard bytes.count / Self.minLevelBytes >= levels else { return false }
+        return withCursor { Self.isDeeper(&$0, than: levels) }
     }
 
     /// The smallest size of a nested document: type, the name's zero byte, length and terminator.
-    private static let leastLevelBytes = 7
+    private static let minLevelBytes = 7
 
-    private static func isTooDeep(_ cursor: inout BSONCursor, depth: Int) -> Bool {
-        if depth > BSONLimits.depth { return true }
+    private static func isDeeper(_ cursor: inout BSONCursor, than levels: Int) -> Bool {
+        if levels < 1 { return true }
         while cursor.next() {
             guard cursor.type == .document || cursor.type == .array else { continue }
             var inner = cursor.nested
-            if isTooDeep(&inner, depth: depth + 1) { return true }
+            if isDeeper(&inner, than: levels - 1) { return true }
         }
         return false
     }

@@ -69,7 +69,17 @@ package struct BSONDocument: Sendable, Hashable {
     /// Replaces the element at a range of bytes, or removes it.
     mutating func replaceElement(_ range: Range<Int>, _ key: String, _ value: BSONValue?) {
         let size = value.map { BSONEncoding.size(key, $0) } ?? 0
-        if size != range.count { storage.replaceSubrange(range, with: repeatElement(0, count: size)) }
+        if range.count - size > storage.count / 2 {
+            // Shrinking in place would copy the old element first, and keep its memory allocated.
+            var smaller: [UInt8] = []
+            smaller.reserveCapacity(storage.count - range.count + size)
+            smaller += storage[..<range.lowerBound]
+            smaller.append(contentsOf: repeatElement(0, count: size))
+            smaller += storage[range.upperBound...]
+            storage = smaller
+        } else if size != range.count {
+            storage.replaceSubrange(range, with: repeatElement(0, count: size))
+        }
         if let value { write(key, value, at: range.lowerBound) } else { writeLength() }
     }
 

@@ -43,14 +43,26 @@ extension BSONValue: Hashable {
 package enum UTF8Order {
     package static func equal(_ a: String, _ b: String) -> Bool {
         guard a.utf8.count == b.utf8.count else { return false }
-        var (a, b) = (a, b)
-        return a.withUTF8 { left in b.withUTF8 { right in left.elementsEqual(right) } }
+        return compare(a, b) == 0
     }
 
     /// -1, 0 or 1.
     package static func compare(_ a: String, _ b: String) -> Int {
-        if a.utf8.lexicographicallyPrecedes(b.utf8) { return -1 }
-        return equal(a, b) ? 0 : 1
+        var (a, b) = (a, b)
+        return a.withUTF8 { left in b.withUTF8 { compare(UnsafeRawBufferPointer(left), UnsafeRawBufferPointer($0)) } }
+    }
+
+    private static func compare(_ left: UnsafeRawBufferPointer, _ right: UnsafeRawBufferPointer) -> Int {
+        let count = min(left.count, right.count)
+        var offset = 0
+        while offset + 8 <= count,
+            left.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+                == right.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+        {
+            offset += 8
+        }
+        while offset < count, left[offset] == right[offset] { offset += 1 }
+        return offset < count ? (left[offset] < right[offset] ? -1 : 1) : (left.count - right.count).signum()
     }
 
     static func hash(_ text: String, into hasher: inout Hasher) {
