@@ -8,12 +8,14 @@ struct ShardReading {
     var bytes: Int64 = 0
     /// Ranges that the shard owns, over all sharded collections.
     var chunks: Int64 = 0
+    let collections: Int
     let migrating: Bool
     /// The primary's.
     let tier: Tier
 
     init(_ shard: borrowing Shard, in cluster: borrowing Cluster) {
         name = shard.name
+        collections = shard.collections.count
         tier = Tier.named(shard.replicaSet.servingTier) ?? .standard
         migrating = cluster.migrations.involving(shard.id) != nil
         var documents: Int64 = 0

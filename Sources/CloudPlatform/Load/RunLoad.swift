@@ -26,47 +26,50 @@ extension Platform {
         return index
     }
 
+    /// Changes the load in place: a copy of it would copy the list of its clients for each batch.
     mutating func sendBatch(load index: Int, client: Int, cluster: inout Cluster) {
-        var load = loads.loads[index]
-        defer { loads.loads[index] = load }
         let since: Micros
         var left: Int64?
-        if case .retrying(let first, let documents) = load.clients[client] {
+        if case .retrying(let first, let documents) = loads.loads[index].clients[client] {
             (since, left) = (first, documents)
         } else {
-            guard load.running, !load.isExhausted else { return load.stop(client: client) }
-            load.started += 1
+            guard loads.loads[index].running, !loads.loads[index].isExhausted else {
+                return loads.loads[index].stop(client: client)
+            }
+            loads.loads[index].started += 1
             since = now
         }
         guard !cluster.isLockedSomewhere else {
             // Writes wait for fsyncUnlock, however long that takes.
-            load.clients[client] = .retrying(since: since, left: left)
+            loads.loads[index].clients[client] = .retrying(since: since, left: left)
             queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryPause)
             return
         }
+        let (specification, host) = (loads.loads[index].specification, loads.loads[index].host)
         do {
-            var write = LoadWrite(cluster.writeConcern(ofClient: load.specification.writeConcern), at: now)
-            let duration = try insert(load, left: left, &write, cluster: &cluster)
-            load.clients[client] = .sending(since: since, documents: load.specification.inserts, write: write)
+            var write = LoadWrite(cluster.writeConcern(ofClient: specification.writeConcern), at: now)
+            let duration = try insert(
+                left.map(specification.again) ?? specification, from: host, &write, cluster: &cluster)
+            loads.loads[index].clients[client] = .sending(since: since, documents: specification.inserts, write: write)
             queue.schedule(.batchDone(load: index, client: client), at: now + duration)
         } catch {
             if RetryableErrors.ofPersistentClients.contains(error.code), now - since < Self.serverSelection {
-                load.clients[client] = .retrying(since: since, left: left)
+                loads.loads[index].clients[client] = .retrying(since: since, left: left)
                 queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryPause)
                 return
             }
-            fail(error, client: client, of: &load, index)
+            fail(error, load: index, client: client)
         }
     }
 
-    private mutating func fail(_ error: CommandError, client: Int, of load: inout Load, _ index: Int) {
+    private mutating func fail(_ error: CommandError, load index: Int, client: Int) {
         loads.fail(code: error.code, message: error.message, at: now)
-        if case .script(let script) = load.owner {
-            load.stop(client: client)
+        if case .script(let script) = loads.loads[index].owner {
+            loads.loads[index].stop(client: client)
             return end(script, "pymongo.errors.OperationFailure: \(error.message), code \(error.code)")
         }
-        load.clients[client] = .thinking
-        let pause = max(load.specification.thinkTime, Self.retryPause)
+        loads.loads[index].clients[client] = .thinking
+        let pause = max(loads.loads[index].specification.thinkTime, Self.retryPause)
         queue.schedule(.batchDue(load: index, client: client), at: now + pause)
     }
 
@@ -86,10 +89,7 @@ extension Platform {
         case .lost(let count):
             loads.loads[index].clients[client] = .retrying(since: since, left: count)
             queue.schedule(.batchDue(load: index, client: client), at: now + Self.retryPause)
-        case .failed(let error):
-            var load = loads.loads[index]
-            fail(error, client: client, of: &load, index)
-            loads.loads[index] = load
+        case .failed(let error): fail(error, load: index, client: client)
         }
         return false
     }
@@ -118,13 +118,14 @@ extension Platform {
     /// The batch's documents go to their shards, or those that are left of it; gives the time until the client has its
     /// answer, but for what it waits for in `write`.
     private mutating func insert(
-        _ load: Load, left: Int64?, _ write: inout LoadWrite, cluster: inout Cluster
+        _ specification: LoadSpecification, from host: LoadHost, _ write: inout LoadWrite, cluster: inout Cluster
     ) throws(CommandError) -> Micros {
         guard hasCluster else {
             throw .hostUnreachable("No cluster answers. Create one with atlas.createCluster and wait until it is IDLE.")
         }
-        let specification = left.map(load.specification.again) ?? load.specification
         let present = cluster.shardReadings
+        // A reading visits every collection of its shard.
+        WorkMeter.spend(present.count / 4 + present.reduce(0) { $0 + $1.collections } / 8)
         for shard in present { hardware[shard.name].expand(used: shard.diskUsedGB) }
         if let full = present.first(where: { hardware[$0.name].isFull(used: $0.diskUsedGB) }) {
             throw CommandError(
@@ -144,7 +145,7 @@ extension Platform {
         var primariesAnswer = true
         cluster.forEachPresentShard { primariesAnswer = primariesAnswer && $0.replicaSet.primaryAcknowledges(concern) }
         return latency(
-            of: specification, write.concern, from: load.host, shares: shares, shards: present,
+            of: specification, write.concern, from: host, shares: shares, shards: present,
             primariesAnswer: primariesAnswer)
     }
 
