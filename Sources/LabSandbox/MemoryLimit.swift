@@ -39,6 +39,12 @@ extension Sandbox {
         return configuration.memoryLimitBytes - memory.stored - memory.undo
     }
 
+    /// What a command may hold while it runs. A full sandbox leaves a sixteenth of its limit, so that it can still be read.
+    var memoryForCommand: Int {
+        let limit = configuration.memoryLimitBytes
+        return Int(max(limit - memory.stored - memory.shell - memory.undo, limit / 16))
+    }
+
     /// - Throws: ExceededMemoryLimit (146) if everything together outgrows the configuration's limit.
     mutating func checkMemory() throws(CommandError) {
         let grown = cluster.writtenBytes - memory.written

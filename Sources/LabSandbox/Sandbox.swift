@@ -64,6 +64,7 @@ package struct Sandbox: Sendable {
         do throws(CommandError) {
             try checkTime()
             try checkMemory(for: command)
+            WorkMeter.current?.freeBytes = memoryForCommand
             switch cluster.begin(command, database: database, on: try address(of: node), as: .shell) {
             case .reply(let reply, let latency):
                 advance(to: now + latency)

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// An aggregation pipeline, parsed once.
 package struct Pipeline: Sendable {
@@ -8,6 +9,8 @@ package struct Pipeline: Sendable {
     private static let depthLimit = 20
     /// As the server's `internalPipelineLengthLimit`.
     private static let lengthLimit = 1_000
+    /// Stages that one document passes through in nested pipelines. Each takes space on the stack.
+    private static let pathLimit = 2_500
 
     /// Throws the server's error for an invalid pipeline, such as one with `$out` or `$merge` before the end.
     package init(
@@ -28,11 +31,27 @@ package struct Pipeline: Sendable {
             }
             self.stages += parsed
         }
+        guard pathLength <= Self.pathLimit else {
+            throw .overflow("Nested pipelines must be no longer than \(Self.pathLimit) stages in total")
+        }
         do throws(CommandError) {
             for stage in self.stages { try stage.computeConstants() }
         } catch {
             throw error.inside("Failed to optimize pipeline")
         }
+    }
+
+    private var pathLength: Int {
+        var inner = 0
+        for stage in stages {
+            switch stage {
+            case .lookup(let lookup): inner = max(inner, lookup.pipeline?.pathLength ?? 0)
+            case .unionWith(_, let pipeline): inner = max(inner, pipeline.pathLength)
+            case .facet(let facets): for facet in facets { inner = max(inner, facet.pipeline.pathLength) }
+            default: break
+            }
+        }
+        return stages.count + inner
     }
 
     /// The stage that writes the results, if there is one.
@@ -79,13 +98,17 @@ package struct Pipeline: Sendable {
     {
         var results: [BSONDocument] = []
         let run = PipelineRun(self, environment) { document throws(CommandError) in
+            try environment.budget.hold(document)
             results.append(document)
             return true
         }
-        for document in documents {
-            guard try run.push(document) else { break }
+        try WorkMeter.charge(stages.count / 4)
+        try environment.budget.releasing { () throws(CommandError) in
+            for document in documents {
+                guard try run.push(document) else { break }
+            }
+            try run.finish()
         }
-        try run.finish()
         return results
     }
 }

@@ -28,6 +28,10 @@ package final class PipelineRun {
     private func push(_ document: BSONDocument, into index: Int) throws(CommandError) -> Bool {
         guard index < stages.count else { return try output(document) }
         try budget.take(examining: document)
+        // Each stage of a long pipeline keeps its input while the next one works.
+        let bytes = document.bytes.count > 16_384 ? document.bytes.count : 0
+        if bytes > 0 { try budget.hold(bytes) }
+        defer { if bytes > 0 { budget.release(bytes) } }
         return try stages[index].push(document) { document throws(CommandError) in
             try self.push(document, into: index + 1)
         }
@@ -44,8 +48,8 @@ package final class PipelineRun {
         case .document(let stage): DocumentRun(stage, environment.constants)
         case .match(let matcher): MatchRun(matcher, environment.constants)
         case .group(let stage): GroupRun(stage, environment)
-        case .bucketAuto(let stage): BucketAutoRun(stage, environment.constants)
-        case .sort(let pattern): SortRun(pattern)
+        case .bucketAuto(let stage): BucketAutoRun(stage, environment)
+        case .sort(let pattern): SortRun(pattern, environment.budget)
         case .limit(let count): LimitRun(count)
         case .skip(let count): SkipRun(count)
         case .unwind(let stage): UnwindRun(stage)
@@ -53,7 +57,7 @@ package final class PipelineRun {
         case .graphLookup(let stage): GraphLookupRun(stage, environment)
         case .unionWith(let name, let pipeline): UnionRun(name, pipeline, environment)
         case .facet(let facets): FacetRun(facets, environment)
-        case .sample(let count): SampleRun(count, environment.chance)
+        case .sample(let count): SampleRun(count, environment)
         case .out, .merge: nil
         }
     }

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// A document's values at the paths of a compound key, one row per combination of array elements.
 ///
@@ -8,12 +9,15 @@ package struct KeyRows {
     package private(set) var rows: [[BSONValue]] = []
     /// By path, the components that are arrays, a bit each.
     package private(set) var arrays: [UInt32]
+    /// The size of the rows after the first, each of which repeats the values outside of the array.
+    private var repeatedBytes = 0
 
     /// - Throws: CannotIndexParallelArrays (171) for paths through two different arrays, and 16746 where a number in a path
     ///   is both a position and a field's name.
     package init(_ paths: [[String]], of document: BSONDocument) throws(CommandError) {
         arrays = Array(repeating: 0, count: paths.count)
         try expand(paths, paths.map { State(value: .document(document), rest: $0[...]) })
+        if repeatedBytes > 1 << 16 { WorkMeter.spend(repeatedBytes / 64) }
     }
 
     package var hasArrays: Bool { arrays.contains { $0 != 0 } }
@@ -59,6 +63,10 @@ package struct KeyRows {
         for index in states.indices where !fixed.contains(index) { try states[index].advance() }
         let open = states.indices.filter { !fixed.contains($0) && states[$0].elements != nil }
         guard let first = open.first, let elements = states[first].elements else {
+            if !rows.isEmpty {
+                repeatedBytes += states.reduce(0) { $0 + $1.value.memoryBytes }
+                try ValueLimits.check(bytes: repeatedBytes)
+            }
             rows.append(states.map(\.value))
             return
         }

@@ -2,7 +2,7 @@ package import BSON
 import SimKernel
 
 extension MatchNode {
-    /// Throws only errors of `$expr`.
+    /// Throws only errors of `$expr`, and when the input has no work left.
     ///
     /// - Parameter position: Receives the position of the element that met the last condition on an array.
     func matches(
@@ -28,6 +28,8 @@ extension MatchNode {
             }
             return true
         case .field(let path, let predicate):
+            // Each condition decodes its field, which takes long in a large document.
+            if document.bytes.count > 4_096, WorkMeter.isExhausted { throw .tooMuchWork }
             return predicate.matches(document, at: path, position: &position)
         case .expression(let expression):
             return try expression.holds(for: document, constants)
@@ -84,11 +86,11 @@ extension MatchPredicate {
         case .size(let size): return value?.array?.count == size
         case .bits(let test): return value.map(test.holds) ?? false
         case .elementMatches(let node):
-            return Self.firstElement(value, offset: &offset) { element in
+            return firstElement(value, offset: &offset) { element in
                 MatchComparison.asDocument(element).map(node.matchesElement) ?? false
             }
         case .elementSatisfies(let predicates):
-            return Self.firstElement(value, offset: &offset) { element in
+            return firstElement(value, offset: &offset) { element in
                 predicates.allSatisfy { $0.holdsWithin(element) }
             }
         case .not(let predicates):
@@ -102,10 +104,15 @@ extension MatchPredicate {
         return holds(value, offset: &ignored)
     }
 
-    private static func firstElement(
+    private func firstElement(
         _ value: BSONValue?, offset: inout Int?, _ fits: (BSONValue) -> Bool
     ) -> Bool {
-        guard let index = value?.array?.firstIndex(where: fits) else { return false }
+        guard let elements = value?.array else { return false }
+        if elements.count > 16 {
+            WorkMeter.spend(elements.count * conditionCount / 32)
+            if WorkMeter.isExhausted { return false }
+        }
+        guard let index = elements.firstIndex(where: fits) else { return false }
         offset = offset ?? index
         return true
     }

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// A query filter, parsed once: which documents it matches, and which key ranges can hold them.
 package struct Matcher: Sendable {
@@ -7,6 +8,8 @@ package struct Matcher: Sendable {
     package let constants: ExpressionConstants
     /// The filter's equalities, if it consists of nothing else.
     package let equalities: PlainEqualities?
+    /// The work of matching one document against a large filter.
+    private var units = 0
 
     /// Throws the server's error for unknown operators and invalid operands.
     ///
@@ -19,6 +22,7 @@ package struct Matcher: Sendable {
         let all = constants.variables.isEmpty ? variables : variables + constants.variables.keys
         root = try MatchParser.parse(filter, variables: all)
         equalities = PlainEqualities(root)
+        if filter.bytes.count > 512 { units = root.conditionCount / 32 }
     }
 
     /// Matches everything.
@@ -42,6 +46,7 @@ package struct Matcher: Sendable {
 
     /// With other constants than those given when the filter was parsed.
     func matches(_ document: BSONDocument, _ constants: ExpressionConstants) throws(CommandError) -> Bool {
+        try WorkMeter.charge(units)
         var ignored: Int?
         return try root.matches(document, constants: constants, position: &ignored)
     }

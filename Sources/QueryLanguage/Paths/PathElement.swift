@@ -22,7 +22,7 @@ extension FieldPath {
     ///
     /// - Returns: Whether `body` returned true.
     package func visit(_ document: BSONDocument, leaf: LeafArrays, _ body: (PathElement) -> Bool) -> Bool {
-        visit(document[parts[0]], at: 0, leaf: leaf, offset: nil, body)
+        visit(document[metered: parts[0]], at: 0, leaf: leaf, offset: nil, body)
     }
 
     /// - Parameter value: The value of component `index`.
@@ -32,7 +32,7 @@ extension FieldPath {
         if index == parts.count - 1 { return visitLeaf(value, leaf: leaf, offset: offset, body) }
         switch value {
         case .document(let inner):
-            return visit(inner[parts[index + 1]], at: index + 1, leaf: leaf, offset: offset, body)
+            return visit(inner[metered: parts[index + 1]], at: index + 1, leaf: leaf, offset: offset, body)
         case .array(let elements):
             return visitElements(elements, at: index, leaf: leaf, offset: offset, body)
         default:
@@ -46,7 +46,7 @@ extension FieldPath {
         Self.spend(elements)
         for (position, element) in elements.enumerated() {
             guard case .document(let inner) = element else { continue }
-            let next = inner[parts[index + 1]]
+            let next = inner[metered: parts[index + 1]]
             if visit(next, at: index + 1, leaf: leaf, offset: offset ?? position, body) { return true }
         }
         guard let position = Self.arrayIndex(parts[index + 1]), position < elements.count else { return false }

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// Selects fields of a document, and computes others.
 package struct Projection: Sendable {
@@ -35,8 +36,10 @@ package struct Projection: Sendable {
         let source = try positional.map { (path) throws(CommandError) in
             try PositionalElement(path: path, matcher: matcher, document: document).reduced()
         }
+        if document.bytes.count > 4_096 { try WorkMeter.charge(document.bytes.count / 1_024) }
         var result = run.project(source ?? document, tree, isTop: true, showsID: includesID)
         if isInclusion { try run.addComputed(tree, to: &result) }
+        try WorkMeter.charge(elementMatches.count * document.bytes.count / 4_096)
         for (name, node) in elementMatches {
             let found = document[name]?.array?.first { node.matchesElement(["e": .array([$0])]) }
             result[name] = found.map { .array([$0]) }
@@ -140,12 +143,14 @@ private struct ProjectionRun {
 
     /// Computed fields follow the document's own, in the order of the specification.
     func addComputed(_ tree: ProjectionTree, to result: inout BSONDocument) throws(CommandError) {
+        try WorkMeter.charge(tree.fields.count / 16)
         for (name, node) in tree.fields {
             switch node {
             case .computed(let expression):
-                if let value = try expression.evaluate(scope) { result.append(name, value) }
+                if let value = try expression.evaluate(scope) { try result.append(name, computed: value) }
             case .nested(let inner) where inner.hasComputed:
-                result[name] = try addComputed(inner, into: result[name])
+                let value = try addComputed(inner, into: result[metered: name])
+                result = try DocumentStage.set(FieldPath(parts: [name]), to: value, in: result)
             default: continue
             }
         }
@@ -154,7 +159,14 @@ private struct ProjectionRun {
     private func addComputed(_ tree: ProjectionTree, into value: BSONValue?) throws(CommandError) -> BSONValue {
         if case .array(let elements) = value {
             var changed: [BSONValue] = []
-            for element in elements { changed.append(try addComputed(tree, into: element)) }
+            var bytes = 0
+            try WorkMeter.charge(elements.count / 4)
+            for element in elements {
+                let value = try addComputed(tree, into: element)
+                bytes += value.memoryBytes
+                try ValueLimits.check(bytes: bytes)
+                changed.append(value)
+            }
             return .array(changed)
         }
         var document = value?.document ?? BSONDocument()

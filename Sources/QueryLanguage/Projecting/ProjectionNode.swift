@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// What a projection does with one field and the fields inside it.
 indirect enum ProjectionNode: Sendable {
@@ -14,6 +15,10 @@ struct ProjectionTree: Sendable {
     private(set) var fields: [(name: String, node: ProjectionNode)] = []
 
     subscript(name: String) -> ProjectionNode? {
+        if fields.count > 64 {
+            WorkMeter.spend(fields.count / 64)
+            if WorkMeter.isExhausted { return nil }
+        }
         for field in fields where UTF8Order.equal(field.name, name) { return field.node }
         return nil
     }
@@ -22,6 +27,7 @@ struct ProjectionTree: Sendable {
     /// - Throws: 31249 or 31250 if one of two paths contains the other or equals it.
     mutating func insert(_ node: ProjectionNode, at parts: ArraySlice<String>, of path: String) throws(CommandError) {
         guard let head = parts.first else { return }
+        if fields.count > 64 { try WorkMeter.charge(fields.count / (parts.count > 1 ? 16 : 64)) }
         let place = fields.firstIndex { UTF8Order.equal($0.name, head) }
         guard parts.count > 1 else {
             guard place == nil else { throw .location(31250, "Path collision at \(path)") }

@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// The order of `$sortArray` and of `$push` with `$sort`: whole elements, or fields of those that are documents.
 ///
@@ -51,6 +52,10 @@ enum ElementOrder: Sendable {
                 isDescending ? BSONValue.compare($1, $0) : BSONValue.compare($0, $1)
             }
         case .fields(let fields):
+            if fields.count > 4 {
+                WorkMeter.spend(2 * elements.count * fields.count)
+                if WorkMeter.isExhausted { return elements }
+            }
             let keyed = elements.map { element in
                 (element: element, key: fields.map { element.document?.value(at: $0.path.parts) ?? BSONValue.null })
             }

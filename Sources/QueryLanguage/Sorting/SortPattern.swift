@@ -46,7 +46,7 @@ package struct SortPattern: Sendable {
     package func key(_ document: BSONDocument) throws(CommandError) -> KeyString {
         let directions = fields.map { $0.isDescending ? -1 : 1 }
         if fields.count == 1, fields[0].path.parts.count == 1 {
-            let value = document[fields[0].path.parts[0]] ?? .null
+            let value = document[metered: fields[0].path.parts[0]] ?? .null
             if value.array == nil { return KeyString([value], directions: directions) }
         }
         let found: KeyRows
@@ -66,8 +66,7 @@ package struct SortPattern: Sendable {
         var keys: [KeyString] = []
         keys.reserveCapacity(documents.count)
         for document in documents { keys.append(try key(document)) }
-        return documents.indices.sorted { keys[$0] < keys[$1] || (keys[$0] == keys[$1] && $0 < $1) }
-            .map { documents[$0] }
+        return StableSort.order(of: keys).map { documents[$0] }
     }
 }
 
@@ -80,6 +79,11 @@ package enum StableSort {
             let order = compare(left.element, right.element)
             return order < 0 || (order == 0 && left.offset < right.offset)
         }.map(\.element)
+    }
+
+    /// The indexes of the keys in ascending order.
+    static func order(of keys: [KeyString]) -> [Int] {
+        keys.indices.sorted { keys[$0] < keys[$1] || (keys[$0] == keys[$1] && $0 < $1) }
     }
 
     @usableFromInline

@@ -68,13 +68,23 @@ extension UpdateExpression {
         to document: BSONDocument, matchedBy matcher: Matcher? = nil, isUpsertInsert: Bool = false,
         constants: ExpressionConstants = .none
     ) throws(CommandError) -> BSONDocument {
-        WorkMeter.spend(2 + document.bytes.count / 1_024)
+        let result = try updated(document, matcher, isUpsertInsert: isUpsertInsert, constants)
+        try WorkMeter.charge(
+            writing: 2 + document.bytes.count / 1_024,
+            addedBytes: min(result.bytes.count, BSONLimits.documentBytes) - document.bytes.count)
+        return result
+    }
+
+    private func updated(
+        _ document: BSONDocument, _ matcher: Matcher?, isUpsertInsert: Bool, _ constants: ExpressionConstants
+    ) throws(CommandError) -> BSONDocument {
         switch form {
         case .replacement(let new):
             if !isUpsertInsert { try Self.checkNames(of: new) }
             return try replaced(document, by: new)
         case .pipeline(let stages):
             var result = document
+            try WorkMeter.charge(stages.count / 8)
             for stage in stages { result = try stage.apply(to: result, constants) }
             return try keepingID(of: document, in: result)
         case .operators(let operations):
@@ -82,9 +92,7 @@ extension UpdateExpression {
                 original: document, matcher: matcher, filters: arrayFilters, isInsert: isUpsertInsert,
                 constants: constants)
             let result = try run.apply(operations)
-            guard result.bytes.count <= BSONLimits.documentBytes else {
-                throw .location(17419, "Resulting document after update is larger than \(BSONLimits.documentBytes)")
-            }
+            guard result.bytes.count <= BSONLimits.documentBytes else { throw Self.tooLarge }
             return result
         }
     }
@@ -118,6 +126,9 @@ extension UpdateExpression {
         guard BSONValue.compare(new, id) == 0 else { throw Self.alteredID(new) }
         return result
     }
+
+    static let tooLarge = CommandError.location(
+        17419, "Resulting document after update is larger than \(BSONLimits.documentBytes)")
 
     static func alteredID(_ id: BSONValue) -> CommandError {
         .immutableField(

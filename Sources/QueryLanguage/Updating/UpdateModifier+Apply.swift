@@ -99,6 +99,7 @@ extension UpdateModifier {
                         + current.typeName)
             }
             let elements = current?.array ?? []
+            try WorkMeter.charge(comparing: values.count, with: elements.count + values.count / 2)
             var result = elements
             for value in values where !result.contains(where: { BSONValue.compare($0, value) == 0 }) {
                 result.append(value)
@@ -111,8 +112,11 @@ extension UpdateModifier {
             }
             return elements.isEmpty
                 ? .unchanged : .value(.array(Array(first ? elements.dropFirst() : elements.dropLast())))
-        case .pull(let condition): return try removing(current) { condition.fits($0) }
+        case .pull(let condition):
+            try WorkMeter.charge(comparing: current?.array?.count ?? 0, with: 2)
+            return try removing(current) { condition.fits($0) }
         case .pullAll(let values):
+            try WorkMeter.charge(comparing: values.count, with: current?.array?.count ?? 0)
             return try removing(current) { element in values.contains { BSONValue.compare($0, element) == 0 } }
         default: return .unchanged
         }

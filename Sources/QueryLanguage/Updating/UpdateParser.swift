@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// Parses update operators, with the server's errors.
 enum UpdateParser {
@@ -22,6 +23,7 @@ enum UpdateParser {
                 operations.append(UpdateOperation(path: path, modifier: try modifier(name, text, value)))
             }
         }
+        try WorkMeter.charge(comparing: operations.count, with: 2 * operations.count)
         try checkConflicts(operations)
         // An insertion sort, because there are few operations and most are already in order.
         for start in operations.indices.dropFirst() {

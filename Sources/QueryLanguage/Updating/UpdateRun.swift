@@ -14,9 +14,12 @@ struct UpdateRun {
 
     mutating func apply(_ operations: [UpdateOperation]) throws(CommandError) -> BSONDocument {
         try checkElements(operations)
+        if operations.count > 16 { try WorkMeter.charge(writing: operations.count / 2) }
         var document = original
         for operation in operations {
             let before = document
+            guard document.bytes.count <= ValueLimits.bytes else { throw UpdateExpression.tooLarge }
+            if document.bytes.count > 4_096 { try WorkMeter.charge(writing: document.bytes.count / 2_048) }
             if case .rename(let target) = operation.modifier {
                 document = try renamed(document, operation.path, target)
             } else {
@@ -106,6 +109,7 @@ struct UpdateRun {
     ) throws(CommandError) -> [BSONValue] {
         WorkMeter.spend(elements.count / 8)
         var result = elements
+        var writtenBytes = 0
         for position in try positions(elements, head, rest, operation) {
             if position >= result.count {
                 guard operation.modifier.createsPath else { return elements }
@@ -127,6 +131,10 @@ struct UpdateRun {
             // `$unset` of an element leaves null, so that the array keeps its length.
             case .removed: if position < result.count { result[position] = .null }
             case .value(let value):
+                // `$[]` writes a copy of the value to every element.
+                writtenBytes += value.memoryBytes
+                guard writtenBytes <= ValueLimits.bytes else { throw UpdateExpression.tooLarge }
+                if position > result.count { WorkMeter.spend((position - result.count) / 32) }
                 while result.count < position { result.append(.null) }
                 if position < result.count { result[position] = value } else { result.append(value) }
             }
@@ -250,6 +258,7 @@ extension UpdateRun {
         for (number, operation) in operations.enumerated() {
             for place in try places(operation.path.parts[...], in: .document(original), operation) {
                 let path = FieldPath(parts: place)
+                try WorkMeter.charge(seen.count / 64)
                 let other = seen.first {
                     $0.operation != number && ($0.path.isPrefix(of: path) || path.isPrefix(of: $0.path))
                 }
@@ -273,7 +282,7 @@ extension UpdateRun {
             heads = try positions(elements, head, parts.dropFirst(), operation).map(String.init)
         }
         for head in heads {
-            var inner = value?.document?[head]
+            var inner = value?.document?[metered: head]
             if let elements = value?.array, let position = Self.position(head), position < elements.count {
                 inner = elements[position]
             }

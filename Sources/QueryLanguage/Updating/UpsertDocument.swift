@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 extension Matcher {
     /// - Throws: QueryFeatureNotAllowed (224) for an `$expr`, from which no document can be made.
@@ -43,7 +44,8 @@ extension UpdateExpression {
                     message: "field at '_id' must be exactly specified, field at sub-path '\(path.text)'found")
             }
             seen.append(path)
-            base = DocumentStage.setting(base, path.parts[...], value)
+            try WorkMeter.charge(seen.count / 32)
+            base = try DocumentStage.set(path, to: value, in: base)
         }
         if let id = base["_id"], base.firstKey != "_id" {
             base["_id"] = nil

@@ -1,5 +1,6 @@
 package import BSON
 package import QueryLanguage
+import SimKernel
 
 extension StoredCollection {
     /// Stores the part of a batch whose keys are in a range of the index that begins with its field, or the whole batch if
@@ -33,7 +34,10 @@ extension StoredCollection {
         var ids: [Int64] = []
         var overflows = false
         try forEach(access) { (record, document) throws(CommandError) in
-            guard record == nil, try matches(document) else { return true }
+            guard record == nil else { return true }
+            let isMatch = try matches(document)
+            try WorkMeter.charge(writing: 1, addedBytes: isMatch ? document.bytes.count : 0)
+            guard isMatch else { return true }
             guard ids.count < limit else {
                 overflows = true
                 return false

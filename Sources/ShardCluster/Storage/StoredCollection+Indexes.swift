@@ -17,6 +17,7 @@ extension StoredCollection {
         }
         try staged.records.visit { (id, document) throws(CommandError) in
             let keys = try index.definition.keys(of: document)
+            if document.bytes.count > 1_024 { try WorkMeter.charge(writing: document.bytes.count / 1_024) }
             if let key = index.insert(keys, record: id.raw, bytes: Int64(document.bytes.count)) {
                 throw index.duplicate(document, of: key, namespace: namespace)
             }

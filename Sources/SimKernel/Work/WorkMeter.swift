@@ -12,6 +12,8 @@ package final class WorkMeter: @unchecked Sendable {
     // Only one thread at a time uses a meter.
     /// The units that may still be spent; negative once there are none.
     package var left: Int
+    /// The bytes that the running command may still take. The sandbox sets it before each command.
+    package var freeBytes = Int.max
 
     @TaskLocal package static var current: WorkMeter?
 

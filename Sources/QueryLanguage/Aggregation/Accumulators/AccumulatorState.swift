@@ -14,6 +14,11 @@ struct AccumulatorState: Sendable {
     private var mean = 0.0
     private var squares = 0.0
     private var merged = MergedFields()
+    /// The memory of `value`, `values` and their keys.
+    private var valueBytes = 0
+
+    /// An estimate of the memory that the state has collected.
+    private var bytes: Int { valueBytes + merged.bytes }
 
     /// Greatest number of values per group, which stands for the server's memory limit of 100 MB.
     static let valueLimit = 1_000_000
@@ -24,35 +29,52 @@ struct AccumulatorState: Sendable {
         self.most = most
     }
 
-    mutating func add(_ new: BSONValue?, document: BSONDocument? = nil) throws(CommandError) {
+    /// - Returns: By how many bytes the state has grown.
+    @discardableResult
+    mutating func add(_ new: BSONValue?, document: BSONDocument? = nil) throws(CommandError) -> Int {
+        let before = bytes
+        try accumulate(new, document)
+        try WorkMeter.charge(max(0, bytes - before) / 4_096)
+        return bytes - before
+    }
+
+    private mutating func accumulate(_ new: BSONValue?, _ document: BSONDocument?) throws(CommandError) {
         switch kind {
         case .sum, .average: sum.add(new)
         case .count: count += 1
         case .minimum: keep(new) { $0 < 0 }
         case .maximum: keep(new) { $0 > 0 }
         case .first:
-            if count == 0 { value = new }
+            if count == 0 { set(new) }
             count += 1
-        case .last: value = new
+        case .last: set(new)
         case .push:
             if let new { try collect(new) }
         case .addToSet:
-            guard let new, seen.insert(KeyString(new)).inserted else { return }
+            guard let new else { return }
+            let key = KeyString(new)
+            try WorkMeter.charge(key.bytes.count / 256)
+            guard seen.insert(key).inserted else { return }
+            valueBytes += StepBudget.entryBytes + key.bytes.count
             try collect(new)
         case .deviation: addDeviation(new)
         case .percentile:
             if let new, new.isNumber, !MatchComparison.isNaN(new) { try collect(new) }
         case .mergeObjects: try merge(new)
         case .firstN:
-            if values.count < most { values.append(new ?? .null) }
+            if values.count < most { try collect(new ?? .null) }
         case .lastN:
             try collect(new ?? .null)
-            if values.count >= 2 * most { values.removeFirst(values.count - most) }
+            guard values.count >= 2 * most else { return }
+            values.removeFirst(values.count - most)
+            valueBytes = values.reduce(0) { $0 + $1.memoryBytes }
         case .minN, .maxN:
             if let new, !new.isNullish { try collect(new) }
         case .ranked(let pattern, _, _):
             try collect(new ?? .null)
-            keys.append(try pattern.key(document ?? BSONDocument()))
+            let key = try pattern.key(document ?? BSONDocument())
+            valueBytes += StepBudget.entryBytes + key.bytes.count
+            keys.append(key)
         }
     }
 
@@ -61,12 +83,18 @@ struct AccumulatorState: Sendable {
             throw .exceededMemoryLimit(
                 "$push used too much memory and cannot spill to disk. Memory limit: 104857600 bytes")
         }
+        valueBytes += new.memoryBytes
         values.append(new)
+    }
+
+    private mutating func set(_ new: BSONValue?) {
+        value = new
+        valueBytes = new?.memoryBytes ?? 0
     }
 
     private mutating func keep(_ new: BSONValue?, _ isBetter: (Int) -> Bool) {
         guard let new, !new.isNullish else { return }
-        if value.map({ isBetter(BSONValue.compare(new, $0)) }) ?? true { value = new }
+        if value.map({ isBetter(BSONValue.compare(new, $0)) }) ?? true { set(new) }
     }
 
     /// Welford's recurrence.
@@ -85,7 +113,7 @@ struct AccumulatorState: Sendable {
                 40400,
                 "$mergeObjects requires object inputs, but input \(new.valueText) is of type \(new.typeName)")
         }
-        for (key, value) in document { merged.set(key, value) }
+        try merged.set(fieldsOf: document)
     }
 
     var result: BSONValue {

@@ -23,6 +23,7 @@ extension Expression {
             return function.isFolded ? try computed(areConstants) : false
         case .guarded(_, let operands, let onNull, let onError):
             return try computed(Self.areConstants(operands + [onNull, onError].compactMap { $0 }))
+        case .metered(let inner, _): return try inner.computeConstants()
         case .conditional(let condition, let then, let otherwise):
             return try Self.areConstants([condition, then, otherwise])
         case .binding(let variables, let body):

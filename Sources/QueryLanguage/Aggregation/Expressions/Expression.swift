@@ -23,6 +23,8 @@ package indirect enum Expression: Sendable {
     case reduce(Expression, initial: Expression, body: Expression)
     /// A call with replacements for a null first operand and for a failed conversion.
     case guarded(ExpressionOperator, [Expression], onNull: Expression?, onError: Expression?)
+    /// A large expression, with the work that one evaluation takes.
+    case metered(Expression, units: Int)
 }
 
 extension Expression {
@@ -63,6 +65,7 @@ extension Expression {
         case .filter(let input, _, let condition, let limit): [input, condition] + (limit.map { [$0] } ?? [])
         case .reduce(let input, let initial, let body): [input, initial, body]
         case .guarded(_, let operands, let onNull, let onError): operands + [onNull, onError].compactMap { $0 }
+        case .metered(let inner, _): [inner]
         }
     }
 

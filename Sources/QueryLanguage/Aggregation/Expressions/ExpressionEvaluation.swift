@@ -2,7 +2,8 @@ import BSON
 import SimKernel
 
 extension Expression {
-    func evaluate(_ scope: ExpressionScope) throws(CommandError) -> BSONValue? {
+    /// - Parameter held: The size of the values that enclosing expressions have computed and still need.
+    func evaluate(_ scope: ExpressionScope, held: Int = 0) throws(CommandError) -> BSONValue? {
         switch self {
         case .constant(let value): return value
         case .field(let path):
@@ -11,139 +12,171 @@ extension Expression {
         case .variable(let name, let path):
             let value = scope.value(of: name)
             return path.map { $0.value(in: value) } ?? value
-        case .object(let fields): return try Self.object(fields, scope)
+        case .object(let fields): return try Self.object(fields, scope, held)
         case .array(let elements):
             var values: [BSONValue] = []
+            var bytes = 0
             for element in elements {
-                let value = try element.evaluate(scope) ?? .null
-                if value.workUnits > 0 { try Self.spend(value.workUnits) }
+                let value = try element.evaluate(scope, held: held + bytes) ?? .null
+                bytes += try ValueLimits.admit(value, level: 1, held: held + bytes)
+                try ValueLimits.check(bytes: bytes)
                 values.append(value)
             }
             return .array(values)
         case .call(let function, let operands):
-            var values: [BSONValue?] = []
-            values.reserveCapacity(operands.count)
-            var size = 0
-            for operand in operands {
-                let value = try operand.evaluate(scope)
-                size += value?.workUnits ?? 0
-                values.append(value)
-            }
-            if size > 0 { try Self.spend(size) }
-            let result = try function.body(values)
-            if let units = result?.workUnits, units > 0 { try Self.spend(units) }
-            return result
+            return try Self.call(function, try Self.values(of: operands, scope, held), held)
         case .and(let operands):
-            for operand in operands where try !operand.isTrue(scope) { return .bool(false) }
+            for operand in operands where try !operand.isTrue(scope, held) { return .bool(false) }
             return .bool(true)
         case .or(let operands):
-            for operand in operands where try operand.isTrue(scope) { return .bool(true) }
+            for operand in operands where try operand.isTrue(scope, held) { return .bool(true) }
             return .bool(false)
-        default: return try evaluateControl(scope)
+        default: return try evaluateControl(scope, held)
         }
     }
 
-    func isTrue(_ scope: ExpressionScope) throws(CommandError) -> Bool { try evaluate(scope)?.truthy ?? false }
+    private func isTrue(_ scope: ExpressionScope, _ held: Int) throws(CommandError) -> Bool {
+        try evaluate(scope, held: held)?.truthy ?? false
+    }
 
-    private func evaluateControl(_ scope: ExpressionScope) throws(CommandError) -> BSONValue? {
+    private func evaluateControl(_ scope: ExpressionScope, _ held: Int) throws(CommandError) -> BSONValue? {
         switch self {
         case .conditional(let condition, let then, let otherwise):
-            return try condition.isTrue(scope) ? then.evaluate(scope) : otherwise.evaluate(scope)
+            return try (condition.isTrue(scope, held) ? then : otherwise).evaluate(scope, held: held)
         case .firstTrue(let branches, let otherwise):
-            for branch in branches where try branch.condition.isTrue(scope) { return try branch.value.evaluate(scope) }
+            for branch in branches where try branch.condition.isTrue(scope, held) {
+                return try branch.value.evaluate(scope, held: held)
+            }
             guard let otherwise else {
                 throw .location(
                     40066, "$switch could not find a matching branch for an input, and no default was specified.")
             }
-            return try otherwise.evaluate(scope)
+            return try otherwise.evaluate(scope, held: held)
         case .ifNull(let operands):
             var last: BSONValue?
             for operand in operands {
-                last = try operand.evaluate(scope)
+                last = try operand.evaluate(scope, held: held)
                 if let last, !last.isNullish { return last }
             }
             return last
         case .binding(let variables, let body):
-            var inner = scope
-            for variable in variables { inner = inner.binding(variable.name, try variable.value.evaluate(scope)) }
-            return try body.evaluate(inner)
+            try WorkMeter.charge(comparing: variables.count, with: variables.count + scope.variableCount)
+            var (inner, held) = (scope, held)
+            for variable in variables {
+                let value = try variable.value.evaluate(scope, held: held)
+                held += try ValueLimits.admit(value, level: nil, held: held)
+                inner = inner.binding(variable.name, value)
+            }
+            return try body.evaluate(inner, held: held)
         case .guarded(let function, let operands, let onNull, let onError):
-            return try Self.guarded(function, operands, onNull, onError, scope)
-        default: return try evaluateOverArray(scope)
+            return try Self.guarded(function, operands, onNull, onError, scope, held)
+        case .metered(let inner, let units):
+            try WorkMeter.charge(units)
+            return try inner.evaluate(scope, held: held)
+        default: return try evaluateOverArray(scope, held)
         }
     }
 
-    private func evaluateOverArray(_ scope: ExpressionScope) throws(CommandError) -> BSONValue? {
+    private func evaluateOverArray(_ scope: ExpressionScope, _ outer: Int) throws(CommandError) -> BSONValue? {
+        var held = outer
         switch self {
         case .map(let input, let name, let body):
-            guard let elements = try Self.elements(input, scope, "$map", 16883) else { return .null }
+            guard let elements = try Self.elements(input, scope, &held, "$map", 16883) else { return .null }
             var result: [BSONValue] = []
             var bytes = 0
             for element in elements {
-                let value = try body.evaluate(scope.binding(name, element)) ?? .null
-                bytes += value.memoryBytes
-                guard bytes <= SortRun.memoryLimit else {
+                let value = try body.evaluate(element: element, as: name, scope, held + bytes) ?? .null
+                bytes += try ValueLimits.admit(value, level: 1, held: held + bytes)
+                guard bytes <= ValueLimits.bytes else {
                     throw .exceededMemoryLimit("$map would use too much memory and cannot spill")
                 }
                 result.append(value)
             }
             return .array(result)
         case .filter(let input, let name, let condition, let limit):
-            guard let elements = try Self.elements(input, scope, "$filter", 28651) else { return .null }
-            let most = try limit.map { (limit) throws(CommandError) in try Self.filterLimit(limit, scope) } ?? .max
+            guard let elements = try Self.elements(input, scope, &held, "$filter", 28651) else { return .null }
+            var maxCount = Int.max
+            if let limit { maxCount = try Self.filterLimit(try limit.evaluate(scope, held: held)) }
             var result: [BSONValue] = []
-            for element in elements where try condition.isTrue(scope.binding(name, element)) {
-                if result.count >= most { break }
+            for element in elements
+            where try condition.evaluate(element: element, as: name, scope, held)?.truthy == true {
+                if result.count >= maxCount { break }
                 result.append(element)
             }
             return .array(result)
         case .reduce(let input, let initial, let body):
-            guard let elements = try Self.elements(input, scope, "$reduce", 40080) else { return .null }
-            var value = try initial.evaluate(scope)
+            guard let elements = try Self.elements(input, scope, &held, "$reduce", 40080) else { return .null }
+            var value = try initial.evaluate(scope, held: held)
+            held += try ValueLimits.admit(value, level: nil, held: held)
             for element in elements {
-                value = try body.evaluate(scope.binding("this", element).binding("value", value))
+                value = try body.evaluate(element: element, as: "this", scope.binding("value", value), held)
             }
             return value
         default: return nil
         }
     }
 
+    /// One iteration of `$map`, `$filter` or `$reduce`.
+    private func evaluate(
+        element: BSONValue, as name: String, _ scope: ExpressionScope, _ held: Int
+    ) throws(CommandError) -> BSONValue? {
+        try WorkMeter.charge(1 + scope.variableCount / 32)
+        return try evaluate(scope.binding(name, element), held: held)
+    }
+
+    @inline(__always)
+    private static func values(
+        of operands: [Expression], _ scope: ExpressionScope, _ outer: Int
+    ) throws(CommandError) -> [BSONValue?] {
+        var values: [BSONValue?] = []
+        values.reserveCapacity(operands.count)
+        var held = outer
+        for operand in operands {
+            let value = try operand.evaluate(scope, held: held)
+            held += try ValueLimits.admit(value, level: nil, held: held)
+            values.append(value)
+        }
+        return values
+    }
+
+    @inline(__always)
+    private static func call(
+        _ function: ExpressionOperator, _ operands: [BSONValue?], _ held: Int
+    ) throws(CommandError) -> BSONValue? {
+        let result = try function.body(operands)
+        _ = try ValueLimits.admit(result, level: 0, held: held)
+        return result
+    }
+
     private static func object(
-        _ fields: [(name: String, value: Expression)], _ scope: ExpressionScope
+        _ fields: [(name: String, value: Expression)], _ scope: ExpressionScope, _ held: Int
     ) throws(CommandError) -> BSONValue {
         var document = BSONDocument()
         for field in fields {
-            if let value = try field.value.evaluate(scope) { document.append(field.name, value) }
+            guard let value = try field.value.evaluate(scope, held: held + document.bytes.count) else { continue }
+            try document.append(field.name, computed: value, held: held)
         }
         return .document(document)
     }
 
-    /// The input array; nil for null or missing.
+    /// The input array, whose size is added to `held`; nil for null or missing.
     private static func elements(
-        _ input: Expression, _ scope: ExpressionScope, _ name: String, _ code: Int32
+        _ input: Expression, _ scope: ExpressionScope, _ held: inout Int, _ name: String, _ code: Int32
     ) throws(CommandError) -> [BSONValue]? {
-        guard let value = try input.evaluate(scope), !value.isNullish else { return nil }
+        guard let value = try input.evaluate(scope, held: held), !value.isNullish else { return nil }
         guard let elements = value.array else {
-            let what =
+            throw .location(
+                code,
                 name == "$reduce"
-                ? "requires that 'input' be an array, found: \(value.valueText)"
-                : name == "$map"
-                    ? "input to $map must be an array not \(value.typeName)"
-                    : "input to $filter must be an array not \(value.typeName)"
-            throw .location(code, name == "$reduce" ? "$reduce " + what : what)
+                    ? "$reduce requires that 'input' be an array, found: \(value.valueText)"
+                    : "input to \(name) must be an array not \(value.typeName)")
         }
-        try spend(elements.count)
+        held += try ValueLimits.admit(value, level: nil, held: held)
         return elements
     }
 
-    private static func spend(_ units: Int) throws(CommandError) {
-        guard let meter = WorkMeter.current else { return }
-        meter.spend(units)
-        if meter.isExhausted { throw .tooMuchWork }
-    }
-
-    private static func filterLimit(_ limit: Expression, _ scope: ExpressionScope) throws(CommandError) -> Int {
-        guard let value = try limit.evaluate(scope), !value.isNullish else { return .max }
+    private static func filterLimit(_ value: BSONValue?) throws(CommandError) -> Int {
+        guard let value, !value.isNullish else { return .max }
         guard let count = value.int64.flatMap(Int32.init(exactly:)) else {
             throw .location(
                 327_391, "$filter: limit must be represented as a 32-bit integral value: \(value.valueText)")
@@ -154,42 +187,21 @@ extension Expression {
 
     private static func guarded(
         _ function: ExpressionOperator, _ operands: [Expression], _ onNull: Expression?, _ onError: Expression?,
-        _ scope: ExpressionScope
+        _ scope: ExpressionScope, _ held: Int
     ) throws(CommandError) -> BSONValue? {
-        var values: [BSONValue?] = []
-        for operand in operands { values.append(try operand.evaluate(scope)) }
+        let values = try values(of: operands, scope, held)
         do throws(CommandError) {
-            let result = try function.body(values)
+            let result = try call(function, values, held)
             guard values[0].isNullish, let onNull else { return result }
-            return try onNull.evaluate(scope)
+            return try onNull.evaluate(scope, held: held)
         } catch {
             guard let onError, error.code == Conversion.failureCode else { throw error }
-            return try onError.evaluate(scope)
+            return try onError.evaluate(scope, held: held)
         }
     }
 }
 
 extension BSONValue {
-    /// What an operator takes to read or make the value, in units of a `WorkMeter`; none for a small one.
-    fileprivate var workUnits: Int {
-        switch self {
-        case .string(let text): text.utf8.count / 256
-        case .array(let elements): elements.count / 10
-        case .document(let document): document.bytes.count / 256
-        default: 0
-        }
-    }
-
-    /// An estimate of the memory that the value takes.
-    fileprivate var memoryBytes: Int {
-        switch self {
-        case .string(let text): 16 + text.utf8.count
-        case .document(let document): 16 + document.bytes.count
-        case .array(let elements): elements.reduce(16) { $0 + $1.memoryBytes }
-        default: 16
-        }
-    }
-
     /// Null or undefined, for which most expressions return null.
     package var isNullish: Bool {
         switch self {

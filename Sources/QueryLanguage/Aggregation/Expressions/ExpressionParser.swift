@@ -5,6 +5,8 @@ struct ExpressionParser {
     /// Variables in scope, without the system variables.
     private var variables: [String]
     private var depth = 0
+    /// Nodes that were parsed and that no `.metered` expression accounts for.
+    private var unmeteredNodes = 0
 
     private static let depthLimit = BSONLimits.depth
     private static let systemVariables = [
@@ -14,6 +16,18 @@ struct ExpressionParser {
     init(variables: [String]) { self.variables = variables }
 
     mutating func parse(_ value: BSONValue) throws(CommandError) -> Expression {
+        let before = unmeteredNodes
+        let expression = try node(value)
+        let nodes = unmeteredNodes - before
+        unmeteredNodes += 1
+        guard nodes >= 64 else { return expression }
+        // `$group` gives a key with a single field a meaning of its own.
+        if case .object(let fields) = expression, fields.count == 1 { return expression }
+        unmeteredNodes = before + 1
+        return expression.constantValue == nil ? .metered(expression, units: nodes / 16) : expression
+    }
+
+    private mutating func node(_ value: BSONValue) throws(CommandError) -> Expression {
         depth += 1
         defer { depth -= 1 }
         guard depth <= Self.depthLimit else { throw .badValue("expression is nested too deeply") }

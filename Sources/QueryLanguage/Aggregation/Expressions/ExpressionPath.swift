@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 extension FieldPath {
     /// A path by the rules of expressions: through an array it gives an array of its documents' values. Positions have no
@@ -7,8 +8,9 @@ extension FieldPath {
         guard index < parts.count else { return value }
         switch value {
         case .document(let document):
-            return self.value(in: document[parts[index]], from: index + 1)
+            return self.value(in: document[metered: parts[index]], from: index + 1)
         case .array(let elements):
+            if elements.count > 64 { WorkMeter.spend(elements.count / 16) }
             return .array(
                 elements.compactMap { element -> BSONValue? in
                     guard case .document = element else { return .none }
@@ -20,7 +22,7 @@ extension FieldPath {
     }
 
     func value(in document: BSONDocument) -> BSONValue? {
-        guard let value = document[parts[0]] else { return nil }
+        guard let value = document[metered: parts[0]] else { return nil }
         return parts.count == 1 ? value : self.value(in: value, from: 1)
     }
 }

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// Variables of an expression that do not depend on a document.
 package struct ExpressionConstants: Sendable {
@@ -36,9 +37,15 @@ package struct ExpressionConstants: Sendable {
                     "Command let Expression tried to access a field, but this is not allowed because"
                         + "Command let Expressions run before the query examines any documents.")
             }
-            result.variables[name] = try expression.evaluate([:], result)
+            try result.set(name, to: try expression.evaluate([:], result))
         }
         return result
+    }
+
+    mutating func set(_ name: String, to value: BSONValue?) throws(CommandError) {
+        try ValueLimits.check(bytes: variables.bytes.count + (try ValueLimits.admit(value, level: nil)))
+        try WorkMeter.charge(variables.bytes.count / 1_024)
+        variables[name] = value
     }
 
     package static let none = ExpressionConstants(now: 0, clusterTime: BSONTimestamp(raw: 0))
@@ -63,6 +70,8 @@ struct ExpressionScope {
         return inner
     }
 
+    var variableCount: Int { bound.count }
+
     /// Where `$a` starts: the document, unless `$$CURRENT` was set to another value.
     var current: BSONValue? {
         bound.isEmpty ? .document(root) : value(of: "CURRENT")
@@ -79,7 +88,7 @@ struct ExpressionScope {
         case "DESCEND": return .string("descend")
         case "PRUNE": return .string("prune")
         case "KEEP": return .string("keep")
-        default: return constants.variables[name]
+        default: return constants.variables[metered: name]
         }
     }
 }

@@ -162,7 +162,11 @@ enum ArrayTransposition {
         }
         let lengths = columns.map(\.count)
         let fillers = defaults.isEmpty ? columns.map { _ in BSONValue?.some(.null) } : Array(defaults)
-        let rows = (0..<((isLongest ? lengths.max() : lengths.min()) ?? 0)).map { row in
+        let rowCount = (isLongest ? lengths.max() : lengths.min()) ?? 0
+        // A default is repeated in every row that its input lacks.
+        let filled = zip(lengths, fillers).reduce(0) { $0 + max(0, rowCount - $1.0) * ($1.1 ?? .null).memoryBytes }
+        try ValueLimits.check(bytes: filled)
+        let rows = (0..<rowCount).map { row in
             BSONValue.array(
                 zip(columns, fillers).compactMap { column, filler in row < column.count ? column[row] : filler })
         }

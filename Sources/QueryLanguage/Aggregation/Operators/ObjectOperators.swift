@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 extension ExpressionOperator {
     static let objects: [ExpressionOperator] = [
@@ -13,7 +14,7 @@ extension ExpressionOperator {
                         "$mergeObjects requires object inputs, but input \(operand.valueText) is of type \(operand.typeName)"
                     )
                 }
-                for (key, value) in document { result.set(key, value) }
+                try result.set(fieldsOf: document)
             }
             return .document(result.document)
         },
@@ -22,6 +23,7 @@ extension ExpressionOperator {
             guard let document = input.document else {
                 throw .location(40390, "$objectToArray requires a document input, found: \(input.typeName)")
             }
+            try WorkMeter.charge(document.count / 8)
             return .array(document.map { .document(["k": .string($0.key), "v": $0.value]) })
         },
         ExpressionOperator("$arrayToObject", 1) { operands throws(CommandError) in try arrayToObject(operands[0]) },

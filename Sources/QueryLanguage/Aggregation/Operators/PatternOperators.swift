@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 extension ExpressionOperator {
     static let patterns: [ExpressionOperator] = [
@@ -10,15 +11,19 @@ extension ExpressionOperator {
             guard let (pattern, scalars) = try subject("$regexFind", operands),
                 let range = pattern.firstMatch(in: scalars)
             else { return .null }
-            return match(pattern, range, in: scalars)
+            return try match(pattern, range, in: scalars)
         },
         ExpressionOperator("$regexFindAll", .named(["input", "regex", "options"])) { operands throws(CommandError) in
             guard let (pattern, scalars) = try subject("$regexFindAll", operands) else { return .array([]) }
             var found: [BSONValue] = []
-            var start = 0
+            var (start, bytes) = (0, 0)
             // At the end of a text only an empty one is searched.
             while start < max(1, scalars.count), let range = pattern.firstMatch(in: scalars, from: start) {
-                found.append(match(pattern, range, in: scalars))
+                let value = try match(pattern, range, in: scalars)
+                bytes += value.memoryBytes
+                try ValueLimits.check(bytes: bytes)
+                try WorkMeter.charge(1)
+                found.append(value)
                 start = range.isEmpty ? range.upperBound + 1 : range.upperBound
             }
             return .array(found)
@@ -61,8 +66,12 @@ extension ExpressionOperator {
         }
     }
 
-    private static func match(_ pattern: Pattern, _ range: Range<Int>, in scalars: [UInt32]) -> BSONValue {
-        let captures = pattern.captures(in: scalars, match: range, keepsEarlierPasses: true).map { capture in
+    private static func match(_ pattern: Pattern, _ range: Range<Int>, in scalars: [UInt32]) throws(CommandError)
+        -> BSONValue
+    {
+        let groups = pattern.captures(in: scalars, match: range, keepsEarlierPasses: true)
+        try ValueLimits.check(bytes: groups.reduce(0) { $0 + ($1?.count ?? 0) })
+        let captures = groups.map { capture in
             capture.map { BSONValue.string(String(scalars: scalars[$0])) } ?? .null
         }
         return .document([

@@ -11,6 +11,7 @@ extension ExpressionOperator {
         ExpressionOperator("$setIntersection", atLeast: 0) { operands throws(CommandError) in
             guard let sets = try members("$setIntersection", 17047, operands) else { return .null }
             guard let first = sets.first else { return .array([]) }
+            try WorkMeter.charge(comparing: first.count, with: sets.count)
             let others = sets.dropFirst().map(SortedValues.init)
             return .array(SortedValues(first).values.filter { value in others.allSatisfy { $0.contains(value) } })
         },

@@ -55,7 +55,9 @@ extension ExpressionOperator {
                 )
             }
             guard !separator.isEmpty else { throw .location(40087, "$split requires a non-empty separator") }
-            return .array(StringFunctions.split(text, by: separator).map(BSONValue.string))
+            // With more pieces than this, the result is refused as too large.
+            let pieces = StringFunctions.split(text, by: separator, limit: ValueLimits.bytes / ValueSize.elementBytes)
+            return .array(pieces.map(BSONValue.string))
         },
         ExpressionOperator("$substrCP", 3) { operands throws(CommandError) in try substringOfScalars(operands) },
         ExpressionOperator("$substrBytes", 3) { operands throws(CommandError) in try substringOfBytes(operands) },
@@ -219,11 +221,13 @@ extension ExpressionOperator {
         guard texts.count == 3 else { return .null }
         if texts[1].isEmpty, all {
             let count = texts[0].unicodeScalars.count + 1
+            try WorkMeter.charge(count / 16)
             try StringFunctions.checkLength(texts[0].utf8.count + count * texts[2].utf8.count)
             return .string(texts[2] + texts[0].unicodeScalars.map { "\($0)" + texts[2] }.joined())
         }
         guard !texts[1].isEmpty else { return .string(texts[2] + texts[0]) }
         let parts = StringFunctions.split(texts[0], by: texts[1], limit: all ? .max : 1)
+        try WorkMeter.charge(parts.count / 16)
         try StringFunctions.checkLength(
             texts[0].utf8.count + (parts.count - 1) * (texts[2].utf8.count - texts[1].utf8.count))
         return .string(parts.joined(separator: texts[2]))

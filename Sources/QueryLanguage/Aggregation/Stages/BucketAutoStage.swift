@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// `$bucketAuto`: distributes documents over buckets of about the same size, in order of a value.
 package struct BucketAutoStage: Sendable {
@@ -70,10 +71,12 @@ final class BucketAutoRun: StageRun {
     private let constants: ExpressionConstants
     private var found: [(value: BSONValue, document: BSONDocument)] = []
     private var bytes = 0
+    private var memory: CollectedMemory
 
-    init(_ stage: BucketAutoStage, _ constants: ExpressionConstants) {
+    init(_ stage: BucketAutoStage, _ environment: PipelineEnvironment) {
         self.stage = stage
-        self.constants = constants
+        constants = environment.constants
+        memory = CollectedMemory(environment.budget)
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
@@ -83,11 +86,18 @@ final class BucketAutoRun: StageRun {
                 "Exceeded memory limit for $bucketAuto, but didn't allow external sort. Pass allowDiskUse:true to opt in."
             )
         }
-        found.append((try stage.groupBy.evaluate(document, constants) ?? .null, document))
+        let value = try stage.groupBy.evaluate(document, constants) ?? .null
+        try memory.add(document)
+        try memory.add(try ValueLimits.admit(value, level: 2))
+        found.append((value, document))
         return true
     }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {
+        defer {
+            found = []
+            memory.release()
+        }
         let ordered = StableSort.sorted(found) { BSONValue.compare($0.value, $1.value) }
         // Each bucket gets its rounded share, but at least one document.
         let (share, rest) = ordered.count.quotientAndRemainder(dividingBy: stage.buckets)
@@ -99,7 +109,9 @@ final class BucketAutoRun: StageRun {
             while end < ordered.count, BSONValue.compare(ordered[end].value, ordered[end - 1].value) == 0 { end += 1 }
             // A bucket ends at the next one's least value, the last one at its own greatest.
             let high = end < ordered.count ? ordered[end].value : ordered[end - 1].value
-            let document = try result(of: ordered[begin..<end], low: ordered[begin].value, high: high)
+            let document = try memory.budget.releasing { () throws(CommandError) in
+                try result(of: ordered[begin..<end], low: ordered[begin].value, high: high)
+            }
             guard try next(document) else { return false }
             begin = end
         }
@@ -114,11 +126,15 @@ final class BucketAutoRun: StageRun {
         for (_, document) in bucket {
             let scope = ExpressionScope(document, constants)
             for (place, accumulator) in stage.output.enumerated() {
-                try states[place].add(try accumulator.input.evaluate(scope), document: document)
+                let growth = try states[place].add(try accumulator.input.evaluate(scope), document: document)
+                try memory.budget.hold(growth)
             }
+            try WorkMeter.charge(stage.output.count / 16)
         }
         var result: BSONDocument = ["_id": ["min": low, "max": high]]
-        for (accumulator, state) in zip(stage.output, states) { result.append(accumulator.name, state.result) }
+        for (accumulator, state) in zip(stage.output, states) {
+            try result.append(accumulator.name, computed: state.result)
+        }
         return result
     }
 }

@@ -86,6 +86,7 @@ enum StageSugar {
     private static func bucketID(
         _ groupBy: BSONValue, _ boundaries: [BSONValue], _ otherwise: BSONValue?, _ variables: [String]
     ) throws(CommandError) -> Expression {
+        try ValueLimits.check(bytes: 2 * boundaries.count * groupBy.memoryBytes)
         var branches: [BSONValue] = []
         for (low, high) in zip(boundaries, boundaries.dropFirst()) {
             let inside: BSONValue = [

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// A stage that turns each document into one document. Updates with a pipeline allow only these.
 package enum DocumentStage: Sendable {
@@ -48,6 +49,7 @@ package enum DocumentStage: Sendable {
         var result: [(path: FieldPath, value: Expression)] = []
         for (key, value) in document {
             let path = try FieldPath(checking: key)
+            if result.count > 64 { try WorkMeter.charge(result.count / 32) }
             if let whole, path.parts.count > 1 {
                 throw .location(
                     40183, "cannot use dotted field name '\(key)' in a sub object: \(whole.serverText)")
@@ -100,12 +102,13 @@ extension DocumentStage {
         case .addFields(let fields):
             let scope = ExpressionScope(document, constants)
             var result = document
+            try WorkMeter.charge(fields.count / 8)
             for field in fields {
-                let value = try field.value.evaluate(scope)
-                result = Self.setting(result, field.path.parts[...], value)
+                result = try Self.set(field.path, to: try field.value.evaluate(scope), in: result)
             }
             return result
         case .unset(let paths):
+            try WorkMeter.charge(paths.count * document.bytes.count / 2_048 + paths.count / 8)
             return paths.reduce(document) { Self.removing($0, $1.parts[...]) }
         case .project(let projection): return try projection.apply(to: document, constants: constants)
         case .replaceRoot(let expression):
@@ -118,6 +121,38 @@ extension DocumentStage {
                         + BSONValue.document(document).valueText)
             }
             return root
+        }
+    }
+
+    /// `setting` within `ValueLimits`.
+    static func set(
+        _ path: FieldPath, to value: BSONValue?, in document: BSONDocument
+    ) throws(CommandError) -> BSONDocument {
+        guard path.parts.count <= ValueLimits.depth else { throw ValueLimits.tooDeep }
+        let size = try ValueLimits.admit(value, level: path.parts.count)
+        guard path.parts.count > 1 else {
+            try WorkMeter.charge(document.bytes.count / 2_048)
+            try ValueLimits.check(bytes: document.bytes.count + size)
+            return setting(document, path.parts[...], value)
+        }
+        // Each element of an array on the path gets its own copy.
+        let copyBytes = path.parts.reduce(size) { $0 + 8 + $1.utf8.count }
+        if document.bytes.count * copyBytes > ValueLimits.bytes {
+            try ValueLimits.check(bytes: copyBytes * targets(of: path.parts[...], in: .document(document)))
+        }
+        let result = setting(document, path.parts[...], value)
+        try WorkMeter.charge(result.bytes.count / 1_024)
+        try ValueLimits.check(result)
+        return result
+    }
+
+    /// The number of places that `setting` writes.
+    private static func targets(of parts: ArraySlice<String>, in container: BSONValue?) -> Int {
+        guard let head = parts.first else { return 1 }
+        switch container {
+        case .document(let document): return targets(of: parts.dropFirst(), in: document[metered: head])
+        case .array(let elements): return elements.reduce(0) { $0 + targets(of: parts, in: $1) }
+        default: return 1
         }
     }
 

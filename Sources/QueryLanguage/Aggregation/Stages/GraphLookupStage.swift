@@ -90,7 +90,7 @@ final class GraphLookupRun: StageRun {
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         let found = try search(from: document)
-        return try next(DocumentStage.setting(document, stage.name.parts[...], .array(found)))
+        return try next(try DocumentStage.set(stage.name, to: .array(found), in: document))
     }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
@@ -110,8 +110,9 @@ final class GraphLookupRun: StageRun {
         while !frontier.isEmpty, depth <= stage.maxDepth ?? .max {
             var reached: [Int] = []
             for value in frontier {
-                environment.budget.spend(1)
-                for place in places[KeyString(value)] ?? [] where visited.insert(place).inserted {
+                let matches = places[KeyString(value)] ?? []
+                try environment.budget.take(1 + matches.count / 32)
+                for place in matches where visited.insert(place).inserted {
                     reached.append(place)
                 }
             }
@@ -119,11 +120,12 @@ final class GraphLookupRun: StageRun {
             try environment.budget.check()
             frontier = []
             for place in reached.sorted() {
-                bytes += all[place].bytes.count
+                let shown = try shown(all[place], depth)
+                bytes += shown.bytes.count
                 guard bytes <= Self.memoryLimit else {
                     throw .location(40099, "$graphLookup reached maximum memory consumption")
                 }
-                found.append(.document(shown(all[place], depth)))
+                found.append(.document(shown))
                 _ = stage.connectFrom.visit(all[place], leaf: .expanded) { element in
                     guard let value = element.value else { return false }
                     if case .array = value, element.arrayOffset == nil { return false }
@@ -136,9 +138,9 @@ final class GraphLookupRun: StageRun {
         return found
     }
 
-    private func shown(_ document: BSONDocument, _ depth: Int64) -> BSONDocument {
+    private func shown(_ document: BSONDocument, _ depth: Int64) throws(CommandError) -> BSONDocument {
         guard let field = stage.depthField else { return document }
-        return DocumentStage.setting(document, field.parts[...], .int64(depth))
+        return try DocumentStage.set(field, to: .int64(depth), in: document)
     }
 
     /// Reads the foreign collection and indexes it by `connectToField`.
@@ -149,11 +151,7 @@ final class GraphLookupRun: StageRun {
             if let restriction = stage.restriction {
                 guard try restriction.matches(document, environment.constants) else { continue }
             }
-            _ = stage.connectTo.visit(document, leaf: .expanded) { element in
-                let key = KeyString(element.value ?? .null)
-                if places[key]?.last != documents.count { places[key, default: []].append(documents.count) }
-                return false
-            }
+            try places.add(documents.count, at: stage.connectTo, of: document, environment.budget)
             documents.append(document)
         }
         foreign = documents

@@ -1,4 +1,5 @@
 package import BSON
+import SimKernel
 
 /// `$group`: accumulators over documents with the same key.
 package struct GroupStage: Sendable {
@@ -57,6 +58,7 @@ final class GroupRun: StageRun {
     private let environment: PipelineEnvironment
     private var places: [KeyString: Int] = [:]
     private var groups: [(id: BSONValue, states: [AccumulatorState])] = []
+    private var memory: CollectedMemory
 
     /// Greatest number of groups, which stands for the server's memory limit of 100 MB.
     static let groupLimit = 1_000_000
@@ -64,12 +66,14 @@ final class GroupRun: StageRun {
     init(_ stage: GroupStage, _ environment: PipelineEnvironment) {
         self.stage = stage
         self.environment = environment
+        memory = CollectedMemory(environment.budget)
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         let scope = ExpressionScope(document, environment.constants)
         let id = try stage.id.evaluate(scope) ?? .null
         let key = KeyString(id)
+        try WorkMeter.charge(key.bytes.count / 256 + stage.accumulators.count / 16)
         let place: Int
         if let known = places[key] {
             place = known
@@ -79,6 +83,8 @@ final class GroupRun: StageRun {
                     "Exceeded memory limit for $group, but didn't allow external sort. Pass allowDiskUse:true to opt in."
                 )
             }
+            try memory.add(key)
+            try memory.add(id.memoryBytes + stage.accumulators.count * MemoryLayout<AccumulatorState>.stride)
             place = groups.count
             places[key] = place
             var states: [AccumulatorState] = []
@@ -88,16 +94,22 @@ final class GroupRun: StageRun {
         }
         for (index, accumulator) in stage.accumulators.enumerated() {
             let value = try accumulator.input.evaluate(scope)
-            try groups[place].states[index].add(value, document: document)
+            let growth = try groups[place].states[index].add(value, document: document)
+            if growth != 0 { try memory.add(growth) }
         }
         return true
     }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {
+        defer {
+            (places, groups) = ([:], [])
+            memory.release()
+        }
         for group in groups {
-            var document: BSONDocument = ["_id": group.id]
+            var document = BSONDocument()
+            try document.append("_id", computed: group.id)
             for (accumulator, state) in zip(stage.accumulators, group.states) {
-                document.append(accumulator.name, state.result)
+                try document.append(accumulator.name, computed: state.result)
             }
             guard try next(document) else { return false }
         }

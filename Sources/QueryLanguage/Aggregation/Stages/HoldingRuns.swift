@@ -5,12 +5,17 @@ import SimKernel
 final class SortRun: StageRun {
     private let pattern: SortPattern
     private var documents: [BSONDocument] = []
+    private var keys: [KeyString] = []
     private var bytes = 0
+    private var memory: CollectedMemory
 
     /// As the server's `internalQueryMaxBlockingSortMemoryUsageBytes`.
     static let memoryLimit = 104_857_600
 
-    init(_ pattern: SortPattern) { self.pattern = pattern }
+    init(_ pattern: SortPattern, _ budget: StepBudget) {
+        self.pattern = pattern
+        memory = CollectedMemory(budget)
+    }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         bytes += document.bytes.count
@@ -18,13 +23,22 @@ final class SortRun: StageRun {
             throw .queryExceededMemoryLimitNoDiskUseAllowed(
                 "Sort exceeded memory limit of \(Self.memoryLimit) bytes, but did not opt in to external sorting.")
         }
+        let key = try pattern.key(document)
+        try WorkMeter.charge(key.bytes.count / 256)
+        try memory.add(key)
+        try memory.add(document)
+        keys.append(key)
         documents.append(document)
         return true
     }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {
-        for document in try pattern.sorted(documents) {
-            guard try next(document) else { return false }
+        defer {
+            (documents, keys) = ([], [])
+            memory.release()
+        }
+        for index in StableSort.order(of: keys) {
+            guard try next(documents[index]) else { return false }
         }
         return true
     }
@@ -36,24 +50,33 @@ final class SampleRun: StageRun {
     private var chance: Generator
     private var seen: UInt64 = 0
     private var kept: [BSONDocument] = []
+    private var memory: CollectedMemory
 
-    init(_ count: Int, _ chance: Generator) {
+    init(_ count: Int, _ environment: PipelineEnvironment) {
         self.count = count
-        self.chance = chance
+        chance = environment.chance
+        memory = CollectedMemory(environment.budget)
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         seen += 1
         if kept.count < count {
+            try memory.add(document)
             kept.append(document)
         } else {
             let place = chance.below(seen)
-            if place < UInt64(count) { kept[Int(place)] = document }
+            guard place < UInt64(count) else { return true }
+            try memory.add(document.bytes.count - kept[Int(place)].bytes.count)
+            kept[Int(place)] = document
         }
         return true
     }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {
+        defer {
+            kept = []
+            memory.release()
+        }
         chance.shuffle(&kept)
         for document in kept {
             guard try next(document) else { return false }
@@ -77,7 +100,13 @@ final class UnionRun: StageRun {
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool { try next(document) }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {
-        for document in try pipeline.results(of: try environment.read(collection), environment) {
+        let found = try environment.budget.releasing { () throws(CommandError) in
+            try pipeline.results(of: try environment.read(collection), environment)
+        }
+        var memory = CollectedMemory(environment.budget)
+        defer { memory.release() }
+        for document in found { try memory.add(document) }
+        for document in found {
             guard try next(document) else { return false }
         }
         return true
@@ -89,13 +118,16 @@ final class FacetRun: StageRun {
     private let facets: [(name: String, pipeline: Pipeline)]
     private let environment: PipelineEnvironment
     private var documents: [BSONDocument] = []
+    private var memory: CollectedMemory
 
     init(_ facets: [(name: String, pipeline: Pipeline)], _ environment: PipelineEnvironment) {
+        memory = CollectedMemory(environment.budget)
         self.facets = facets
         self.environment = environment
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
+        try memory.add(document)
         documents.append(document)
         return true
     }
@@ -104,9 +136,10 @@ final class FacetRun: StageRun {
         var result = BSONDocument()
         for facet in facets {
             let found = try facet.pipeline.results(of: documents, environment)
-            environment.budget.spend(copying: found)
-            result.append(facet.name, .array(found.map(BSONValue.document)))
+            try result.append(facet.name, computed: .array(found.map(BSONValue.document)))
         }
+        documents = []
+        memory.release()
         return try next(result)
     }
 }

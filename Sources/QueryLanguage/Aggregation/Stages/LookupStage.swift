@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// `$lookup`: the documents of another collection that belong to each document.
 package struct LookupStage: Sendable {
@@ -109,14 +110,17 @@ final class LookupRun: StageRun {
         if stage.pipeline != nil {
             let scope = ExpressionScope(document, environment.constants)
             for variable in stage.variables {
-                inner.constants.variables[variable.name] = try variable.value.evaluate(scope)
+                try inner.constants.set(variable.name, to: try variable.value.evaluate(scope))
             }
         }
         var found = try candidates(for: document, inner.constants)
-        if let pipeline = stage.pipeline { found = try pipeline.results(of: found, inner) }
-        environment.budget.spend(copying: found)
-        try environment.budget.check()
-        return try next(DocumentStage.setting(document, stage.name.parts[...], .array(found.map(BSONValue.document))))
+        if let pipeline = stage.pipeline {
+            try environment.budget.hold(inner.constants.variables)
+            found = try pipeline.results(of: found, inner)
+            environment.budget.release(StepBudget.entryBytes + inner.constants.variables.bytes.count)
+        }
+        environment.budget.spend(found.count / 8)
+        return try next(try DocumentStage.set(stage.name, to: .array(found.map(BSONValue.document)), in: document))
     }
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool { true }
@@ -134,7 +138,9 @@ final class LookupRun: StageRun {
         let values = local.joinValues(in: .document(document))
         for value in values.isEmpty ? [.null] : values {
             environment.budget.spend(1)
-            for place in places[KeyString(value)] ?? [] { matched.insert(place) }
+            let found = places[KeyString(value)] ?? []
+            if !matched.isEmpty { try WorkMeter.charge(found.count / 32) }
+            for place in found { matched.insert(place) }
         }
         try environment.budget.check()
         return matched.sorted().map { all[$0] }
@@ -149,19 +155,34 @@ final class LookupRun: StageRun {
         let documents = try environment.read(stage.from)
         if let (_, foreignPath) = stage.equality {
             for (index, document) in documents.enumerated() {
-                _ = foreignPath.visit(document, leaf: .expanded) { element in
-                    let key = KeyString(element.value ?? .null)
-                    if places[key]?.last != index { places[key, default: []].append(index) }
-                    return false
-                }
+                try places.add(index, at: foreignPath, of: document, environment.budget)
             }
         } else if let comparison {
             for (index, document) in documents.enumerated() {
-                places[Self.key(comparison.field.value(in: document)), default: []].append(index)
+                let key = Self.key(comparison.field.value(in: document))
+                try environment.budget.hold(key)
+                places[key, default: []].append(index)
             }
         }
         foreign = documents
         return documents
+    }
+}
+
+extension [KeyString: [Int]] {
+    /// Lists a document's index under each of its values at a path.
+    mutating func add(
+        _ index: Int, at path: FieldPath, of document: BSONDocument, _ budget: StepBudget
+    ) throws(CommandError) {
+        var keys: [KeyString] = []
+        _ = path.visit(document, leaf: .expanded) { element in
+            keys.append(KeyString(element.value ?? .null))
+            return false
+        }
+        for key in keys where self[key]?.last != index {
+            try budget.hold(key)
+            self[key, default: []].append(index)
+        }
     }
 }
 

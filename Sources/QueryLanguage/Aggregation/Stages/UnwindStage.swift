@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// `$unwind`: one document per element of an array.
 package struct UnwindStage: Sendable {
@@ -67,16 +68,19 @@ package struct UnwindStage: Sendable {
             guard keepsEmpty else { return true }
             return try next(numbered(Self.setting(document, path.parts[...], nil), nil))
         }
+        // Without the array, which would otherwise be copied for each element.
+        let rest = elements.count > 16 ? Self.setting(document, path.parts[...], .some(.null)) : document
         for (index, element) in elements.enumerated() {
-            let unwound = Self.setting(document, path.parts[...], element)
+            let unwound = Self.setting(rest, path.parts[...], element)
+            try WorkMeter.charge(unwound.bytes.count / 4_096)
             guard try next(numbered(unwound, index)) else { return false }
         }
         return true
     }
 
-    private func numbered(_ document: BSONDocument, _ index: Int?) -> BSONDocument {
+    private func numbered(_ document: BSONDocument, _ index: Int?) throws(CommandError) -> BSONDocument {
         guard let indexName else { return document }
-        return DocumentStage.setting(document, indexName.parts[...], index.map { .int64(Int64($0)) } ?? .null)
+        return try DocumentStage.set(indexName, to: index.map { .int64(Int64($0)) } ?? .null, in: document)
     }
 
     private static func setting(

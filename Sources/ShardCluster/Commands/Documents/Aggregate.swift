@@ -99,9 +99,10 @@ extension Cluster {
             bytes += document.bytes.count
             guard bytes <= CrudLimits.cursorBytes else {
                 throw .exceededMemoryLimit(
-                    "the results of this aggregation take more than \(CrudLimits.cursorBytes) bytes; add a $match or a $limit"
+                    "the results of this aggregation exceed the memory limit of \(CrudLimits.cursorBytes >> 20) MB; add a $match or a $limit"
                 )
             }
+            try budget.hold(document)
             results.append(document)
             return true
         }
@@ -151,6 +152,7 @@ extension Cluster {
                 let source = try cluster.source(of: Namespace(database, collection), for: .all, request)
                 var documents: [BSONDocument] = []
                 try source.forEach(FindQuery(.all), budget) { (document) throws(CommandError) in
+                    try budget.hold(document)
                     documents.append(document)
                     return true
                 }

@@ -65,6 +65,7 @@ extension OpenCursor {
             pending += read.documents.dropFirst(readCount)
             readCount = max(readCount, read.documents.count)
             isExhausted = read.isExhausted
+            ownBytes = budget.heldBytes
             result = read
         }
         var batch: [BSONDocument] = []

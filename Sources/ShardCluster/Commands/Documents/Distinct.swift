@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import SimKernel
 
 extension Cluster {
     /// distinct: the sorted values of a field; an array counts as its elements.
@@ -16,17 +17,19 @@ extension Cluster {
         query.hint = Self.hint(arguments)
         var seen: Set<KeyString> = []
         var values: [BSONValue] = []
+        var bytes = 0
         let statistics = try source.running(query, .distinct) { () throws(CommandError) in
             try source.distinct(query, path) { value in
-                if seen.insert(KeyString(value)).inserted { values.append(value) }
+                guard bytes <= BSONLimits.documentBytes else { return }
+                let key = KeyString(value)
+                WorkMeter.spend(key.bytes.count / 256)
+                guard seen.insert(key).inserted else { return }
+                bytes += key.bytes.count
+                values.append(value)
             }
         }
-        let sorted = StableSort.sorted(values, by: BSONValue.compare)
-        let reply = BSONValue.array(sorted)
-        guard values.reduce(0, { $0 + KeyString($1).bytes.count }) <= BSONLimits.documentBytes else {
-            throw .location(17217, "distinct too big, 16mb cap")
-        }
-        var fields: BSONDocument = ["values": reply]
+        guard bytes <= BSONLimits.documentBytes else { throw .location(17217, "distinct too big, 16mb cap") }
+        var fields: BSONDocument = ["values": .array(StableSort.sorted(values, by: BSONValue.compare))]
         if let time = shownReadTime { fields.append("atClusterTime", .timestamp(time)) }
         return .reply(success(fields), latency: DocumentCosts.read(statistics))
     }

@@ -17,20 +17,21 @@ extension Cluster {
         // Read to the end at once: a second read would choose other documents.
         let isRandom = query.matcher.root.isRandom
         let count = isRandom ? OpenCursor.mostAtOnce : size ?? CrudLimits.firstBatch
+        let budget = StepBudget()
         let result: ReadResult
         if let found = source.lookUp(query, first: count) {
             result = found
         } else {
             let isRouted = if case .router = request.node { topology.sharded } else { false }
             result = try source.running(query, .find(name, isRouted: isRouted)) { () throws(CommandError) in
-                try source.read(query, first: count, StepBudget())
+                try source.read(query, first: count, budget)
             }
         }
         let cursor = OpenCursor(
             id: result.isExhausted && !isRandom || isSingle ? 0 : newCursorID(), namespace: name.text,
             origin: .query(query, source), pending: result.documents[...], readCount: result.documents.count,
             isExhausted: result.isExhausted, lastUsed: now,
-            isTimeless: try arguments.bool("noCursorTimeout") ?? false)
+            isTimeless: try arguments.bool("noCursorTimeout") ?? false, ownBytes: budget.heldBytes)
         let reply = try firstBatch(cursor, size, isSingle: isSingle)
         return .reply(success(reply), latency: DocumentCosts.read(result.statistics))
     }

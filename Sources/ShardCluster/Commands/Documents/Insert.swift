@@ -1,5 +1,6 @@
 import BSON
 import QueryLanguage
+import SimKernel
 
 extension Cluster {
     /// insert: stores each document on the shard that owns its key.
@@ -63,6 +64,7 @@ extension Cluster {
     mutating func insert(
         _ given: BSONDocument, into name: Namespace, _ route: WriteRoute, _ request: CommandRequest? = nil
     ) throws(CommandError) -> ShardID {
+        try WorkMeter.charge(writing: 0)
         let document = try identified(given)
         let shard = try route.shard(for: document)
         var isCapped = false

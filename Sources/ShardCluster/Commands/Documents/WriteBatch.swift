@@ -8,6 +8,7 @@ struct WriteBatch: Sendable {
     var modified = 0
     var upserted: [BSONValue] = []
     private(set) var errors: [BSONValue] = []
+    private var errorBytes = 0
     /// Statements that had already been executed.
     private(set) var retried: [BSONValue] = []
     /// Documents written by each shard, by slot.
@@ -27,11 +28,14 @@ struct WriteBatch: Sendable {
         retried.append(.int32(id.statement))
     }
 
+    /// As in the server, errors lose their text once those before them take a megabyte.
     mutating func fail(_ index: Int, _ error: CommandError) {
+        let error = errorBytes < 1 << 20 ? error : CommandError(code: error.code, codeName: error.codeName, message: "")
         var document: BSONDocument = [
             "index": .int32(Int32(clamping: index)), "code": .int32(error.code), "errmsg": .string(error.message),
         ]
         for (key, value) in error.extra ?? [:] { document.append(key, value) }
+        errorBytes += document.bytes.count
         errors.append(.document(document))
     }
 

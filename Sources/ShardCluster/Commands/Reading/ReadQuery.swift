@@ -29,6 +29,8 @@ private struct QueryRun {
     let budget: StepBudget
     var result: ReadResult
     private var found: [(key: KeyString?, document: BSONDocument)] = []
+    /// The memory of `found`.
+    private var heldBytes = 0
 
     init(query: FindQuery, reach: Int, budget: StepBudget, result: ReadResult) {
         self.query = query
@@ -45,7 +47,7 @@ private struct QueryRun {
             statistics.documentsExamined += 1
             try budget.take(examining: document)
             guard try query.matcher.matches(document) else { continue }
-            try add(document)
+            try add(document, isStored: true)
         }
         prune()
         result.statistics.append(statistics)
@@ -70,10 +72,11 @@ private struct QueryRun {
             try budget.take(examining: document)
             if hides, source.isOrphan(document, in: part) { return true }
             if !isExact, try !query.matcher.matches(document) { return true }
-            try add(document, shown: covered?.document(document) ?? query.form(of: document, record, plan))
+            let shown = covered?.document(document) ?? query.form(of: document, record, plan)
+            try add(document, shown: shown, isStored: record != nil && shown == nil)
             matched += 1
             if isSorted { return matched < due }
-            if found.count > Self.pruneThreshold, found.count / 2 > reach { prune() }
+            if found.count > Self.pruneThreshold || heldBytes > Self.pruneBytes, found.count / 2 > reach { prune() }
             return true
         }
         if !plan.isSorted { prune() }
@@ -83,16 +86,27 @@ private struct QueryRun {
 
     /// From this size on, a sort with a limit drops documents beyond the limit.
     private static let pruneThreshold = 2_000
+    private static let pruneBytes = 32 << 20
 
-    private mutating func add(_ document: BSONDocument, shown: BSONDocument? = nil) throws(CommandError) {
+    /// - Parameter isStored: Whether the document shares its memory with the collection.
+    private mutating func add(_ document: BSONDocument, shown: BSONDocument? = nil, isStored: Bool) throws(CommandError)
+    {
         let key = try sort.map { (sort) throws(CommandError) in try sort.key(document) }
+        let before = budget.heldBytes
+        if let key { try budget.hold(key) }
+        if isStored { try budget.hold(MemoryLayout<BSONDocument>.stride) } else { try budget.hold(shown ?? document) }
+        heldBytes += budget.heldBytes - before
         found.append((key, shown ?? document))
     }
 
     private mutating func prune() {
         guard sort != nil else { return }
         found = Self.ordered(found)
-        if found.count > reach { found.removeLast(found.count - reach) }
+        guard found.count > reach else { return }
+        let freedBytes = heldBytes / found.count * (found.count - reach)
+        budget.release(freedBytes)
+        heldBytes -= freedBytes
+        found.removeLast(found.count - reach)
     }
 
     private static func ordered(
@@ -117,6 +131,7 @@ private struct QueryRun {
             }
             var projected = try projection.apply(to: document, matcher: query.matcher, constants: query.constants)
             if query.form == .withRecordID { projected["$recordId"] = document["$recordId"] }
+            try budget.hold(projected)
             result.documents.append(projected)
         }
         return result

@@ -54,6 +54,7 @@ struct BulkShape: Sendable, Hashable {
             "_id": .objectID(BulkNumber.id(number)), field: .integer(key(ofRank: rank)),
         ]
         if padBytes > 0 {
+            if padBytes > 1_024 { WorkMeter.spend(Int(padBytes) / 1_024) }
             document.append("pad", .string(String(repeating: "x", count: Int(padBytes))))
         }
         return document

@@ -1,0 +1,46 @@
+package import SimKernel
+
+/// What queries and updates charge to the input that sent them. Small amounts of work are free, because the cost of a
+/// command and of an examined document covers them.
+extension WorkMeter {
+    /// Spends units, and throws if the meter is exhausted.
+    package static func charge(_ units: Int) throws(CommandError) {
+        guard units > 0, let meter = current else { return }
+        meter.spend(units)
+        if meter.isExhausted { throw .tooMuchWork }
+    }
+
+    /// Charges in advance for comparing each of `count` values with each of `others`.
+    static func charge(comparing count: Int, with others: Int) throws(CommandError) {
+        if count * others > 4_096 { try charge(count * others / 64) }
+    }
+
+    /// Spends what comparing and sorting values takes, which grows faster than their number.
+    package static func spend(sorting count: Int) {
+        if count > 64 { spend(count * (Int.bitWidth - count.leadingZeroBitCount) / 40) }
+    }
+
+    /// Charges for a write, and for the bytes that it adds to the stored data.
+    package static func charge(writing units: Int, addedBytes: Int = 0) throws(CommandError) {
+        guard let meter = current else { return }
+        meter.spend(units)
+        if meter.left < -writeOverdraft { throw .tooMuchWork }
+        guard addedBytes > 64 else { return }
+        guard addedBytes <= meter.freeBytes else { throw .outOfMemory }
+        meter.freeBytes -= addedBytes
+    }
+
+    /// How far a write may run past the end of the meter. Journals of earlier releases keep the write that crossed it.
+    private static let writeOverdraft = 5_000_000
+}
+
+extension CommandError {
+    /// The input has used up its `WorkMeter`.
+    package static let tooMuchWork = CommandError(
+        code: 262, codeName: "ExceededTimeLimit",
+        message: "operation exceeded time limit: the input does too much work; split it into smaller parts")
+
+    /// The command has used up `WorkMeter.freeBytes`.
+    package static let outOfMemory = CommandError.exceededMemoryLimit(
+        "operation exceeded the sandbox's memory limit; process fewer or smaller documents")
+}
