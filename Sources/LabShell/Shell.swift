@@ -7,6 +7,7 @@ import SimKernel
 /// their identity in it.
 package struct Shell: Sendable {
     var state: ShellState
+    package var rules = ShellRules()
 
     /// - Parameter constants: names that inputs may read but not assign, such as a lab's variables.
     package init(database: String, constants: [(String, BSONValue)] = []) {
@@ -95,13 +96,15 @@ package struct Shell: Sendable {
                 state: held, world: SandboxPointer(pointer), startSnapshot: start, limits: limits, isCheck: isCheck,
                 meter: meter, eachSecond: eachSecond)
             held = ShellState(database: "")
+            machine.rules = rules
             var result = ShellResult()
             meter.measure {
                 do throws(Interruption) {
                     let value = try body(&machine)
+                    machine.temporaryBytes = 0
                     result.value = try? machine.bson(of: value, at: nil)
                 } catch {
-                    result.error = machine.shellError(error)
+                    result.error = machine.finalError(error)
                 }
             }
             outer?.spend(machine.work)

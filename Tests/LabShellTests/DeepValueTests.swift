@@ -6,7 +6,7 @@ import Testing
 @Suite struct DeepValueTests {
     private static let circular = "TypeError: Converting circular structure to JSON. "
     private static let tooDeep = "A value nests too deep. Does it contain itself?"
-    private static let notStorable = "A document nests deeper than 100 levels. Does it hold itself?"
+    private static let notStorable = "A document is nested more than 100 levels deep. Check for a circular reference."
 
     @Test(arguments: [
         ("JSON.stringify(a)", circular), ("JSON.stringify(o)", circular), ("JSON.stringify([a, 1], null, 2)", circular),

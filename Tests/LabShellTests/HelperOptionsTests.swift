@@ -43,15 +43,15 @@ import Testing
         #expect(bench.run("db.u.find({ hit: 1 }).map(d => d._id).toArray()") == "[ 2 ]")
     }
 
-    /// Deletes have no sort. If the shell dropped it, another document would be deleted.
+    /// Deletes have no sort. Without the warning, nobody would notice that another document is deleted.
     @Test(arguments: [
         "deleteOne({}, { sort: { r: -1 } })", "bulkWrite([{ deleteOne: { filter: {}, sort: { r: -1 } } }])",
     ])
-    func aSortedDeleteIsRefused(_ write: String) {
+    func aSortedDeleteWarns(_ write: String) {
         var bench = Bench()
         _ = bench.run("db.u.insertMany([{ _id: 1, r: 1 }, { _id: 2, r: 5 }])")
         #expect(bench.run("db.u.\(write)").contains("deleteOne has no option sort."))
-        #expect(bench.run("db.u.countDocuments()") == "2")
+        #expect(bench.run("db.u.find()") == "[ { _id: 2, r: 5 } ]")
     }
 
     @Test func anUnacknowledgedWriteReturnsNoResult() {

@@ -11,7 +11,7 @@ import Testing
             "updateOne has no option upsrt. Did you mean upsert?"
         ),
         ("db.u.find({}, {}, { limt: 1 })", "find has no option limt. Did you mean limit?"),
-        ("db.u.aggregate([], { foo: 1 })", "aggregate has no option foo. It knows maxTimeMS, "),
+        ("db.u.aggregate([], { foo: 1 })", "aggregate has no option foo. Valid options: maxTimeMS, "),
         ("db.u.bulkWrite([{ deleteOne: { filter: {}, sort: {} } }])", "deleteOne has no option sort."),
         (
             "db.u.bulkWrite([{ updateOne: { filter: {}, update: { $set: { a: 1 } }, upsrt: true } }])",
@@ -29,10 +29,38 @@ import Testing
             "db.getMongo().startSession().startTransaction({ readConcrn: {} })",
             "startTransaction has no option readConcrn."
         ),
-    ]) func anUnknownOptionIsRefused(_ input: String, _ text: String) {
+    ]) func anUnknownOptionIsReported(_ input: String, _ text: String) {
         var bench = Bench()
-        #expect(bench.run(input).contains(text), "\(input)")
-        #expect(bench.run("db.u.countDocuments()") == "0")
+        let result = bench.shell.run(input, on: &bench.sandbox)
+        #expect(result.text.hasPrefix("Warning: ") && result.text.contains(text), "\(input)")
+        #expect(result.error?.name != "MongoInvalidArgumentError")
+    }
+
+    /// Version 0.1.0 ran these, and version 0.2.0 rejected them.
+    @Test(arguments: [
+        ("db.u.insertOne({ a: 1 }, { ordered: true })", "insertOne has no option ordered."),
+        ("db.u.insertMany([{ a: 1 }], { w: 'majority' })", "insertMany has no option w. Did you mean { writeConcern"),
+        ("db.u.insert({ a: 1 }, { safe: true })", "insertMany has no option safe."),
+        ("db.u.updateOne({}, { $set: { a: 1 } }, { upsert: true, multi: false })", "updateOne has no option multi."),
+        ("db.u.bulkWrite([{ insertOne: { document: {}, upsert: true } }])", "insertOne has no option upsert."),
+        ("connect('router-1/test?tlsCAFile=ca.pem').u.insertOne({})", "option tlsCAFile is not supported."),
+        ("Mongo('router-1/?wtimeoutMS=soon').getDB('test').u.insertOne({})", "Expected wtimeoutMS to be"),
+        ("db.u.insertOne({ a: EJSON.stringify({}, x => x) })", "does not support a replacer."),
+    ]) func anIgnoredArgumentWarnsOrFailsByTheRules(_ input: String, _ text: String) {
+        for rejects in [false, true] {
+            var bench = Bench()
+            bench.shell.rules.rejectsUnknownOptions = rejects
+            let result = bench.shell.run(input, on: &bench.sandbox)
+            #expect((result.error != nil) == rejects)
+            #expect((result.error?.text ?? result.text).contains(text))
+            #expect(bench.run("db.u.countDocuments()") == (rejects ? "0" : "1"))
+        }
+    }
+
+    @Test func aWarningIsPrintedOncePerInput() {
+        var bench = Bench()
+        let text = bench.run("for (let i = 0; i < 3; i++) db.u.insertOne({}, { ordered: true }); undefined")
+        #expect(text.split(separator: "\n").count == 1)
     }
 
     @Test func limitsOfAnIndexArePassedOn() {

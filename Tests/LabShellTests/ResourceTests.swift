@@ -6,7 +6,8 @@ import Testing
 
 /// Every input ends, with bounded memory, and at the same place on every machine.
 @Suite struct ResourceTests {
-    private static let tooMuchWork = "This takes more than 20000 steps. Does a loop never end? Do it in parts."
+    private static let tooMuchWork =
+        "This takes more than 20000 steps. The input is undone. Check for an infinite loop, or split the work into smaller inputs."
 
     private static let setup = """
         db.t.insertMany(Array.from({ length: 200 }, (_, i) => ({ _id: i, a: i, text: 'ab'.repeat(40) })))
@@ -92,7 +93,7 @@ import Testing
         var bench = Bench()
         #expect(
             bench.run("let a = [1]; for (let i = 0; i < 40; i++) a = a.concat(a)")
-                == "An array is longer than 2000000. Keep it shorter.")
+                == "An array can have at most 2000000 elements.")
     }
 
     @Test func valuesAndStoredDataShareOneLimit() {

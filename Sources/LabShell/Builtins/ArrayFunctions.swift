@@ -91,8 +91,11 @@ let arrayFunctions: [Method] = [
     Method("map", [.function("f")], .computes, "A new array with a function's result for each element.") {
         (machine, call) throws(Interruption) in
         var results: [Value] = []
+        var texts = SharedTexts()
         for (index, value) in machine.receiverArray(call).enumerated() {
-            results.append(try machine.callback(call, value, index))
+            let result = try machine.callback(call, value, index)
+            try machine.collect(result, &texts, at: call.span)
+            results.append(result)
         }
         return try machine.array(results)
     },
@@ -106,11 +109,14 @@ let arrayFunctions: [Method] = [
     Method("flatMap", [.function("f")], .computes, "map, then one level of flat.") {
         (machine, call) throws(Interruption) in
         var results: [Value] = []
+        var texts = SharedTexts()
         for (index, value) in machine.receiverArray(call).enumerated() {
             let result = try machine.callback(call, value, index)
             if machine.isArray(result) {
                 results += try machine.elements(of: result, at: call.span)
+                try machine.checkCount(results.count, at: call.span)
             } else {
+                try machine.collect(result, &texts, at: call.span)
                 results.append(result)
             }
         }

@@ -2,11 +2,14 @@ import ShellSyntax
 
 extension Machine {
     /// The elements of the array that a method was called on.
-    func receiverArray(_ call: Call) -> [Value] {
+    func receiverArray(_ call: Call) -> [Value] { receiverElements(call).all }
+
+    /// The same in constant time.
+    fileprivate func receiverElements(_ call: Call) -> ArrayElements {
         if case .object(let reference) = call.receiver, case .array(let values) = state.heap[reference] {
-            return values.all
+            return values
         }
-        return []
+        return ArrayElements()
     }
 
     /// The first element that equals a value. Not with a closure: it would copy the machine for each element.
@@ -32,11 +35,11 @@ let arrayTable = MemberTable("array", "JavaScript's arrays", arrayAccess + array
 private let arrayAccess: [Method] = [
     Method("length", [], .computes, "The number of elements.", isProperty: true) {
         (machine, call) throws(Interruption) in
-        .int(machine.receiverArray(call).count)
+        .int(machine.receiverElements(call).count)
     },
     Method("at", [.number("index")], .computes, "The element at an index; -1 is the last.") {
         (machine, call) throws(Interruption) in
-        let values = machine.receiverArray(call)
+        let values = machine.receiverElements(call)
         let index = try machine.number(of: call[0]).rounded(.towardZero)
         let place = index < 0 ? index + Double(values.count) : index
         guard place >= 0, place < Double(values.count) else { return .undefined }
@@ -68,7 +71,7 @@ private let arrayAccess: [Method] = [
     },
     Method("slice", [.any("start").optional, .any("end").optional], .computes, "A part as a new array.") {
         (machine, call) throws(Interruption) in
-        let values = machine.receiverArray(call)
+        let values = machine.receiverElements(call)
         let start = try machine.position(call[0], count: values.count, otherwise: 0)
         let end = try machine.position(call[1], count: values.count, otherwise: values.count)
         return try machine.array(start < end ? Array(values[start..<end]) : [])
@@ -78,6 +81,7 @@ private let arrayAccess: [Method] = [
         var values = machine.receiverArray(call)
         for argument in call.arguments {
             if case .object(let reference) = argument, case .array(let more) = machine.state.heap[reference] {
+                try machine.checkCount(values.count + more.count, at: call.span)
                 values += more
             } else {
                 values.append(argument)
@@ -113,7 +117,9 @@ extension Machine {
             try step()
             if depth >= 1, case .object(let reference) = value, case .array(let inner) = state.heap[reference] {
                 result += try inside(nil) { (machine) throws(Interruption) in
-                    try machine.flattened(inner.all, depth - 1)
+                    let nested = try machine.flattened(inner.all, depth - 1)
+                    try machine.step(nested.count / 64)
+                    return nested
                 }
             } else {
                 result.append(value)
@@ -211,9 +217,7 @@ extension Machine {
         guard case .object(let reference) = call.receiver, let result = state.heap.withArray(reference, body) else {
             return .undefined
         }
-        if case .array(let values) = state.heap[reference], values.count > limits.objects {
-            throw .error(tooLong(at: call.span))
-        }
+        try checkCount(receiverElements(call).count, at: call.span)
         try checkMemory(at: call.span)
         return result
     }

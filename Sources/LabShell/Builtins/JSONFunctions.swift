@@ -7,6 +7,10 @@ enum JSONString {
 }
 
 extension Machine {
+    fileprivate mutating func countParsing(_ text: String, at span: SourceSpan) throws(Interruption) {
+        if text.utf8.count > 4_096 { try step(text.utf8.count / 64, at: span) }
+    }
+
     fileprivate mutating func indent(_ value: Value) throws(Interruption) -> String {
         if case .string(let text) = value { return String(text.prefix(10)) }
         guard case .number(let number) = value else { return "" }
@@ -21,8 +25,9 @@ extension Machine {
             if case .object(let reference) = value, machine.isDocument(value) || machine.isArray(value) {
                 for (key, inner) in try machine.fields(of: value, at: call.span) {
                     let new = try machine.revived(inner, key, call)
+                    machine.state.heap.hold(new)
                     if let index = Int(key), machine.isArray(value) {
-                        _ = machine.state.heap.withArray(reference) { $0[index] = new }
+                        _ = machine.state.heap.withArray(reference) { if index < $0.count { $0[index] = new } }
                     } else if case .undefined = new {
                         _ = machine.state.heap.withFields(reference) { $0[key] = nil }
                     } else {
@@ -49,6 +54,7 @@ let jsonNamespace = MemberTable(
         Method("parse", [.any("text"), .function("reviver").optional], .computes, "The value of a JSON text.") {
             (machine, call) throws(Interruption) in
             let text = try machine.text(of: call[0], at: call.span)
+            try machine.countParsing(text, at: call.span)
             let parsed: BSONValue
             do throws(BSONError) {
                 parsed = try ExtendedJSON.parse(text)
@@ -69,18 +75,21 @@ let ejsonNamespace = MemberTable(
             example: "EJSON.stringify(db.orders.findOne())"
         ) {
             (machine, call) throws(Interruption) in
-            guard call[1].isNullish || machine.isDocument(call[1]) else {
-                throw .error(
-                    ShellError("", "EJSON.stringify takes no replacer here.", at: call.span, remedy: "Write null."))
+            let hasOptions = machine.isDocument(call[1])
+            if !call[1].isNullish, !hasOptions {
+                try machine.ignore(
+                    ShellError("", "EJSON.stringify does not support a replacer.", at: call.span, remedy: "Pass null."))
             }
             let value = try machine.bson(of: call[0], at: call.span)
-            let options = try machine.options(call[1].isNullish ? call[3] : call[1], at: call.span)
+            let options = try machine.options(hasOptions ? call[1] : call[3], at: call.span)
             let text = options["relaxed"]?.truthy == false ? ExtendedJSON.canonical(value) : ExtendedJSON.relaxed(value)
-            return try machine.checked(text.indentedJSON(by: try machine.indent(call[2])), at: call.span)
+            let indented = text.indentedJSON(by: try machine.indent(call[2]), maxBytes: machine.limits.stringBytes)
+            return try machine.checked(indented, at: call.span)
         },
         Method("parse", [.string("text")], .computes, "The value of an Extended JSON text.") {
             (machine, call) throws(Interruption) in
             let text = try machine.text(of: call[0], at: call.span)
+            try machine.countParsing(text, at: call.span)
             do throws(BSONError) {
                 return machine.value(of: try ExtendedJSON.parse(text))
             } catch {

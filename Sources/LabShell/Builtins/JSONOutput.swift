@@ -66,7 +66,10 @@ extension Machine {
     private mutating func replaced(
         _ value: Value, _ name: String, _ output: JSONOutput, at span: SourceSpan
     ) throws(Interruption) -> Value {
-        output.replacer.isNullish ? value : try call(output.replacer, [.string(name), value], at: span)
+        guard !output.replacer.isNullish else { return value }
+        temporaryBytes += output.text.utf8.count
+        defer { temporaryBytes -= output.text.utf8.count }
+        return try call(output.replacer, [.string(name), value], at: span)
     }
 
     /// An object's fields that are written.
@@ -75,12 +78,15 @@ extension Machine {
     ) throws(Interruption) -> [(String, Value)] {
         var fields = try fields(of: .object(reference), at: span)
         if let names = output.names {
+            try step(names.reduce(0) { $0 + 16 + $1.utf8.count } / 512, at: span)
             let known = PropertyMap(fields)
             fields = names.compactMap { name in known[name].map { (name, $0) } }
         }
         guard !output.replacer.isNullish else { return fields }
+        var texts = SharedTexts()
         for index in fields.indices {
             fields[index].1 = try replaced(fields[index].1, fields[index].0, output, at: span)
+            try collect(fields[index].1, &texts, at: span)
         }
         return fields
     }
@@ -93,13 +99,15 @@ extension Machine {
         _ value: Value, to output: inout JSONOutput, at span: SourceSpan
     ) throws(Interruption) {
         try step(at: span)
-        _ = try checked(output.text, at: span)
+        try checkLength(output.text.utf8.count, at: span)
         switch value {
         case .undefined, .null: output.append("null")
         case .bool(let value): output.append(value ? "true" : "false")
         case .number(let number): output.append(number.isFinite ? NumberText.text(number) : "null")
         case .string(let text): output.append(JSONString.quoted(text))
         case .object(let reference):
+            let before = temporaryBytes
+            defer { temporaryBytes = before }
             try inside(span) { (machine) throws(Interruption) in
                 try machine.write(object: reference, to: &output, at: span)
             }
@@ -150,7 +158,8 @@ extension Machine {
 
 extension String {
     /// A JSON text that stands on one line, with a line for each element and field.
-    func indentedJSON(by indent: String) -> String {
+    /// Stops once the result is longer than `maxBytes`.
+    func indentedJSON(by indent: String, maxBytes: Int) -> String {
         guard !indent.isEmpty else { return self }
         var result = ""
         var level = 0
@@ -159,6 +168,7 @@ extension String {
         var previous: Unicode.Scalar?
         func newline() -> String { "\n" + String(repeating: indent, count: level) }
         for scalar in unicodeScalars {
+            if result.utf8.count > maxBytes { break }
             if isInString {
                 isInString = isEscaped || scalar != "\""
                 isEscaped = !isEscaped && scalar == "\\"

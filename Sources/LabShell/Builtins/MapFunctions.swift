@@ -18,6 +18,7 @@ let mapNamespace = MemberTable(
                             "TypeError", "Iterator value \(machine.describe(entry)) is not an entry object",
                             at: call.span, remedy: "Give [key, value] pairs."))
                 }
+                try machine.step((pair.first?.textBytes ?? 0) / 1_024, at: call.span)
                 map.put(pair.count > 1 ? pair[1] : .undefined, at: pair.first ?? .undefined)
             }
         }

@@ -61,6 +61,7 @@ let functionTable = MemberTable(
 private let boundCall = Method("bound", [.rest("arguments")], .computes, "A function with arguments given.") {
     (machine, call) throws(Interruption) in
     let bound = machine.receiverArray(call)
+    try machine.checkCount(bound.count + call.count, at: call.span)
     return try machine.call(bound.first ?? .undefined, bound.dropFirst() + call.arguments, at: call.span)
 }
 
@@ -101,7 +102,7 @@ let objectNamespace = MemberTable(
             var fields: [(String, Value)] = []
             for pair in try machine.elements(of: call[0], at: call.span) {
                 let parts = try machine.elements(of: pair, at: call.span)
-                let key = try machine.text(of: parts.first ?? .undefined, at: call.span)
+                let key = try machine.name(of: parts.first ?? .undefined, at: call.span)
                 fields.append((key, parts.count > 1 ? parts[1] : .undefined))
             }
             return try machine.document(fields)
@@ -165,13 +166,17 @@ let arrayNamespace = MemberTable(
                     throw .error(ShellError("RangeError", "Invalid array length.", at: call.span))
                 }
                 values = [Value](repeating: .undefined, count: length.isNaN ? 0 : Int(length))
+                try machine.reserve(values: values.count, at: call.span)
+                if !call[1].isNullish { try machine.step(values.count / 64, at: call.span) }
             } else {
                 values = try machine.elements(of: call[0], at: call.span)
             }
             if !call[1].isNullish {
+                var texts = SharedTexts()
                 for index in values.indices {
                     try machine.step(at: call.span)
                     values[index] = try machine.call(call[1], [values[index], .int(index)], at: call.span)
+                    try machine.collect(values[index], &texts, at: call.span)
                 }
             }
             return try machine.array(values)

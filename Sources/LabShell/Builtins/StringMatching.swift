@@ -30,6 +30,8 @@ extension Machine {
         var start = 0
         while start <= scalars.count, let match = pattern.firstMatch(in: scalars, from: start) {
             try step(1 + (match.upperBound - start) / 16 + match.count * pattern.groupNames.count / 4, at: span)
+            try step(pattern.groupNames.count / 16, at: span)
+            try reserve(values: 4 + 2 * pattern.groupNames.count, at: span)
             found.append(
                 TextMatch(
                     range: match, groups: pattern.captures(in: scalars, match: match), names: pattern.groupNames))
@@ -91,10 +93,13 @@ extension Machine {
             found = try matches(regex, in: scalars, all: all || regex.options.contains("g"), at: call.span)
         } else {
             found = Self.matches(of: try self.text(of: call[0], at: call.span), in: text, all: all)
+            try step(found.count / 8, at: call.span)
         }
         var result = ""
         var start = 0
+        let before = temporaryBytes + 4 * scalars.count + MemoryLayout<TextMatch>.stride * found.count
         for match in found {
+            temporaryBytes = before + result.utf8.count
             result += String(scalars: scalars[start..<match.range.lowerBound])
             if isCallable(call[1]) {
                 var arguments: [Value] = [.string(String(scalars: scalars[match.range]))] + match.values(in: scalars)
@@ -102,10 +107,13 @@ extension Machine {
                 if let named = match.named(in: scalars) { arguments.append(try object(.document(named))) }
                 result += try self.text(of: try self.call(call[1], arguments, at: call.span), at: call.span)
             } else {
-                result += match.expanded(try self.text(of: call[1], at: call.span), in: scalars)
+                let replacement = try self.text(of: call[1], at: call.span)
+                let expanded = match.expanded(replacement, in: scalars, maxBytes: limits.stringBytes)
+                try step((replacement.utf8.count + expanded.utf8.count) / 256, at: call.span)
+                result += expanded
             }
             start = match.range.upperBound
-            _ = try checked(result, at: call.span)
+            try checkLength(result.utf8.count, at: call.span)
         }
         return try checked(result + String(scalars: scalars[start...]), at: call.span)
     }

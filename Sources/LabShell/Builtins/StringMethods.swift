@@ -88,14 +88,18 @@ private let stringParts: [Method] = [
             parts = (separator.isEmpty ? text.unicodeScalars.map { String($0) } : text.parts(between: separator))
                 .map { .string($0) }
         }
+        try machine.step(parts.count / 64, at: call.span)
         if !call[1].isNullish { parts = Array(parts.prefix(Int(max(0, min(try machine.number(of: call[1]), 1e9))))) }
         return try machine.array(parts)
     },
     Method("concat", [.rest("texts")], .computes, "Concatenates texts.") {
         (machine, call) throws(Interruption) in
         var text = machine.receiverText(call)
-        for argument in call.arguments { text += try machine.text(of: argument, at: call.span) }
-        return try machine.checked(text, at: call.span)
+        for argument in call.arguments {
+            text += try machine.text(of: argument, at: call.span)
+            try machine.checkLength(text.utf8.count, at: call.span)
+        }
+        return .string(text)
     },
     Method("repeat", [.number("count")], .computes, "Repeats the text.") { (machine, call) throws(Interruption) in
         let count = try machine.number(of: call[0])

@@ -18,12 +18,12 @@ struct TextMatch {
     }
 
     /// Expands the patterns of a replacement: `$$`, `$&`, `$1` to `$99`, `$<name>`, and the text before and after the match.
-    /// Anything else stays as it is.
-    func expanded(_ replacement: String, in scalars: [UInt32]) -> String {
+    /// Anything else stays as it is. Stops expanding once the result is longer than `maxBytes`.
+    func expanded(_ replacement: String, in scalars: [UInt32], maxBytes: Int) -> String {
         guard replacement.utf8.contains(UInt8(ascii: "$")) else { return replacement }
         var result = ""
         var rest = Substring(replacement)
-        while let dollar = rest.firstIndex(of: "$") {
+        while result.utf8.count <= maxBytes, let dollar = rest.firstIndex(of: "$") {
             result += rest[..<dollar]
             rest = rest[rest.index(after: dollar)...]
             if let (text, length) = reference(rest, in: scalars) {
@@ -44,7 +44,9 @@ struct TextMatch {
         case "`": return (String(scalars: scalars[..<range.lowerBound]), 1)
         case "'": return (String(scalars: scalars[range.upperBound...]), 1)
         case "<":
-            guard names.contains(where: { $0 != nil }), let end = rest.firstIndex(of: ">") else { return nil }
+            guard names.contains(where: { $0 != nil }), let end = rest.prefix(256).firstIndex(of: ">") else {
+                return nil
+            }
             let name = rest[rest.index(after: rest.startIndex)..<end]
             let text = names.firstIndex { $0 == String(name) }.map { captured($0 + 1, scalars) } ?? ""
             return (text, rest.distance(from: rest.startIndex, to: end) + 1)

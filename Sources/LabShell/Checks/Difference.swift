@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import SimKernel
 
 extension Machine {
     /// Describes where two values first differ; nil if they are equal. Numbers of different types can be equal, as for the
@@ -27,16 +28,26 @@ enum Difference {
         {
             return "\(chunk) is on \(here); expected on \(there)"
         }
+        if a == b { return nil }
         let owner = subject(a, path)
+        let (left, right) = (fields(of: a), fields(of: b))
         for (key, value) in a {
             let place = owner.isEmpty ? key : "\(owner).\(key)"
-            guard let other = b[key] else { return "\(place) is \(text(value)); expected no such field" }
+            guard let other = right[Array(key.utf8)] else {
+                return "\(place) is \(text(value)); expected no such field"
+            }
             if let found = find(value, other, path: place) { return found }
         }
-        for (key, value) in b where a[key] == nil {
+        for (key, value) in b where left[Array(key.utf8)] == nil {
             return "\(owner.isEmpty ? key : "\(owner).\(key)") is missing; expected \(text(value))"
         }
         return nil
+    }
+
+    private static func fields(of document: BSONDocument) -> [[UInt8]: BSONValue] {
+        let fields = document.map { (Array($0.key.utf8), $0.value) }
+        WorkMeter.spend(fields.count / 4)
+        return Dictionary(fields) { first, _ in first }
     }
 
     private static func find(_ a: [BSONValue], _ b: [BSONValue], path: String) -> String? {

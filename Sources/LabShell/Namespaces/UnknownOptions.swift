@@ -1,8 +1,8 @@
 import ShellSyntax
 
 extension Method {
-    /// The same method, which refuses options that it does not declare: a misspelled one would have no effect.
-    var refusingUnknownOptions: Method {
+    /// The same method, which warns about options that it does not declare: a misspelled one has no effect.
+    var checkingOptions: Method {
         guard parameters.contains(where: { $0.options != nil }) else { return self }
         return Method(
             name, parameters, effect, summary, example: example, result: result, unit: unit, isProperty: isProperty
@@ -25,11 +25,29 @@ extension Machine {
         guard isDocument(options) else { return }
         for name in try ownKeys(of: options, at: span) where !known.contains(where: { $0.name == name }) {
             let names = known.map(\.name)
-            throw .error(
+            try ignore(
                 ShellError(
                     "MongoInvalidArgumentError", "\(owner) has no option \(name).", at: span,
-                    remedy: nearest(name, in: names).map { "Did you mean \($0)?" }
-                        ?? "It knows \(names.joined(separator: ", "))."))
+                    remedy: Self.suggestion(for: name, among: names)))
         }
+    }
+
+    private static func suggestion(for name: String, among names: [String]) -> String {
+        if ["w", "j", "wtimeout"].contains(name), names.contains("writeConcern") {
+            return "Did you mean { writeConcern: { \(name): ... } }?"
+        }
+        return nearest(name, in: names).map { "Did you mean \($0)?" }
+            ?? "Valid options: \(names.joined(separator: ", "))."
+    }
+
+    /// Reports an argument that has no effect: as a warning, or as the error that it is under earlier rules.
+    mutating func ignore(_ problem: ShellError) throws(Interruption) {
+        if rules.rejectsUnknownOptions { throw .error(problem) }
+        try warn("Warning: " + [problem.message, problem.remedy].filter { !$0.isEmpty }.joined(separator: " "))
+    }
+
+    /// Prints a warning, once per input.
+    mutating func warn(_ text: String) throws(Interruption) {
+        if warnings.insert(text).inserted { try print(text) }
     }
 }

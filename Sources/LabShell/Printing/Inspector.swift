@@ -1,4 +1,5 @@
 import BSON
+import SimKernel
 
 /// Prints values as mongosh does, which uses node's `util.inspect` with a depth of 6 and lines of up to 80 characters.
 struct Inspector {
@@ -48,7 +49,11 @@ struct Inspector {
         case .bool(let value): return value ? "true" : "false"
         case .number(let number): return number == 0 && number.sign == .minus ? "-0" : NumberText.text(number)
         case .string(let text): return string(text)
-        case .object(let reference): return self.text(of: reference, level: level, in: &machine)
+        case .object(let reference):
+            let before = writtenBytes
+            let text = self.text(of: reference, level: level, in: &machine)
+            writtenBytes = max(writtenBytes, before + text.utf8.count)
+            return text
         }
     }
 
@@ -75,6 +80,7 @@ struct Inspector {
     private mutating func text(of reference: Reference, level: Int, in machine: inout Machine) -> String {
         if open.contains(reference) { return "[Circular *1]" }
         machine.expand(reference)
+        machine.meter.spend(machine.size(of: .object(reference)) / 64)
         switch machine.state.heap[reference] {
         case .document(let fields):
             if level > Self.depthLimit { return "[Object]" }
@@ -130,6 +136,7 @@ struct Inspector {
         let shown = isBrief ? fields.briefCount : fields.count
         for (key, value) in zip(fields.keys, fields.values).prefix(shown) where writtenBytes <= limitBytes {
             if isBrief, level == 0, Brief.hidden.contains(key), fields["ok"] != nil { continue }
+            writtenBytes += key.utf8.count
             indentation += 2
             let text = self.text(of: value, level: level + 1, in: &machine)
             indentation -= 2

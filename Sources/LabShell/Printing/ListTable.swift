@@ -22,6 +22,7 @@ extension Machine {
             return nil
         }
         var names: [String] = []
+        var seen: Set<String> = []
         var documents: [PropertyMap] = []
         for value in values.prefix(ListTable.mostRows) {
             guard case .object(let reference) = value, isDocument(value) else { return nil }
@@ -29,7 +30,7 @@ extension Machine {
             guard case .document(let fields) = state.heap[reference], fields.count > 1, fields["_id"] == nil else {
                 return nil
             }
-            names += fields.keys.filter { !names.contains($0) }
+            names += fields.keys.filter { seen.insert($0).inserted }
             documents.append(fields)
         }
         // Fields that only some have are fine, but not documents of different kinds.

@@ -58,9 +58,12 @@ extension Machine {
         try put(.undefined, into: place)
         state.heap.release(old)
         let (bytes, address) = (old.textBytes, old.textAddress)
+        let sharedBytes = state.heap.unsharedStrings.remove(bytes) ? 0 : bytes
         old.append(end)
         if old.textAddress != address { state.heap.noteCopy(bytes) }
         try put(old, into: place)
+        state.heap.unsharedStrings.insert(old.textBytes)
+        if sharedBytes > UnsharedStrings.minBytes { try step(sharedBytes / 4_096, at: span) }
         return old
     }
 
@@ -134,6 +137,7 @@ extension Machine {
         }
         expand(reference)
         state.heap.hold(value)
+        if key.utf8.count > 64 { state.heap.hold(.string(key)) }
         // Not a `switch`: its subject would be a second reference, and the write would copy everything.
         if isArray(base) {
             try setElement(reference, key, value, at: span)
@@ -163,9 +167,7 @@ extension Machine {
             }
             wanted = index + 1
         }
-        guard wanted <= limits.objects else {
-            throw .error(.limit("An array is longer than \(limits.objects).", at: span, remedy: "Use an object."))
-        }
+        try checkCount(wanted, at: span)
         if case .array(let values) = state.heap[reference] { try step(max(0, wanted - values.count) / 64, at: span) }
         _ = state.heap.withArray(reference) { values in
             if values.count < wanted {

@@ -20,6 +20,7 @@ extension Machine {
     /// The object that a link is applied to; nil if a `?.` ends the chain here.
     private mutating func linkBase(_ base: Expression, _ optional: Bool) throws(Interruption) -> Value? {
         guard let value = try link(base) else { return nil }
+        if case .call = base.kind { try reserve(value.textBytes, at: base.span) }
         return optional && value.isNullish ? nil : value
     }
 
@@ -69,7 +70,11 @@ extension Machine {
         try check(call, against: method)
         // An error may have ended the call before this one, so that its work is not counted yet.
         try countWork(at: call.span)
-        try step(cost(of: call, to: method), at: call.span)
+        let steps = cost(of: call, to: method)
+        try step(steps, at: call.span)
+        let temporary = temporaryBytes
+        // The method may copy its receiver, and call a function that does the same.
+        if steps > 0 { try reserve(values: 2 * size(of: call.receiver), at: call.span) }
         let outer = connection
         connection = connection(of: call.receiver) ?? outer
         defer { connection = outer }
@@ -78,6 +83,9 @@ extension Machine {
         state.client.calls.finish(method.effect)
         try countWork(at: call.span)
         if result.textBytes > 1_024 { try step(result.textBytes / 1_024, at: call.span) }
+        temporaryBytes = temporary
+        // Replies and parsed texts enter the heap unchecked.
+        try checkMemory(at: call.span)
         return result
     }
 
@@ -101,7 +109,9 @@ extension Machine {
     ) throws(Interruption)
         -> Value
     {
-        try deeper(span) { (machine) throws(Interruption) in
+        let before = temporaryBytes
+        defer { temporaryBytes = before }
+        return try deeper(span) { (machine) throws(Interruption) in
             try machine.inNewScope(isFunction: true, parent: closure.scope) { (machine) throws(Interruption) in
                 if !closure.node.isArrow, let name = closure.node.name {
                     let own = machine.scope

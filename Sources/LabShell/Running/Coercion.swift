@@ -43,9 +43,14 @@ extension Machine {
         case .number(let number): return NumberText.text(number)
         case .string(let text): return text
         case .object(let reference):
-            return try inside(span) { (machine) throws(Interruption) in
+            let before = temporaryBytes
+            let text = try inside(span) { (machine) throws(Interruption) in
                 try machine.text(ofObject: reference, at: span)
             }
+            temporaryBytes = before
+            try reserve(text.utf8.count, at: span)
+            if text.utf8.count > 1_024 { try step(text.utf8.count / 1_024, at: span) }
+            return text
         }
     }
 
@@ -60,6 +65,7 @@ extension Machine {
                 try fields["name"].map { (value) throws(Interruption) in try text(of: value, at: span) } ?? "Error"
             let message =
                 try fields["message"].map { (value) throws(Interruption) in try text(of: value, at: span) } ?? ""
+            try checkLength(name.utf8.count + message.utf8.count, at: span)
             return message.isEmpty ? name : "\(name): \(message)"
         case .database(let name): return name
         case .collection(let database, let name): return "\(database).\(name)"
@@ -80,10 +86,12 @@ extension Machine {
         defer { joining.remove(reference) }
         try step(1 + values.count / 16, at: span)
         var text = ""
+        let before = temporaryBytes
         for (index, value) in values.enumerated() {
             if index > 0 { text += separator }
+            temporaryBytes = before + text.utf8.count
             if !value.isNullish { text += try self.text(of: value, at: span) }
-            if text.utf8.count > limits.stringBytes { _ = try checked(text, at: span) }
+            try checkLength(text.utf8.count, at: span)
         }
         if text.utf8.count > 4_096 { try step(text.utf8.count / 4_096, at: span) }
         return text

@@ -19,7 +19,12 @@ extension Machine {
         let reply = send(command, on: database)
         try countWork(at: span)
         let bytes = command.bytes.count + reply.bytes.count
-        if bytes > 4_096 { try step(bytes / 1_024, at: span) }
+        if bytes > 4_096 {
+            try step(bytes / 1_024, at: span)
+            // A cursor may keep the reply.
+            state.heap.hold(bytes: reply.bytes.count)
+            try checkMemory(at: span)
+        }
         guard reply["ok"]?.truthy != true else { return reply }
         throw .error(ShellError(server: reply, at: span))
     }

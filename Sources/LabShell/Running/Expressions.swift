@@ -3,6 +3,15 @@ import ShellSyntax
 
 extension Machine {
     mutating func evaluate(_ expression: Expression) throws(Interruption) -> Value {
+        let before = temporaryBytes
+        let value = try compute(expression)
+        temporaryBytes = before
+        if case .string(let text) = value { try reserve(text.utf8.count, at: expression.span) }
+        return value
+    }
+
+    @inline(__always)
+    private mutating func compute(_ expression: Expression) throws(Interruption) -> Value {
         if depth >= Self.ordinaryDepth, !isOnLargeStack {
             return try onLargeStack(at: expression.span) { (machine) throws(Interruption) in
                 try machine.evaluate(expression)
@@ -40,8 +49,9 @@ extension Machine {
             for (index, value) in values.enumerated() {
                 result += try text(of: try evaluate(value), at: value.span)
                 result += strings[index + 1]
+                try checkLength(result.utf8.count, at: expression.span)
             }
-            if result.utf8.count > 16_384 { try step(result.utf8.count / 16_384, at: expression.span) }
+            if result.utf8.count > 16_384 { try step(result.utf8.count / 4_096, at: expression.span) }
             return try checked(result, at: expression.span)
         case .regularExpression(let pattern, let flags):
             return try object(.regularExpression(BSONRegex(pattern: pattern, options: flags)))
@@ -63,7 +73,9 @@ extension Machine {
         for element in elements {
             switch element {
             case .value(let expression): values.append(try evaluate(expression))
-            case .spread(let expression): values += try self.elements(of: try evaluate(expression), at: expression.span)
+            case .spread(let expression):
+                values += try self.elements(of: try evaluate(expression), at: expression.span)
+                try checkCount(values.count, at: expression.span)
             }
         }
         return values

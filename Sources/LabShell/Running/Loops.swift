@@ -4,13 +4,13 @@ extension Machine {
     mutating func runLoop(_ statement: Statement) throws(Interruption) -> Completion {
         switch statement.kind {
         case .while(let test, let body):
-            while isTruthy(try evaluate(test)) {
+            while try self.test(test) {
                 if let completion = try runBody(body) { return completion.afterLoop }
             }
         case .doWhile(let body, let test):
             repeat {
                 if let completion = try runBody(body) { return completion.afterLoop }
-            } while isTruthy(try evaluate(test))
+            } while try self.test(test)
         case .for(let setup, let test, let update, let body):
             return try inNewScope { (machine) throws(Interruption) in
                 try machine.runCountingLoop(setup, test, update, body)
@@ -38,7 +38,9 @@ extension Machine {
     private mutating func runEach(
         _ values: [Value], _ kind: DeclarationKind, _ pattern: Pattern, _ body: Statement
     ) throws(Interruption) -> Completion {
+        let before = temporaryBytes
         for value in values {
+            temporaryBytes = before
             let completion = try inNewScope { (machine) throws(Interruption) -> Completion? in
                 try machine.bind(pattern, to: value, as: kind)
                 return try machine.runBody(body)
@@ -53,7 +55,7 @@ extension Machine {
     ) throws(Interruption) -> Completion {
         if let setup { _ = try run(setup) }
         while true {
-            if let test, !isTruthy(try evaluate(test)) { return .normal }
+            if let test, try !self.test(test) { return .normal }
             try step()
             if let completion = try runBody(body) { return completion.afterLoop }
             if case .scope(var loop) = state.heap[scope], loop.isCaptured {
@@ -61,7 +63,7 @@ extension Machine {
                 loop.isCaptured = false
                 scope = try allocate(.scope(loop))
             }
-            if let update { _ = try evaluate(update) }
+            if let update { try self.test(update) }
         }
     }
 }

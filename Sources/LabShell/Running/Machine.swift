@@ -13,6 +13,7 @@ struct Machine {
     let limits: ShellLimits
     /// In a check, ordering and arithmetic with null or undefined end the assertion.
     let isCheck: Bool
+    var rules = ShellRules()
 
     var scope: Reference
     var steps = 0
@@ -23,16 +24,22 @@ struct Machine {
     /// Work that is less than a step.
     private var remainder = 0
     /// How much the shell's values may grow until their memory is measured.
-    private var memoryAllowance = 1 << 20
+    var memoryAllowance = 1 << 20
+    /// The memory of values that unfinished expressions and built-in methods hold outside of the heap.
+    var temporaryBytes = 0
     var depth = 0
     /// Whether the current thread has room for calls that nest up to the limit.
     var isOnLargeStack = false
     /// The nesting level in the document that is being converted.
     var bsonDepth = 0
+    /// The size of the value that is being converted.
+    var bsonBytes = 0
     /// The arrays that are being converted to text.
     var joining: Set<Reference> = []
     var outputs: [Output] = []
     private var outputBytes = 0
+    /// The warnings among the outputs.
+    var warnings: Set<String> = []
     /// The value of the last expression statement.
     var completion: Value = .undefined
     /// What the prompt shows instead of a result's document: "Load is running. ..."
@@ -70,23 +77,28 @@ struct Machine {
     mutating func step(_ count: Int = 1, at span: SourceSpan? = nil) throws(Interruption) {
         steps += count
         if StopRequest.isMade { throw .error(.limit("Stopped.", at: span, remedy: "")) }
-        if steps > limits.steps {
-            throw .error(
-                .limit(
-                    "This takes more than \(limits.steps) steps.", at: span,
-                    remedy: "Does a loop never end? Do it in parts."))
-        }
+        if steps > limits.steps { throw .error(stepLimitError(at: span)) }
+    }
+
+    func stepLimitError(at span: SourceSpan?) -> ShellError {
+        .limit(
+            "This takes more than \(limits.steps) steps.", at: span,
+            remedy: "Check for an infinite loop, or split the work into smaller inputs.")
     }
 
     mutating func print(_ text: String, brief: Brief? = nil) throws(Interruption) {
+        try checkOutput(adding: text.utf8.count)
         outputBytes += text.utf8.count
-        guard outputBytes <= limits.outputBytes else {
+        outputs.append(Output(text: text, brief: brief))
+    }
+
+    func checkOutput(adding bytes: Int) throws(Interruption) {
+        guard outputBytes + bytes <= limits.outputBytes else {
             throw .error(
                 .limit(
                     "This prints more than \(limits.outputBytes / 1024) KiB.",
                     remedy: "Print less: use limit() or a projection."))
         }
-        outputs.append(Output(text: text, brief: brief))
     }
 
     /// Adds what was computed since the last call to the steps.
@@ -103,23 +115,6 @@ struct Machine {
 
     /// All work so far, in units of a `WorkMeter`.
     var work: Int { steps * ShellLimits.unitsPerStep + granted - meter.left }
-
-    /// Ends the input when the shell's values outgrow the sandbox's memory.
-    mutating func checkMemory(at span: SourceSpan? = nil) throws(Interruption) {
-        guard state.heap.grownBytes > memoryAllowance else { return }
-        try step(state.heap.count / 16, at: span)
-        state.heap.measure()
-        let free = world.memoryForShell - Int64(state.heap.measuredBytes)
-        guard free > 0 else {
-            var error = ShellError.limit(
-                "The shell's values take \(state.heap.measuredBytes >> 20) MB, more than the sandbox has left.",
-                at: span,
-                remedy: "The input is undone. Keep fewer or smaller values.")
-            error.undoesInput = true
-            throw .error(error)
-        }
-        memoryAllowance = max(Int(free / 2), 1 << 20)
-    }
 
     mutating func allocate(_ object: HeapObject) throws(Interruption) -> Reference {
         guard state.heap.count < limits.objects else {
@@ -139,12 +134,14 @@ struct Machine {
     mutating func object(_ object: HeapObject) throws(Interruption) -> Value { .object(try allocate(object)) }
 
     mutating func array(_ values: [Value]) throws(Interruption) -> Value {
-        guard values.count <= limits.objects else { throw .error(tooLong(at: nil)) }
+        try checkCount(values.count, at: nil)
         return try object(.array(ArrayElements(values)))
     }
 
-    func tooLong(at span: SourceSpan?) -> ShellError {
-        .limit("An array is longer than \(limits.objects).", at: span, remedy: "Keep it shorter.")
+    func checkCount(_ elements: Int, at span: SourceSpan?) throws(Interruption) {
+        guard elements <= limits.objects else {
+            throw .error(.limit("An array can have at most \(limits.objects) elements.", at: span, remedy: ""))
+        }
     }
 
     mutating func document(_ pairs: [(String, Value)]) throws(Interruption) -> Value {

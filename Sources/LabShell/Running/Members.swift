@@ -22,13 +22,18 @@ extension Machine {
     /// are converted, because finding one takes time in proportion to the document.
     private mutating func readLazyField(_ reference: Reference, _ name: String) -> Value? {
         if let known = state.heap[reference].readField(name) { return known }
-        guard let value = lazyField(reference, name) else { return nil }
+        guard let value = lazyField(reference, name) else {
+            if size(of: .object(reference)) > Self.lazyMissLimit { expand(reference) }
+            return nil
+        }
         let count = state.heap.keep(value, as: name, of: reference)
         if count > Self.lazyFieldLimit { expand(reference) }
         return value
     }
 
     private static let lazyFieldLimit = 16
+    /// From this `size` on, a document is converted when a field is not found, so that it is searched only once.
+    private static let lazyMissLimit = 4_096
 
     /// A field or element of the object itself, not a method of its type.
     mutating func ownMember(_ object: Value, _ name: String) -> Value? {
@@ -167,6 +172,7 @@ extension Machine {
     /// The names of an object's own fields, in their order.
     mutating func ownKeys(of value: Value, at span: SourceSpan?) throws(Interruption) -> [String] {
         try step(size(of: value) / 8 + value.textBytes / 64, at: span)
+        try reserve(values: size(of: value) + 2 * value.textBytes, at: span)
         switch value {
         case .undefined, .null:
             throw .error(ShellError("TypeError", "Cannot convert \(describe(value)) to object.", at: span))
@@ -175,7 +181,10 @@ extension Machine {
         case .object(let reference):
             expand(reference)
             switch state.heap[reference] {
-            case .document(let fields), .error(let fields): return fields.keys
+            case .document(let fields), .error(let fields):
+                let keys = fields.keys
+                try step(keys.reduce(0) { $0 + $1.utf8.count / 512 }, at: span)
+                return keys
             case .array(let values): return values.indices.map(String.init)
             default: return []
             }
@@ -186,6 +195,7 @@ extension Machine {
     mutating func elements(of value: Value, at span: SourceSpan?) throws(Interruption) -> [Value] {
         // Each character of a text becomes a text.
         try step(size(of: value) / 32 + value.textBytes / 128, at: span)
+        try reserve(values: size(of: value) + value.textBytes, at: span)
         switch value {
         case .string(let text): return text.unicodeScalars.map { .string(String($0)) }
         case .object(let reference):

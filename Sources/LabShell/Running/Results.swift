@@ -1,4 +1,5 @@
 import ShellSyntax
+import SimKernel
 
 extension Machine {
     /// What the prompt shows for an input's value; nil if it shows nothing.
@@ -11,6 +12,17 @@ extension Machine {
         case .namespace(let name): return HelpText.topic(name)
         default: return Inspector.result(value, in: &self)
         }
+    }
+
+    /// The error that ends an input. At the step limit it replaces whatever error the interrupted work has caused.
+    mutating func finalError(_ interruption: Interruption) -> ShellError {
+        let isAtStepLimit = steps > limits.steps || meter.isExhausted
+        let error = shellError(interruption)
+        guard isAtStepLimit, rules.undoesAtStepLimit, !isCheck, !StopRequest.isMade else { return error }
+        var limit = stepLimitError(at: error.span)
+        limit.remedy = "The input is undone. " + limit.remedy
+        limit.undoesInput = true
+        return limit
     }
 
     /// Converts an interruption to the error that the shell's caller gets.

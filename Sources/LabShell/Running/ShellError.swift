@@ -22,7 +22,7 @@ package struct ShellError: Error, Sendable, Hashable {
     package var details = ""
     /// False for exceeded limits, which end the input even inside `try`.
     var isCatchable = true
-    /// Whether the state from before the input must be restored, to free its memory.
+    /// Whether the state from before the input must be restored: it has exceeded the step or memory limit.
     package var undoesInput = false
 
     init(_ name: String, _ message: String, at span: SourceSpan? = nil, remedy: String = "") {
@@ -71,6 +71,13 @@ package struct ShellError: Error, Sendable, Hashable {
     static func limit(_ message: String, at span: SourceSpan? = nil, remedy: String) -> ShellError {
         var error = ShellError("", message, at: span, remedy: remedy)
         error.isCatchable = false
+        return error
+    }
+
+    /// Stands in a replay for the error of an input that was undone.
+    package static var undoneEarlier: ShellError {
+        var error = limit("This input exceeded the step or memory limit and was undone.", remedy: "")
+        error.undoesInput = true
         return error
     }
 

@@ -27,6 +27,8 @@ extension Machine {
 
     mutating func run(_ statement: Statement) throws(Interruption) -> Completion {
         try step(at: statement.span)
+        let before = temporaryBytes
+        defer { temporaryBytes = before }
         switch statement.kind {
         case .expression(let expression):
             // The last statement's value would be a second reference to a text that this one appends to.
@@ -151,7 +153,8 @@ extension Machine {
         case .error(let error):
             guard error.isCatchable else { return nil }
             // Its message may have described a value, on a copy of the heap.
-            try step(state.heap.count / 256)
+            try step(state.heap.count / 256 + error.message.utf8.count / 256)
+            try countWork(at: nil)
             var fields = PropertyMap()
             fields["name"] = .string(error.name.isEmpty ? "Error" : error.name)
             fields["message"] = .string(error.remedy.isEmpty ? error.message : error.message + " " + error.remedy)

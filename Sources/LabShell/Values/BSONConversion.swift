@@ -8,6 +8,35 @@ extension Machine {
 
     /// Converts a value as the driver does: whole numbers of up to 32 bits to ints, others to doubles, undefined to null.
     mutating func bson(of value: Value, at span: SourceSpan?) throws(Interruption) -> BSONValue {
+        guard bsonDepth == 0 else { return try convert(value, at: span) }
+        bsonBytes = 0
+        let converted = try convert(value, at: span)
+        // The command and its reply hold further copies.
+        try reserve(3 * bsonBytes, at: span)
+        if bsonBytes > 65_536 { try step(bsonBytes / 4_096, at: span) }
+        return converted
+    }
+
+    /// Counts a part of the value that is being converted. A shared part counts each time, because BSON repeats it.
+    private mutating func count(bsonBytes bytes: Int, at span: SourceSpan?) throws(Interruption) {
+        bsonBytes += bytes
+        guard bsonBytes <= ValueLimits.bytes else {
+            throw .error(
+                ShellError(
+                    "", "A value is larger than \(ValueLimits.bytes >> 20) MiB as BSON.", at: span,
+                    remedy: "Split it into smaller values."))
+        }
+    }
+
+    private static func tooDeep(at span: SourceSpan?) -> Interruption {
+        .error(
+            ShellError(
+                "", "A document is nested more than \(BSONLimits.depth) levels deep.", at: span,
+                remedy: "Check for a circular reference."))
+    }
+
+    private mutating func convert(_ value: Value, at span: SourceSpan?) throws(Interruption) -> BSONValue {
+        try count(bsonBytes: 16 + value.textBytes, at: span)
         switch value {
         case .undefined, .null: return .null
         case .bool(let value): return .bool(value)
@@ -18,12 +47,7 @@ extension Machine {
         case .object(let reference):
             bsonDepth += 1
             defer { bsonDepth -= 1 }
-            guard bsonDepth <= BSONLimits.depth else {
-                throw .error(
-                    ShellError(
-                        "", "A document nests deeper than \(BSONLimits.depth) levels.", at: span,
-                        remedy: "Does it hold itself?"))
-            }
+            guard bsonDepth <= BSONLimits.depth else { throw Self.tooDeep(at: span) }
             return try bson(ofObject: reference, at: span)
         }
     }
@@ -36,6 +60,7 @@ extension Machine {
             try step(fields.count / 8, at: span)
             var pairs: [(String, BSONValue)] = []
             for (key, value) in zip(fields.keys, fields.values) {
+                try count(bsonBytes: key.utf8.count, at: span)
                 guard !key.utf8.contains(0) else {
                     throw .error(ShellError("", "A field's name holds a zero byte.", at: span, remedy: "Take it out."))
                 }
@@ -48,7 +73,12 @@ extension Machine {
                         "", "A document is larger than 16 MiB.", at: span, remedy: "Split it over several documents."))
             }
             return .document(document)
-        case .lazyDocument(let lazy): return .document(lazy.document)
+        case .lazyDocument(let lazy):
+            try count(bsonBytes: lazy.document.bytes.count, at: span)
+            if bsonDepth > 1, lazy.document.isDeeper(than: ValueLimits.depth - bsonDepth) {
+                throw Self.tooDeep(at: span)
+            }
+            return .document(lazy.document)
         case .array(let values):
             try step(values.count / 16, at: span)
             var converted: [BSONValue] = []
@@ -56,13 +86,17 @@ extension Machine {
             for value in values { converted.append(try bson(of: value, at: span)) }
             return .array(converted)
         case .set(let set):
+            try step(set.count / 16, at: span)
             var converted: [BSONValue] = []
             for value in set.keys { converted.append(try bson(of: value, at: span)) }
             return .array(converted)
         case .map(let map):
+            try step(map.count / 8, at: span)
             var document = BSONDocument()
             for (key, value) in zip(map.keys, map.values) {
-                document.append(try text(of: key, at: span), try bson(of: value, at: span))
+                let name = try text(of: key, at: span)
+                try count(bsonBytes: name.utf8.count, at: span)
+                document.append(name, try bson(of: value, at: span))
             }
             return .document(document)
         case .date(let milliseconds):
@@ -70,8 +104,12 @@ extension Machine {
                 throw .error(ShellError("", "An invalid date can't be stored.", at: span))
             }
             return .date(Int64(milliseconds))
-        case .bson(let value): return value
-        case .regularExpression(let regex): return .regex(regex)
+        case .bson(let value):
+            try count(bsonBytes: value.memoryBytes, at: span)
+            return value
+        case .regularExpression(let regex):
+            try count(bsonBytes: regex.pattern.utf8.count, at: span)
+            return .regex(regex)
         case .cursor: throw .error(notStorable("A cursor", "Take its documents: toArray().", at: span))
         // As in mongosh these two need no call.
         case .namespace("MinKey"): return .minKey

@@ -20,6 +20,7 @@ struct Heap: Sendable {
     /// Bytes that writes have copied because there was another reference, or no room. Each input copies what it changes once,
     /// since the state before it is kept for undo.
     private(set) var copiedBytes = 0
+    var unsharedStrings = UnsharedStrings()
     /// An upper bound of the memory of all objects.
     var bytes: Int { measuredBytes + grownBytes }
 
@@ -27,8 +28,8 @@ struct Heap: Sendable {
         get { cells[reference.index] }
         set {
             note(reference)
-            // A cursor is set for each document that is read, and counted when its batch's documents are.
-            if case .cursor = newValue {} else { grownBytes += newValue.bytes }
+            // An open cursor is set for each document that is read; its batches are counted as they arrive.
+            if case .cursor(let cursor) = newValue, cursor.id != nil {} else { grownBytes += newValue.bytes }
             cells[reference.index] = newValue
         }
     }
@@ -161,7 +162,13 @@ struct Heap: Sendable {
 
 extension Heap {
     /// Notes a text that a variable, a field or an element now holds.
-    mutating func hold(_ value: Value) { grownBytes += value.textBytes }
+    mutating func hold(_ value: Value) {
+        guard case .string(let text) = value else { return }
+        grownBytes += text.utf8.count
+        unsharedStrings.remove(text.utf8.count)
+    }
+
+    mutating func hold(bytes: Int) { grownBytes += bytes }
 
     /// Notes that a text was copied to be changed.
     mutating func noteCopy(_ bytes: Int) { copiedBytes += bytes }

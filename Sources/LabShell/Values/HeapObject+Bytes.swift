@@ -1,4 +1,5 @@
 import BSON
+import QueryLanguage
 
 /// Long texts that were counted already: many values may share one.
 struct SharedTexts {
@@ -43,8 +44,17 @@ extension HeapObject {
         case .set(let set): contents = Self.entryBytes * set.count + sum(set.keys)
         case .map(let map): contents = Self.entryBytes * map.count + sum(map.keys) + sum(map.values)
         case .scope(let scope): contents = 64 * scope.bindings.count + sum(scope.bindings.lazy.map(\.value))
-        case .cursor(let cursor): contents = cursor.buffer.reduce(256) { $0 + $1.bytes.count }
-        case .bson(.binary(let binary)): contents = binary.bytes.count
+        case .cursor(let cursor):
+            contents = cursor.buffer.reduce(256 + cursor.command.bytes.count) { $0 + $1.bytes.count }
+        case .bson(let value): contents = value.memoryBytes
+        case .regularExpression(let regex): contents = 64 + texts.bytes(of: regex.pattern)
+        case .function(let closure): contents = 64 + texts.bytes(of: closure.name)
+        case .method(_, let receiver): contents = 64 + sum([receiver])
+        case .database(let name), .linkedDatabase(let name, _): contents = 64 + texts.bytes(of: name)
+        case .collection(let database, let name), .explainable(let database, let name, _):
+            contents = 64 + texts.bytes(of: database) + texts.bytes(of: name)
+        case .linkedCollection(let collection, _):
+            contents = 64 + texts.bytes(of: collection.database) + texts.bytes(of: collection.name)
         case .free: return Self.cellBytes
         default: contents = 64
         }

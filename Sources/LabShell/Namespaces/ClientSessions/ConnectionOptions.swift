@@ -31,8 +31,11 @@ extension ConnectionOptions {
         "readPreferenceTags", "maxStalenessSeconds",
     ]
 
-    /// - Parameter query: the part of a connection string after `?`.
-    init(query: Substring, at span: SourceSpan) throws(Interruption) {
+    /// - Parameters:
+    ///   - query: the part of a connection string after `?`.
+    ///   - ignore: receives each option that is unknown or has an invalid value.
+    init(query: Substring, at span: SourceSpan, ignore: (ShellError) throws(Interruption) -> Void) throws(Interruption)
+    {
         var write = BSONDocument()
         var preference = BSONDocument()
         var tags: [BSONValue] = []
@@ -44,16 +47,18 @@ extension ConnectionOptions {
             case "retrywrites": retriesWrites = value != "false"
             case "readconcernlevel": readConcern = ["level": .string(value)]
             case "w": write.append("w", Int32(value).map { .int32($0) } ?? .string(value))
-            case "wtimeoutms": write.append("wtimeout", try Self.number(value, name, at: span))
+            case "wtimeoutms":
+                if let number = try Self.number(value, name, at: span, ignore) { write.append("wtimeout", number) }
             case "journal": write.append("j", .bool(value == "true"))
             case "readpreference": preference.append("mode", .string(value))
             case "readpreferencetags": tags.append(.document(Self.tags(value)))
-            case "maxstalenessseconds": preference.append(name, try Self.number(value, name, at: span))
+            case "maxstalenessseconds":
+                if let number = try Self.number(value, name, at: span, ignore) { preference.append(name, number) }
             case let other where Self.ignored.contains(other): continue
             default:
-                throw .error(
+                try ignore(
                     ShellError(
-                        "MongoParseError", "option \(name.lowercased()) is not supported", at: span,
+                        "MongoParseError", "The connection string option \(name) is not supported.", at: span,
                         remedy: nearest(name, in: Self.known).map { "Did you mean \($0)?" } ?? ""))
             }
         }
@@ -62,12 +67,13 @@ extension ConnectionOptions {
         if !preference.isEmpty { readPreference = preference }
     }
 
-    private static func number(_ text: String, _ name: String, at span: SourceSpan) throws(Interruption) -> BSONValue {
-        guard let number = Int32(text) else {
-            throw .error(
-                ShellError("MongoParseError", "Expected \(name) to be stringified int value, got: \(text)", at: span))
-        }
-        return .int32(number)
+    private static func number(
+        _ text: String, _ name: String, at span: SourceSpan, _ ignore: (ShellError) throws(Interruption) -> Void
+    ) throws(Interruption) -> BSONValue? {
+        if let number = Int32(text) { return .int32(number) }
+        try ignore(
+            ShellError("MongoParseError", "Expected \(name) to be stringified int value, got: \(text)", at: span))
+        return .none
     }
 
     /// `region:eu,disk:ssd`.

@@ -22,7 +22,7 @@ private let connectionMethods: [Method] = [
 ]
 
 let mongoTable = MemberTable(
-    "mongo", "The connection, as `db.getMongo()` gives it", connectionMethods.map(\.refusingUnknownOptions))
+    "mongo", "The connection, as `db.getMongo()` gives it", connectionMethods.map(\.checkingOptions))
 
 /// `Mongo("shard-01")`: a connection of its own.
 let connectionTable = MemberTable(
@@ -33,10 +33,10 @@ let connectionTable = MemberTable(
         example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo"
     ) {
         (machine, call) throws(Interruption) in
-        let address = try Address(machine.string(call[0]), at: call.span)
+        let address = try Address(machine.string(call[0]), at: call.span, in: &machine)
         let link = Connection(node: address.host, options: address.options)
         _ = try machine.using(link) { (machine) throws(Interruption) in
             try machine.command(["ping": 1], on: "admin", at: call.span)
         }
         return try machine.object(.connection(link))
-    }, connectionMethods.map(\.refusingUnknownOptions))
+    }, connectionMethods.map(\.checkingOptions))

@@ -181,7 +181,7 @@ private let sessionMethods: [Method] = [
 ]
 
 let sessionTable = MemberTable(
-    "session", "A client session from `db.getMongo().startSession()`", sessionMethods.map(\.refusingUnknownOptions))
+    "session", "A client session from `db.getMongo().startSession()`", sessionMethods.map(\.checkingOptions))
 
 /// `db.getMongo().startSession()`.
 let startSession = Method(

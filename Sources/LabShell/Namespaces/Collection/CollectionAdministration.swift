@@ -162,4 +162,4 @@ let collectionTable = MemberTable(
     "collection", "A collection: `db.orders`", others: "collection",
     (collectionReads + collectionWrites + collectionModifications + oldWrites + collectionBulk + collectionIndexes
         + collectionAdministration + collectionMaintenance + collectionSearchIndexes
-        + [shardDistribution, collectionConsistency]).map(\.refusingUnknownOptions))
+        + [shardDistribution, collectionConsistency]).map(\.checkingOptions))

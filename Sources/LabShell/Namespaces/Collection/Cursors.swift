@@ -51,13 +51,16 @@ extension Machine {
         guard let document = try nextDocument(of: reference, at: span) else { return nil }
         try step(at: span)
         var result = value(of: .document(document))
+        try checkMemory(at: span)
         for transform in cursor(reference)?.transforms ?? [] { result = try call(transform, [result], at: span) }
         return result
     }
 
     mutating func remainingDocuments(of reference: Reference, at span: SourceSpan?) throws(Interruption) -> [Value] {
         var values: [Value] = []
+        var texts = SharedTexts()
         while let value = try nextValue(of: reference, at: span ?? SourceSpan(start: 0, end: 0)) {
+            try collect(value, &texts, at: span)
             values.append(value)
             if values.count > limits.objects {
                 throw .error(
@@ -117,6 +120,7 @@ extension Machine {
                     remedy: "Set this before reading."))
         }
         body(&cursor)
+        try step(cursor.command.bytes.count / 4_096, at: call.span)
         state.heap[reference] = .cursor(cursor)
         return call.receiver
     }
@@ -184,6 +188,7 @@ private let cursorSettings: [Method] = [
         (machine, call) throws(Interruption) in
         let reference = machine.receiver(call)
         if case .cursor(var cursor) = machine.state.heap[reference] {
+            try machine.step(cursor.transforms.count / 64, at: call.span)
             cursor.transforms.append(call[0])
             machine.state.heap[reference] = .cursor(cursor)
         }

@@ -102,7 +102,7 @@ private let explainableMethods: [Method] = [
 ]
 
 let explainableTable = MemberTable(
-    "explainable", "The result of `collection.explain()`", explainableMethods.map(\.refusingUnknownOptions))
+    "explainable", "The result of `collection.explain()`", explainableMethods.map(\.checkingOptions))
 
 private let update =
     CollectionOptions.updateOne + [

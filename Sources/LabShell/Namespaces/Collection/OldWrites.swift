@@ -66,8 +66,7 @@ private func removed(_ name: String, _ replacement: String) -> Method {
 extension Machine {
     /// Prints mongosh's warning, once in an input.
     fileprivate mutating func warn(_ call: Call, _ name: String, _ replacement: String) throws(Interruption) {
-        let warning = "DeprecationWarning: Collection.\(name)() is deprecated. Use \(replacement)."
-        if !outputs.contains(Output(text: warning)) { try print(warning) }
+        try warn("DeprecationWarning: Collection.\(name)() is deprecated. Use \(replacement).")
     }
 
     /// A flag among a method's options, and the options without it.

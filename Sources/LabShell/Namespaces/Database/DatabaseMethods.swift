@@ -214,4 +214,4 @@ extension Machine {
 let databaseTable = MemberTable(
     "database", "A database: `db` is the current one", others: "collection",
     (databaseNavigation + databaseCommands + userMethods + roleMethods + [databaseConsistency]).map(
-        \.refusingUnknownOptions))
+        \.checkingOptions))

@@ -53,11 +53,13 @@ struct Address {
     var database = "test"
     var options = ConnectionOptions()
 
-    init(_ text: String, at span: SourceSpan) throws(Interruption) {
+    init(_ text: String, at span: SourceSpan, in machine: inout Machine) throws(Interruption) {
         var rest = Substring(text)
         if rest.hasPrefix("mongodb://") { rest = rest.dropFirst("mongodb://".count) }
         if let question = rest.firstIndex(of: "?") {
-            options = try ConnectionOptions(query: rest[rest.index(after: question)...], at: span)
+            options = try ConnectionOptions(query: rest[rest.index(after: question)...], at: span) {
+                (problem) throws(Interruption) in try machine.ignore(problem)
+            }
             rest = rest[..<question]
         }
         if let user = rest.lastIndex(of: "@") { rest = rest[rest.index(after: user)...] }
@@ -78,7 +80,7 @@ let connecting: [Method] = [
         example: "connect(\"shard-01-b.shardlab.test:27018/admin\").hello()", result: "database"
     ) {
         (machine, call) throws(Interruption) in
-        let address = try Address(machine.string(call[0]), at: call.span)
+        let address = try Address(machine.string(call[0]), at: call.span, in: &machine)
         var connection = try machine.connect(to: address.host, at: call.span)
         connection.options = address.options
         return try machine.object(

@@ -11,12 +11,15 @@ extension Machine {
 
     fileprivate mutating func printLine(_ call: Call) throws(Interruption) -> Value {
         var parts: [String] = []
+        var bytes = 0
         for argument in call.arguments {
             if case .object(let reference) = argument, case .cursor = state.heap[reference] {
                 parts.append(try page(of: reference) ?? "")
             } else {
                 parts.append(printed(argument))
             }
+            bytes += parts[parts.count - 1].utf8.count
+            try checkOutput(adding: bytes)
         }
         try print(parts.joined(separator: " "))
         return .undefined
