@@ -1,3 +1,5 @@
+import LabShell
+
 /// The version of everything that affects the result of a replay.
 ///
 /// It goes up by one whenever a rule of the simulation, the shell or the scoring changes; the golden traces fail until it does.
@@ -23,4 +25,5 @@ struct InputRules: Sendable {
     var parNeedsPassing: Bool { behaviour >= 9 }
     /// Whether `:reveal` also fills the blank.
     var revealFills: Bool { behaviour >= 9 }
+    var shell: ShellRules { ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10) }
 }

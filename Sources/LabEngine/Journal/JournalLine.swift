@@ -36,9 +36,12 @@ package struct Record: Sendable, Hashable, Codable {
     package var verdicts: [RecordedVerdict]?
     /// The input was refused and changed nothing.
     package var refused: Bool?
+    /// The command exceeded the step or memory limit and was undone.
+    package var undone: Bool?
 
     package init(
-        step: Int, points: Int, passed: Int, now: Micros, state: Hex64, verdicts: [RecordedVerdict]?, refused: Bool?
+        step: Int, points: Int, passed: Int, now: Micros, state: Hex64, verdicts: [RecordedVerdict]?, refused: Bool?,
+        undone: Bool? = nil
     ) {
         self.step = step
         self.points = points
@@ -47,6 +50,7 @@ package struct Record: Sendable, Hashable, Codable {
         self.state = state
         self.verdicts = verdicts
         self.refused = refused
+        self.undone = undone
     }
 }
 

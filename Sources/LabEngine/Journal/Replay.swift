@@ -118,7 +118,7 @@ package enum Replay {
 
     private static func play(_ line: JournalLine, in session: inout Session) throws(ReplayError) -> [Effect] {
         try compareArrival(line, session)
-        let effects = session.handle(line.input, clock: line.clock)
+        let effects = session.skipIfUndone(line) ?? session.handle(line.input, clock: line.clock)
         try compare(line, session)
         return effects
     }

@@ -7,7 +7,7 @@ extension Session {
         let expected = journal.lines.count + 1
         guard line.n == expected else { throw .differs(line: expected, what: "its number is \(line.n)") }
         rules = InputRules(behaviour: behaviour)
-        let effects = isRepeated(line) ? perform(line.input) : []
+        let effects = line.effectsIfUndone ?? (isRepeated(line) ? perform(line.input) : [])
         rules = InputRules()
         guard current + 1 == line.record.step else {
             let reasons = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }

@@ -1,4 +1,5 @@
 import LabSandbox
+import LabShell
 import ShellSyntax
 
 extension Session {
@@ -7,8 +8,14 @@ extension Session {
         let before = state
         state.sandbox.setMemory(undo: Int64(undoHistory.bytes))
         state.sandbox.reusesNames = rules.reusesNames
+        state.shell.rules = rules.shell
         let (effects, ran) = state.run(text, stepStart: stepStart, eachSecond: eachSecond)
+        state.shell.rules = ShellRules()
         state.sandbox.reusesNames = true
+        if effects.contains(where: \.undoesInput) {
+            state = before
+            return effects
+        }
         if let question = openPrediction, state.changes(since: before) != nil {
             state = before
             return [

@@ -15,7 +15,8 @@ extension Session {
         }
         return Record(
             step: current + 1, points: points, passed: passedSteps, now: state.now,
-            state: Hex64(stateHash()), verdicts: verdicts, refused: refused)
+            state: Hex64(stateHash()), verdicts: verdicts, refused: refused,
+            undone: effects.contains(where: \.undoesInput) ? true : nil)
     }
 }
 

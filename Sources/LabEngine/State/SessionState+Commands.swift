@@ -9,17 +9,16 @@ import SimKernel
 extension SessionState {
     /// Runs a line in the learner's shell; the step's invariants are evaluated after every virtual second and at the end.
     ///
-    /// `ran` is false if the line does not parse, so that nothing has changed.
+    /// `ran` is false if the line does not parse, so that nothing has changed. After an effect that `undoesInput`, the
+    /// caller must restore the earlier state.
     mutating func run(
         _ text: String, stepStart: SessionState, eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) -> (effects: [Effect], ran: Bool) {
         if case .failure(let diagnostic) = Parser.parse(text) {
             return ([Self.effect(of: ShellError(diagnostic), in: text)], false)
         }
-        let before = self
         let result = monitored(text, stepStart: stepStart, eachSecond: eachSecond)
-        if result.error?.undoesInput == true { self = before }
-        evaluateInvariants(stepStart: stepStart)
+        if result.error?.undoesInput != true { evaluateInvariants(stepStart: stepStart) }
         var effects: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text, brief: result.brief)]
         if let error = result.error { effects.append(Self.effect(of: error, in: text)) }
         return (effects, true)
