@@ -14,6 +14,7 @@ struct FuzzCase {
     enum Kind: String {
         case script, lab, submission
         case progressFile = "progress file"
+        case growth = "growing value"
     }
 
     let seed: UInt64
@@ -31,6 +32,7 @@ struct FuzzCase {
             case 0: .lab
             case 1: .submission
             case 2: .progressFile
+            case 7: .growth
             default: .script
             }
     }
@@ -40,6 +42,7 @@ struct FuzzCase {
         var input = FuzzInput(seed: seed)
         switch kind {
         case .script: return try runScript(&input)
+        case .growth: return runGrowth(input.growthScript())
         case .lab: return runLab(&input)
         case .submission: return try runSubmission(&input)
         case .progressFile: return try openProgress(&input)
@@ -52,6 +55,16 @@ struct FuzzCase {
         let first = Self.outcome(of: scripts, seed: seed)
         guard seed % 64 == 3 else { return (text, nil) }
         return (text, Self.outcome(of: scripts, seed: seed) == first ? nil : "The same input gives another result.")
+    }
+
+    /// The script is limited by a small sandbox, so that it reaches the limit quickly.
+    private func runGrowth(_ script: FuzzInput.GrowthScript) -> (String, String?) {
+        var sandbox = Sandbox(SandboxConfiguration(shards: Int(seed % 3), memoryLimitBytes: 48 << 20), seed: seed)
+        var shell = Shell(database: "test")
+        let limits = ShellLimits(steps: script.steps, outputBytes: 1 << 18, objects: 500_000)
+        let error = shell.run(script.text, on: &sandbox, limits: limits).error
+        let isInvalid = ["SyntaxError", "ReferenceError"].contains(error?.name)
+        return (script.text, isInvalid ? "The generated script is invalid: \(error?.text ?? "")" : nil)
     }
 
     private static func outcome(of scripts: [String], seed: UInt64) -> [String] {
