@@ -18,13 +18,18 @@ import Testing
         return text.split(separator: "\n").filter { $0.hasPrefix("| ") && $0.contains("`") }.flatMap { line -> [Row] in
             let cells = line.split(separator: "|").map(String.init)
             let constants = cells[2].split(separator: "`").enumerated().filter { $0.offset % 2 == 1 }.map(\.element)
-            let values = cells[1].split(separator: " ").compactMap { number(in: $0) }
+            let values = numbers(in: cells[1])
             return zip(constants, values).map { Row(constant: String($0), value: $1) }
         }
     }
 
-    private func number(in word: Substring) -> Int? {
-        Int(word.filter { $0 != "," })
+    /// `1,000` is 1000, and `4 KiB` is 4096.
+    private func numbers(in cell: String) -> [Int] {
+        let words = cell.split(separator: " ")
+        let shifts: [Substring: Int] = ["KiB": 10, "MiB": 20, "GiB": 30, "TiB": 40]
+        return zip(words, words.dropFirst() + [""]).compactMap { word, unit in
+            Int(word.filter { $0 != "," }).map { $0 << shifts[unit, default: 0] }
+        }
     }
 
     /// What the sources assign to `Type.name`, computed.
