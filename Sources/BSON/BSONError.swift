@@ -26,7 +26,7 @@ package struct BSONError: Error, Sendable, Hashable {
     package var message: String {
         switch reason {
         case .truncated: "the document ends in the middle of a value"
-        case .badLength: "a length does not fit the bytes that follow"
+        case .badLength: "a length does not match the bytes that follow"
         case .badTerminator: "a string or document does not end with a zero byte"
         case .badUTF8: "a string is not valid UTF-8"
         case .badBoolean: "a boolean is neither 0 nor 1"

@@ -29,7 +29,9 @@ extension Sandbox {
             if last["ok"]?.truthy == true { try client.check(Self.message(last)) }
             return last
         } catch {
-            return CommandError.authenticationFailed("The server's answer is not of this conversation.").reply
+            return CommandError.authenticationFailed(
+                "The server's reply does not belong to this authentication exchange."
+            ).reply
         }
     }
 

@@ -54,7 +54,7 @@ extension Sandbox {
         let used = memory.stored + memory.shell + memory.undo
         guard used <= configuration.memoryLimitBytes else {
             throw .exceededMemoryLimit(
-                "The sandbox takes over \(configuration.memoryLimitBytes >> 20) MB: \(memory.stored >> 20) MB of stored data, "
+                "The sandbox exceeds its memory limit of \(configuration.memoryLimitBytes >> 20) MB: \(memory.stored >> 20) MB of stored data, "
                     + "\(memory.shell >> 20) MB of the shell's values, \(memory.undo >> 20) MB for undo. Delete documents, "
                     + "or undo.")
         }

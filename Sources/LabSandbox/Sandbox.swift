@@ -83,7 +83,7 @@ package struct Sandbox: Sendable {
     private func address(of name: String?) throws(CommandError) -> NodeAddress? {
         guard let name else { return nil }
         guard let address = cluster.address(of: name) else {
-            throw .hostUnreachable("No node of the cluster is called \(name).")
+            throw .hostUnreachable("The cluster has no node named \(name).")
         }
         return address
     }
@@ -145,7 +145,7 @@ package struct Sandbox: Sendable {
             guard platform.hasCluster else { throw .noCluster }
             if WorkMeter.isExhausted { throw .tooMuchWork }
             guard let next = nextEventTime, next <= deadline else {
-                throw .maxTimeMSExpired("The command has not ended within a day of virtual time.")
+                throw .maxTimeMSExpired("The command did not finish within a day of virtual time.")
             }
             if pause < next {
                 advance(to: pause)

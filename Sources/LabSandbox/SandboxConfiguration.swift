@@ -73,7 +73,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "names": names = try Self.names(value)
             case "hosts": hosts = try Self.hosts(value)
             default:
-                throw .badValue("sandbox has no \"\(key)\". It knows \(Self.keys.joined(separator: ", ")).")
+                throw .badValue("sandbox has no \"\(key)\". Valid keys: \(Self.keys.joined(separator: ", ")).")
             }
         }
         if !hosts.isEmpty {
@@ -81,14 +81,14 @@ package struct SandboxConfiguration: Sendable, Hashable {
                 parameters["shards"]?.array == nil
             else {
                 throw .badValue(
-                    "sandbox: with hosts the cluster is built by hand. Leave out shards, names, routers and auth.")
+                    "sandbox: with hosts the cluster is built manually. Remove shards, names, routers and auth.")
             }
             shards = 0
         }
         if let names {
             guard parameters["shards"]?.int64 == nil || shards == names.count else {
                 throw .badValue(
-                    "sandbox: \(names.count) names are given for \(shards) shards. Leave out shards or names.")
+                    "sandbox: \(names.count) names are given for \(shards) shards. Remove shards or names.")
             }
             shards = names.count
         }
@@ -127,7 +127,7 @@ extension SandboxConfiguration {
         if RegionLatency.index(of: text) != nil { return RegionLatency.atlasName(text) }
         let known = RegionLatency.regions.map(RegionLatency.atlasName)
         let near = nearest(RegionLatency.atlasName(text), in: known) ?? "EU_WEST_1 or US_EAST_1"
-        throw .badValue("sandbox: \(key) holds the unknown region \"\(text)\". Did you mean \(near)?")
+        throw .badValue("sandbox: \(key) contains the unknown region \"\(text)\". Did you mean \(near)?")
     }
 
     private static func count(_ value: BSONValue, _ key: String, in range: ClosedRange<Int>) throws(CommandError) -> Int
@@ -147,7 +147,7 @@ extension SandboxConfiguration {
         let hosts = value.array?.compactMap(\.string) ?? []
         for name in hosts where !isHostName(name) {
             throw .badValue(
-                "sandbox: hosts cannot hold \"\(name)\". A host has a name of small letters, digits, '-' and '_', "
+                "sandbox: hosts cannot contain \"\(name)\". A host is a name of lowercase letters, digits, '-' and '_', "
                     + "or an IPv4 address.")
         }
         guard (1...Limits.hosts).contains(hosts.count), hosts.count == value.array?.count else {
@@ -155,7 +155,7 @@ extension SandboxConfiguration {
                 "sandbox: hosts must be a list of 1 to \(Limits.hosts) host names or IPv4 addresses.")
         }
         for (index, name) in hosts.enumerated() where hosts[..<index].contains(name) {
-            throw .badValue("sandbox: hosts holds \"\(name)\" twice.")
+            throw .badValue("sandbox: hosts contains \"\(name)\" twice.")
         }
         return hosts
     }
@@ -176,7 +176,7 @@ extension SandboxConfiguration {
     private static func replicas(_ value: BSONValue) throws(CommandError) -> Int {
         let count = try count(value, "replicas", in: 1...Limits.replicas)
         guard count % 2 == 1 else {
-            throw .badValue("sandbox: replicas must be 1, 3, 5 or 7, so that a majority can be told.")
+            throw .badValue("sandbox: replicas must be 1, 3, 5 or 7, so that votes cannot tie.")
         }
         return count
     }
@@ -221,7 +221,7 @@ extension SandboxConfiguration {
             )
         }
         for (index, name) in names.enumerated() where names[..<index].contains(name) || name == "config" {
-            throw .badValue("sandbox: \(key) holds \"\(name)\", which is taken. Choose another one.")
+            throw .badValue("sandbox: \(key) contains \"\(name)\", which is taken. Choose another one.")
         }
         return names
     }

@@ -12,7 +12,7 @@ extension Sandbox {
         _ span: Micros, each second: ((borrowing Sandbox) -> Bool)? = nil, isStopped: () -> Bool = { false }
     ) throws(CommandError) {
         guard (0...Limits.wait).contains(span) else {
-            throw .badValue("wait takes from nothing to seven days at once.")
+            throw .badValue("wait takes a duration of at most 7 days.")
         }
         try checkTime(after: span)
         let end = now + span
@@ -40,7 +40,7 @@ extension Sandbox {
             throw CommandError(
                 code: 262, codeName: "ExceededTimeLimit",
                 message:
-                    "The sandbox may be \(Int64(configuration.lifeLimit.inSeconds / 3_600)) hours old at most. Undo, or begin again."
+                    "The sandbox may be \(Int64(configuration.lifeLimit.inSeconds / 3_600)) hours old at most. Undo, or restart the lab."
             )
         }
     }

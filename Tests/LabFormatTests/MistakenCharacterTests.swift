@@ -63,7 +63,7 @@ struct MistakenCharacterTests {
         let found = Self.lint(text, by: other)
         #expect(found.count == 1)
         #expect(
-            found.first?.hasPrefix("\(place): A typographic quotation mark can't stand here. Type \"") == true,
+            found.first?.hasPrefix("\(place): Curly quotes are not allowed here. Type \"") == true,
             "\(found)")
     }
 
@@ -94,7 +94,7 @@ struct MistakenCharacterTests {
         ("test> load.start({})", "19:1: A prompt stands before this command."),
         ("shop [direct: mongos] test> load.start({})", "19:1: A prompt stands before this command."),
         ("$ load.start({})", "19:1: A prompt stands before this command."),
-        ("conts x = 5", "19:7: x can't stand here."),
+        ("conts x = 5", "19:7: x is not allowed here."),
     ]) func whatIsNoCommandOfTheDatabaseShellIsNamed(_ command: String, _ message: String) {
         let found = Self.lint("load.start({})", by: command)
         #expect(found.count == 1 && found[0].hasPrefix(message), "\(found)")

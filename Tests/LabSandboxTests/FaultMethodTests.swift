@@ -16,14 +16,14 @@ struct FaultMethodTests {
         arguments: [
             ("faults.kill", ["shard-09"], "There is no node \"shard-09\"."),
             ("faults.kill", [], "faults.kill needs a node: a host, a shard or mongos."),
-            ("faults.kill", ["client"], "The client is you: faults.kill takes a node of the cluster."),
+            ("faults.kill", ["client"], "The client is not a node: faults.kill takes a node of the cluster."),
             (
                 "faults.restart", ["shard-01-a"],
                 "shard-01-a.shardlab.test:27018 is running. There is nothing to restart."
             ),
             (
                 "faults.slowDisk", ["mongos", 5],
-                "router-1.shardlab.test:27017 stores nothing: faults.slowDisk takes a member of a replica set."
+                "router-1.shardlab.test:27017 stores no data: faults.slowDisk takes a member of a replica set."
             ),
             ("faults.slowDisk", ["shard-01", 0], "faults.slowDisk: the factor must be a number from 1 to 100000."),
             (
@@ -32,18 +32,18 @@ struct FaultMethodTests {
             ),
             (
                 "faults.packetLoss", ["shard-01-a", "shard-01-b", 0],
-                "faults.packetLoss: a rate of 0 loses nothing. faults.heal() ends packet loss."
+                "faults.packetLoss: a rate of 0 has no effect. faults.heal() ends packet loss."
             ),
             (
                 "faults.slowDisk", ["shard-01-a", 1],
-                "faults.slowDisk: a factor of 1 changes nothing. faults.clear() ends what is wrong."
+                "faults.slowDisk: a factor of 1 changes nothing. Use faults.clear() to end all faults."
             ),
             (
                 "faults.partition", ["shard-01-a", ["shard-01-a", "shard-01-b"]],
                 "shard-01-a.shardlab.test:27018 is in both groups. A node cannot be cut off from itself."
             ),
-            ("faults.pause", ["shard-01-a", "0s"], "faults.pause: the span must be longer than nothing."),
-            ("faults.loseRegion", ["MOON"], "No node stands in a region \"MOON\"."),
+            ("faults.pause", ["shard-01-a", "0s"], "faults.pause: the duration must be positive."),
+            ("faults.loseRegion", ["MOON"], "There are no nodes in region \"MOON\"."),
         ] as [(String, [BSONValue], String)])
     func refusals(_ method: String, _ arguments: [BSONValue], _ message: String) {
         var sandbox = sandbox()

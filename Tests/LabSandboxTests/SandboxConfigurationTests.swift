@@ -46,7 +46,7 @@ import Testing
     @Test func anUnknownRegionGetsASuggestion() {
         #expect(
             throws: CommandError.badValue(
-                "sandbox: shards holds the unknown region \"EU_CENTRAL_11\". Did you mean EU_CENTRAL_1?")
+                "sandbox: shards contains the unknown region \"EU_CENTRAL_11\". Did you mean EU_CENTRAL_1?")
         ) {
             try SandboxConfiguration(parameters: ["shards": [["name": "a", "region": "EU_CENTRAL_11"]]])
         }

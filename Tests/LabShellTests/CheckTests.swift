@@ -79,6 +79,9 @@ import Testing
         let result = CheckRun.evaluate(
             script, shell: bench.shell, sandbox: bench.sandbox, start: bench.sandbox, limits: limits)
         #expect(result.map(\.holds) == [true, false, false])
-        #expect(result[2].explanation == ["This takes more than 10000 steps. Does a loop never end? Do it in parts."])
+        #expect(
+            result[2].explanation == [
+                "This takes more than 10000 steps. Check for an infinite loop, or split the work into smaller inputs."
+            ])
     }
 }

@@ -5,7 +5,7 @@ import Testing
 /// Values that contain themselves or nest deep: the shell answers as JavaScript does, or refuses.
 @Suite struct DeepValueTests {
     private static let circular = "TypeError: Converting circular structure to JSON. "
-    private static let tooDeep = "A value nests too deep. Does it contain itself?"
+    private static let tooDeep = "A value is nested too deeply. Check for a circular reference."
     private static let notStorable = "A document is nested more than 100 levels deep. Check for a circular reference."
 
     @Test(arguments: [
@@ -43,10 +43,10 @@ import Testing
         ("let f = print, g = print; for (let i = 0; i < 20000; i++) { f = f.call; g = g.call }; f === g", "true"),
         (
             "let h = print; for (let i = 0; i < 20000; i++) h = h.call; h(...Array(30000).fill(1))",
-            "Calls nest too deep."
+            "Maximum call stack size exceeded."
         ),
-        ("JSON.parse('['.repeat(100000))", "This is not JSON"),
-        ("EJSON.parse('{\"a\":'.repeat(100000))", "This is not Extended JSON"),
+        ("JSON.parse('['.repeat(100000))", "Invalid JSON"),
+        ("EJSON.parse('{\"a\":'.repeat(100000))", "Invalid Extended JSON"),
         ("'a'.match(new RegExp('('.repeat(100000) + ')'.repeat(100000)))", "Regular expression is invalid"),
     ]) func aValueMayNestDeep(_ source: String, _ expected: String) async {
         let text = await Task.detached {

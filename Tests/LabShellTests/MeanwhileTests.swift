@@ -32,6 +32,6 @@ import Testing
             bench.run("meanwhile(() => { wait('2m'); db.a.insertOne({}) }, () => nobody)").contains(
                 "nobody is not defined"))
         #expect(bench.run("db.a.countDocuments()") == "1")
-        #expect(bench.run("meanwhile(() => 5, () => 1, { each: '1s' })").contains("It knows every."))
+        #expect(bench.run("meanwhile(() => 5, () => 1, { each: '1s' })").contains("The only option is every."))
     }
 }

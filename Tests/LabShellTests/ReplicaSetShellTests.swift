@@ -19,7 +19,7 @@ import Testing
         _ = bench.run("faults.kill(\"shard-01-c\")")
         #expect(
             bench.run("connect(\"shard-01-c\")")
-                == "MongoNetworkError: connect ECONNREFUSED shard-01-c. Is the node up, and does anything cut it off? faults.list() tells."
+                == "MongoNetworkError: connect ECONNREFUSED shard-01-c. The node may be down or unreachable. See faults.list()."
         )
     }
 

@@ -80,7 +80,7 @@ import Testing
         #expect(bench.run("saga.resume(2).state") == "completed")
         #expect(bench.run("bank.a.findOne({ _id: 1 }).v + ' ' + bank.seats.findOne().free") == "50 0")
         #expect(bench.run("saga.resume(2)").contains("This saga is completed."))
-        #expect(bench.run("saga.run(trip(2))").contains("The log has a saga of this _id."))
+        #expect(bench.run("saga.run(trip(2))").contains("A saga with this _id already exists."))
     }
 
     /// Every spelling of findAndModify is a retryable write.

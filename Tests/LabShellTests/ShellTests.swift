@@ -70,19 +70,22 @@ import Testing
     @Test(arguments: [
         ("sh.addShrad('a')", 3, "sh has no addShrad. Did you mean addShard?"),
         ("sh.addShard(5)", 3, "addShard takes a string as shard, given 5. As in sh.addShard(\"shard-03\")."),
-        ("sh.addShard()", 3, "addShard takes 1 argument, given 0. It is called as addShard(shard)."),
+        ("sh.addShard()", 3, "addShard takes 1 argument, given 0. Usage: addShard(shard)."),
         ("let a = 1; b", 11, "ReferenceError: b is not defined."),
         ("null.x", 5, "TypeError: Cannot read properties of null (reading 'x')."),
         ("db.c.fnid()", 5, "A collection has no fnid. Did you mean find?"),
-        ("while (true) {}", 13, "This takes more than 5000000 steps. Does a loop never end? Do it in parts."),
-        ("const f = () => f(); f()", 16, "Calls nest too deep. Does a function call itself without end?"),
+        (
+            "while (true) {}", 13,
+            "This takes more than 5000000 steps. The input is undone. Check for an infinite loop, or split the work into smaller inputs."
+        ),
+        ("const f = () => f(); f()", 16, "Maximum call stack size exceeded. Check for infinite recursion."),
         ("'a'.repeat(1e9)", 4, "RangeError: Invalid count value: 1000000000."),
-        ("show nothing", 0, "show doesn't know nothing. It knows dbs, collections, users and roles."),
+        ("show nothing", 0, "show doesn't know nothing. Use dbs, collections, users or roles."),
         (
             "wait('soon')", 0,
             "wait: \"soon\" is no span of time. Write a number and ms, s, m, h or d, such as \"90s\", \"15m\" or \"1h30m\"."
         ),
-        ("1 +", 3, "The input ends too early. Something is missing behind this."),
+        ("1 +", 3, "Unexpected end of input. Complete the expression."),
     ]) func errorsPointAndAdvise(_ source: String, _ offset: Int, _ text: String) {
         var bench = Bench()
         let error = bench.shell.run(source, on: &bench.sandbox).error
@@ -100,7 +103,7 @@ import Testing
             var bench = Bench()
             return bench.run(source)
         }.value
-        #expect(text == "Calls nest too deep. Does a function call itself without end?")
+        #expect(text == "Maximum call stack size exceeded. Check for infinite recursion.")
     }
 
     @Test func anErrorIsDrawnUnderItsColumn() {

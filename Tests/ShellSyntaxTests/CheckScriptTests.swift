@@ -32,7 +32,7 @@ import Testing
             Issue.record("accepted")
             return
         }
-        #expect(diagnostic.message == "&& can't stand here.")
+        #expect(diagnostic.message == "&& is not allowed here.")
     }
 
     @Test func otherStatementsAreRefused() {
@@ -40,7 +40,7 @@ import Testing
             Issue.record("accepted")
             return
         }
-        #expect(diagnostic.message == "A check holds const lines and assertions only.")
+        #expect(diagnostic.message == "A check can contain only const declarations and assertions.")
         #expect(diagnostic.span == SourceSpan(start: 2, end: 11))
     }
 }

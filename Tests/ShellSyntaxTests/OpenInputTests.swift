@@ -50,7 +50,8 @@ import Testing
             _ = try Parser.parse(".find()").get()
             Issue.record("It is accepted.")
         } catch {
-            #expect(error.text == ". can't stand here. It continues the line before: put it at that line's end.")
+            #expect(
+                error.text == ". is not allowed here. It continues the previous line: move it to the end of that line.")
         }
     }
 }

@@ -15,7 +15,7 @@ import Testing
 
     /// `^` marks the column at which the message must point.
     @Test(arguments: [
-        ("1 +", "   ^", "The input ends too early."),
+        ("1 +", "   ^", "Unexpected end of input."),
         ("sh.addShard('a'", "               ^", ") is missing in a call: found the end."),
         ("f(1 2)", "    ^", ") is missing in a call: found 2."),
         ("'abc", "^", "This string is not closed."),
@@ -25,31 +25,31 @@ import Testing
         ("let a; let a", "           ^", "a is already declared here."),
         ("const a", "      ^", "A const needs a value."),
         ("const undefined = 1", "      ^", "undefined can't be declared."),
-        ("return 1", "^", "return only stands in functions."),
-        ("break", "^", "break only stands in loops."),
-        ("1 = 2", "^", "Nothing can be assigned to this."),
-        ("a ?? b || c", "     ^", "?? can't be mixed with || or && as it stands."),
+        ("return 1", "^", "return is only allowed in a function."),
+        ("break", "^", "break is only allowed in a loop."),
+        ("1 = 2", "^", "Invalid assignment target."),
+        ("a ?? b || c", "     ^", "?? can't be mixed with || or && without parentheses."),
         ("-a ** 2", "   ^", "A sign before ** is ambiguous."),
-        ("({ a = 1 })", "     ^", "A field's value stands behind a colon."),
-        ("[{ a = 1 }, ([b]) => b]", "     ^", "A field's value stands behind a colon."),
-        ("{ a: 1 }", "   ^", "Labels are not known here; a line that begins with { is a block."),
-        ("a b", "  ^", "b can't stand here."),
-        ("5n", "^", "BigInt literals are not known here."),
+        ("({ a = 1 })", "     ^", "Use a colon before a field's value."),
+        ("[{ a = 1 }, ([b]) => b]", "     ^", "Use a colon before a field's value."),
+        ("{ a: 1 }", "   ^", "Labels are not supported; a line that begins with { is a block."),
+        ("a b", "  ^", "b is not allowed here."),
+        ("5n", "^", "BigInt literals are not supported."),
         ("010", "^", "A number can't begin with 0 here."),
-        ("await f()", "^", "await can't stand here."),
-        ("'\\u{110000}'", " ^", "This escape names no character."),
-        ("f({ a.b: 1 })", "     ^", "A dotted name can't stand bare."),
-        ("({ 'a' })", "       ^", ": is missing behind the field's name: found }."),
-        ("x = “a”", "    ^", "A typographic quotation mark can't stand here."),
+        ("await f()", "^", "await is not allowed here."),
+        ("'\\u{110000}'", " ^", "Invalid escape sequence."),
+        ("f({ a.b: 1 })", "     ^", "A dotted name must be quoted."),
+        ("({ 'a' })", "       ^", ": is missing after the field name: found }."),
+        ("x = “a”", "    ^", "Curly quotes are not allowed here."),
         ("if (a) let b = 1", "       ^", "A declaration needs a block here."),
-        ("(a, b)\n=> a", "^", "=> can't stand here."),
+        ("(a, b)\n=> a", "^", "=> is not allowed here."),
         ("/+/", " ^", "There is nothing to repeat before this."),
         ("/(a/", " ^", "This group is not closed."),
-        ("a[", "  ^", "The input ends too early."),
+        ("a[", "  ^", "Unexpected end of input."),
         ("f([1,, 2])", "     ^", "A value is missing before the comma."),
         ("[, a].length", " ^", "A value is missing before the comma."),
         ("f(, 1)", "  ^", "A value is missing before the comma."),
-        ("grün.", "     ^", "A name is missing behind the dot: found the end."),
+        ("grün.", "     ^", "A name is missing after the dot: found the end."),
     ]) func refusesAtTheColumn(_ source: String, _ mark: String, _ message: String) {
         guard case .failure(let diagnostic) = Parser.parse(source) else {
             Issue.record("accepted: \(source)")
@@ -94,7 +94,7 @@ import Testing
             Issue.record("accepted")
             return
         }
-        #expect(diagnostic.message == "This nests deeper than 200 levels.")
+        #expect(diagnostic.message == "This is nested more than 200 levels deep.")
         #expect((try? Parser.parse("f(" + String(repeating: "1,", count: 10_000) + "1)").get()) != nil)
     }
 
@@ -107,7 +107,7 @@ import Testing
             Issue.record("accepted")
             return
         }
-        #expect(diagnostic.message == "This nests deeper than 200 levels.")
+        #expect(diagnostic.message == "This is nested more than 200 levels deep.")
     }
 
     @Test func longInputIsRefused() {

@@ -20,10 +20,10 @@ import Testing
     @Test(arguments: [
         ("sh.addShard('a'); load.running; db.orders.items.find().sort({})", []),
         ("sh.addShrad('a')", ["3: sh has no addShrad. Did you mean addShard?"]),
-        ("sh.addShard()", ["3: 0 arguments given, 1 taken. It is called as sh.addShard(shard)."]),
+        ("sh.addShard()", ["3: 0 arguments given, 1 expected. Usage: sh.addShard(shard)."]),
         ("db.orders.fnid({})", ["10: collection has no fnid. Did you mean find?"]),
         ("db.orders.find().srot({})", ["17: cursor has no srot. Did you mean sort?"]),
-        ("load.running()", ["5: This is no method. Leave out the brackets behind it."]),
+        ("load.running()", ["5: This is not a method. Remove the parentheses."]),
         ("wiat('1m')", ["0: wiat is not declared. Did you mean wait?"]),
         ("const n = 1; [1].map(x => x + n + m)", ["34: m is not declared. Declare it: const m = ..."]),
         ("typeof nothing", []), ("total = 1; total", []), ("f(); function f() {}", []),

@@ -14,7 +14,7 @@ enum ExtendedJSONWrapper {
         guard known.contains(key) else { return nil }
         if key == "$date", case .date = content { return nil }
         guard pairs.count == 1, let value = try read(key, content, position) else {
-            throw BSONError(.syntax("the content of \(key) is wrong"), at: position)
+            throw BSONError(.syntax("invalid value for \(key)"), at: position)
         }
         return value
     }

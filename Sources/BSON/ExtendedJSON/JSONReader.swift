@@ -8,7 +8,7 @@ struct JSONReader {
     mutating func readAll() throws(BSONError) -> BSONValue {
         let value = try readValue(depth: 0)
         skipSpace()
-        guard position == bytes.count else { throw fault("there is text behind the value") }
+        guard position == bytes.count else { throw fault("unexpected text after the value") }
         return value
     }
 
@@ -35,11 +35,11 @@ struct JSONReader {
         if take("}") { return .document([:]) }
         repeat {
             skipSpace()
-            guard peek == UInt8(ascii: "\"") else { throw fault("a field's name in quotes is missing") }
+            guard peek == UInt8(ascii: "\"") else { throw fault("expected a quoted field name") }
             let key = try readString()
-            if key.utf8.contains(0) { throw fault("a field's name contains a zero byte") }
+            if key.utf8.contains(0) { throw fault("a field name contains a null byte") }
             skipSpace()
-            guard take(":") else { throw fault("a colon is missing behind a field's name") }
+            guard take(":") else { throw fault("expected a colon after the field name") }
             pairs.append((key, try readValue(depth: depth + 1)))
             skipSpace()
         } while take(",")
@@ -64,12 +64,12 @@ struct JSONReader {
         let start = position
         var isWhole = true
         _ = take("-")
-        guard takeDigits() else { throw fault("this is no value") }
+        guard takeDigits() else { throw fault("expected a value") }
         let first = bytes[start] == UInt8(ascii: "-") ? start + 1 : start
         if bytes[first] == UInt8(ascii: "0"), position > first + 1 { throw fault("a number begins with a zero") }
         if take(".") {
             isWhole = false
-            guard takeDigits() else { throw fault("digits are missing behind the point") }
+            guard takeDigits() else { throw fault("expected digits after the decimal point") }
         }
         if take("e") || take("E") {
             isWhole = false
@@ -78,7 +78,7 @@ struct JSONReader {
         }
         let text = String(decoding: bytes[start..<position], as: UTF8.self)
         if isWhole, let number = Int64(text) { return .integer(number) }
-        guard let number = Double(text) else { throw fault("this is no number") }
+        guard let number = Double(text) else { throw fault("invalid number") }
         return .double(number)
     }
 
@@ -94,17 +94,17 @@ struct JSONReader {
             case UInt8(ascii: "\\"):
                 position += 1
                 text.append(contentsOf: String(try readEscape()).utf8)
-            case 0..<0x20: throw fault("a control character stands in a string")
+            case 0..<0x20: throw fault("control character in a string")
             default:
                 text.append(byte)
                 position += 1
             }
         }
-        throw fault("a string does not end")
+        throw fault("unterminated string")
     }
 
     private mutating func readEscape() throws(BSONError) -> Unicode.Scalar {
-        guard let letter = peek else { throw fault("a string does not end") }
+        guard let letter = peek else { throw fault("unterminated string") }
         position += 1
         switch letter {
         case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"): return Unicode.Scalar(letter)
@@ -114,7 +114,7 @@ struct JSONReader {
         case UInt8(ascii: "r"): return "\r"
         case UInt8(ascii: "t"): return "\t"
         case UInt8(ascii: "u"): return try readUnicodeEscape()
-        default: throw fault("an escape is not known")
+        default: throw fault("invalid escape sequence")
         }
     }
 
@@ -140,7 +140,7 @@ struct JSONReader {
     }
 
     private mutating func word(_ text: String, _ value: BSONValue) throws(BSONError) -> BSONValue {
-        guard bytes[position...].starts(with: text.utf8) else { throw fault("this is no value") }
+        guard bytes[position...].starts(with: text.utf8) else { throw fault("expected a value") }
         position += text.utf8.count
         return value
     }

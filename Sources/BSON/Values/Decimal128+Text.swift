@@ -35,7 +35,7 @@ extension Decimal128: CustomStringConvertible {
         default: break
         }
         guard let (digits, exponent) = scanner.number() else {
-            throw BSONError(.syntax("\"\(text)\" is no decimal number"))
+            throw BSONError(.syntax("\"\(text)\" is not a valid decimal number"))
         }
         self = try Self.fitted(isNegative: isNegative, digits: digits, exponent: exponent)
     }

@@ -22,7 +22,7 @@ struct FaultArguments {
         }
         let nodes = try cluster.nodes(named: text)
         guard nodes.count == 1 else {
-            throw .badValue("\(text) means \(nodes.count) nodes; \(method) takes one. Name a host.")
+            throw .badValue("\(text) matches \(nodes.count) nodes, but \(method) takes one. Specify a host.")
         }
         return nodes[0]
     }
@@ -31,7 +31,7 @@ struct FaultArguments {
     func member(_ index: Int) throws(CommandError) -> NodeID {
         let node = try node(index)
         guard case .member = node else {
-            throw .badValue("\(cluster.name(of: node)) stores nothing: \(method) takes a member of a replica set.")
+            throw .badValue("\(cluster.name(of: node)) stores no data: \(method) takes a member of a replica set.")
         }
         return node
     }
@@ -39,7 +39,9 @@ struct FaultArguments {
     /// A process: all but the client.
     func process(_ index: Int) throws(CommandError) -> NodeID {
         let node = try node(index)
-        guard node != .client else { throw .badValue("The client is you: \(method) takes a node of the cluster.") }
+        guard node != .client else {
+            throw .badValue("The client is not a node: \(method) takes a node of the cluster.")
+        }
         return node
     }
 
@@ -77,7 +79,7 @@ struct FaultArguments {
     func span(_ index: Int) throws(CommandError) -> Micros? {
         guard let value = value(index) else { return nil }
         let span = try Span.parse(value, named: "\(method)'s span")
-        guard span > 0 else { throw .badValue("\(method): the span must be longer than nothing.") }
+        guard span > 0 else { throw .badValue("\(method): the duration must be positive.") }
         return span
     }
 

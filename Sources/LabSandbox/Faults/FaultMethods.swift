@@ -17,7 +17,7 @@ extension Sandbox {
         case "faults.slowDisk":
             let factor = try arguments.number(1, "the factor", in: 1...100_000)
             guard factor > 1 else {
-                throw .badValue("\(method): a factor of 1 changes nothing. faults.clear() ends what is wrong.")
+                throw .badValue("\(method): a factor of 1 changes nothing. Use faults.clear() to end all faults.")
             }
             return begin(.slowDisk(try arguments.member(0), factor: factor), method, for: try arguments.span(2))
         case "faults.fullDisk": return try fillDisk(try arguments.member(0), for: arguments.span(1))
@@ -25,7 +25,7 @@ extension Sandbox {
         case "faults.packetLoss":
             let rate = try arguments.number(2, "the rate", in: 0...1)
             guard rate > 0 else {
-                throw .badValue("\(method): a rate of 0 loses nothing. faults.heal() ends packet loss.")
+                throw .badValue("\(method): a rate of 0 has no effect. faults.heal() ends packet loss.")
             }
             let groups = try groups(arguments)
             return begin(.packetLoss(groups.0, groups.1, rate: rate), method, for: try arguments.span(3))
@@ -65,7 +65,7 @@ extension Sandbox {
     private mutating func pause(_ node: NodeID, for span: Micros?) throws(CommandError) -> BSONValue {
         try requireRunning(node, "pause")
         guard cluster.isResponsive(node) else {
-            throw .illegalOperation("\(cluster.name(of: node)) is paused already.")
+            throw .illegalOperation("\(cluster.name(of: node)) is already paused.")
         }
         return begin(.paused(node), "faults.pause", for: span)
     }
@@ -78,7 +78,7 @@ extension Sandbox {
 
     private mutating func fillDisk(_ node: NodeID, for span: Micros?) throws(CommandError) -> BSONValue {
         guard !cluster.network.hasFullDisk(node) else {
-            throw .illegalOperation("The disk of \(cluster.name(of: node)) is full already.")
+            throw .illegalOperation("The disk of \(cluster.name(of: node)) is already full.")
         }
         return begin(.fullDisk(node), "faults.fullDisk", for: span)
     }
@@ -87,7 +87,7 @@ extension Sandbox {
         let offset = try arguments.offset(1)
         guard offset != 0, abs(offset) <= Micros.hours(24 * 365) else {
             throw .badValue(
-                "faults.clockSkew: the offset must be between a year back and a year ahead, and not nothing.")
+                "faults.clockSkew: the offset must be nonzero and at most one year in either direction.")
         }
         return begin(
             .clockSkew(try arguments.member(0), offset: offset), "faults.clockSkew", for: try arguments.span(2))
@@ -118,7 +118,7 @@ extension Sandbox {
         }
         guard !isOpen else { return }
         throw .illegalOperation(
-            "These nodes are cut off from each other already. There is nothing to cut; faults.heal() ends it.")
+            "These nodes are already partitioned. Use faults.heal() to reconnect them.")
     }
 
     private var allNodes: [NodeID] {
@@ -133,11 +133,11 @@ extension Sandbox {
         }
         guard !found.isEmpty else {
             throw CommandError(
-                code: 2, codeName: "BadValue", message: "No node stands in a region \"\(region)\".",
+                code: 2, codeName: "BadValue", message: "There are no nodes in region \"\(region)\".",
                 extra: ["unknownNode": .string(region)])
         }
         let running = found.filter { cluster.isRunning($0) }
-        guard !running.isEmpty else { throw .illegalOperation("All nodes in \(region) are down already.") }
+        guard !running.isEmpty else { throw .illegalOperation("All nodes in \(region) are already down.") }
         return begin(.killed(running), "faults.loseRegion", for: span)
     }
 
@@ -145,7 +145,7 @@ extension Sandbox {
         let voters = cluster.configServers.configuration.voters
         let running = voters.filter { !cluster.configServers.members[$0].isDown }
         let tooMany = running.count - (cluster.configServers.configuration.majority - 1)
-        guard tooMany > 0 else { throw .illegalOperation("The config servers have no majority already.") }
+        guard tooMany > 0 else { throw .illegalOperation("The config servers have already lost their majority.") }
         return begin(
             .killed(running.prefix(tooMany).map { .member(.config, $0) }), "faults.loseConfigMajority", for: span)
     }

@@ -9,7 +9,7 @@ extension Sandbox {
     /// - Throws: what a program prints before it exits, BadValue (2), TypeMismatch (14).
     mutating func server(_ method: String, _ values: [BSONValue]) throws(CommandError) -> BSONValue {
         guard !configuration.hosts.isEmpty else {
-            throw .badValue("This sandbox has no hosts to build on: its cluster is ready made, or comes from Atlas.")
+            throw .badValue("This sandbox has no bare hosts: its cluster is prebuilt or comes from Atlas.")
         }
         let arguments = ServerArguments(method: method, values: values)
         switch method {
@@ -77,7 +77,7 @@ struct ServerArguments {
         var hosts: [String] = []
         for value in list {
             guard let host = value.string else {
-                throw .typeMismatch("\(method) takes hosts as texts, not \(value.typeName).")
+                throw .typeMismatch("\(method) takes hosts as strings, not \(value.typeName).")
             }
             hosts.append(host)
         }

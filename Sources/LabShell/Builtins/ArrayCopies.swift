@@ -27,7 +27,7 @@ let arrayCopies: [Method] = [
     },
     Method(
         "copyWithin", [.any("target"), .any("start"), .any("end").optional], .computes,
-        "Copies a part over another place of the array."
+        "Copies a part of the array to another position in it."
     ) {
         (machine, call) throws(Interruption) in
         let values = machine.receiverArray(call)

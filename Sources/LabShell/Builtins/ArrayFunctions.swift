@@ -155,7 +155,7 @@ let arrayFunctions: [Method] = [
         (machine, call) throws(Interruption) in
         try machine.reduced(call, fromEnd: false)
     },
-    Method("reduceRight", [.function("f"), .any("initial").optional], .computes, "The same from the end.") {
+    Method("reduceRight", [.function("f"), .any("initial").optional], .computes, "Like reduce, from right to left.") {
         (machine, call) throws(Interruption) in
         try machine.reduced(call, fromEnd: true)
     },

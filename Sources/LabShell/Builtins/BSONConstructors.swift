@@ -150,7 +150,7 @@ private let bsonCommon: [Method] = [
     Method("toString", [], .computes, "As text.") { (machine, call) throws(Interruption) in
         .string(BSONText.plain(machine.receiverBSON(call)))
     },
-    Method("toJSON", [], .computes, "As Extended JSON has it.") { (machine, call) throws(Interruption) in
+    Method("toJSON", [], .computes, "As Extended JSON.") { (machine, call) throws(Interruption) in
         .string(BSONText.plain(machine.receiverBSON(call)))
     },
     Method("equals", [.any("other")], .computes, "Whether the other is the same value.") {
@@ -163,7 +163,7 @@ private let bsonCommon: [Method] = [
 ]
 
 let bsonValueTable = MemberTable(
-    "bsonvalue", "Timestamps, binary data and the like",
+    "bsonvalue", "Timestamps, binary data and other BSON values",
     bsonCommon + [
         Method("t", [], .computes, "A timestamp's seconds.", isProperty: true) { (machine, call) throws(Interruption) in
             machine.receiverBSON(call).timestamp.map { .number(Double($0.seconds)) } ?? .undefined
@@ -180,7 +180,7 @@ let objectIDTable = MemberTable(
         Method("toHexString", [], .computes, "Its 24 digits.") { (machine, call) throws(Interruption) in
             .string(BSONText.plain(machine.receiverBSON(call)))
         },
-        Method("getTimestamp", [], .computes, "When it was made.") { (machine, call) throws(Interruption) in
+        Method("getTimestamp", [], .computes, "Its creation time.") { (machine, call) throws(Interruption) in
             try machine.object(.date(Double(machine.receiverBSON(call).objectID?.timestamp ?? 0) * 1000))
         },
     ])

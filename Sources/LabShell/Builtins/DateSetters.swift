@@ -54,7 +54,8 @@ let dateSetters: [Method] =
 private func text(_ name: String, _ summary: String, _ text: @escaping @Sendable (Double) -> String) -> Method {
     Method(name, [], .computes, summary) { (machine, call) throws(Interruption) in
         guard call.count == 0 || call[0].isNullish || machine.string(call[0]) == "en-US" else {
-            throw .error(ShellError("RangeError", "Only en-US is known here.", at: call.span, remedy: "Leave it out."))
+            throw .error(
+                ShellError("RangeError", "Only the en-US locale is supported.", at: call.span, remedy: "Remove it."))
         }
         return .string(text(machine.receiverDate(call)))
     }

@@ -43,7 +43,7 @@ extension Machine {
 private let jsonParameters: [Parameter] = [.any("value"), .any("replacer").optional, .any("indent").optional]
 
 let jsonNamespace = MemberTable(
-    "JSON", "JSON as JavaScript has it",
+    "JSON", "JavaScript's JSON functions",
     [
         Method("stringify", jsonParameters, .computes, "A value as JSON.", example: "JSON.stringify({ a: 1 })") {
             (machine, call) throws(Interruption) in
@@ -59,7 +59,7 @@ let jsonNamespace = MemberTable(
             do throws(BSONError) {
                 parsed = try ExtendedJSON.parse(text)
             } catch {
-                throw .error(ShellError("SyntaxError", "This is not JSON: \(error.message).", at: call.span))
+                throw .error(ShellError("SyntaxError", "Invalid JSON: \(error.message).", at: call.span))
             }
             let value = machine.value(of: parsed, plain: true)
             return call[1].isNullish ? value : try machine.revived(value, "", call)
@@ -93,7 +93,7 @@ let ejsonNamespace = MemberTable(
             do throws(BSONError) {
                 return machine.value(of: try ExtendedJSON.parse(text))
             } catch {
-                throw .error(ShellError("SyntaxError", "This is not Extended JSON: \(error.message).", at: call.span))
+                throw .error(ShellError("SyntaxError", "Invalid Extended JSON: \(error.message).", at: call.span))
             }
         },
     ])

@@ -151,7 +151,7 @@ extension Machine {
             throw .error(
                 ShellError(
                     "TypeError", "Converting circular structure to JSON.", at: span,
-                    remedy: "The value contains itself: leave that field out."))
+                    remedy: "Remove the circular reference."))
         }
     }
 }

@@ -96,7 +96,8 @@ let mathNamespace = MemberTable(
             return .number(sum.squareRoot())
         },
         Method(
-            "random", [], .computes, "A number from 0 up to 1, from the shell's own generator: a replay draws the same."
+            "random", [], .computes,
+            "A number from 0 up to 1, from a seeded generator, so a replay gets the same numbers."
         ) {
             (machine, _) throws(Interruption) in .number(machine.state.generator.unit())
         },

@@ -70,7 +70,7 @@ private func constant(_ name: String, _ value: Double, _ summary: String) -> Met
 }
 
 let numberNamespace = MemberTable(
-    "Number", "Numbers: conversion and questions",
+    "Number", "Number conversion and tests",
     constructor: Method(
         "Number", [.any("value").optional], .computes, "A value as a number.", example: "Number(\"12\")"
     ) {
@@ -83,11 +83,13 @@ let numberNamespace = MemberTable(
         question("isSafeInteger", "Whether it is a whole number that doubles hold exactly.") {
             $0 == $0.rounded() && $0.magnitude <= 9_007_199_254_740_991
         },
-        Method("parseFloat", [.any("text")], .computes, "The number at a text's start.") {
+        Method("parseFloat", [.any("text")], .computes, "The number at the start of a string.") {
             (machine, call) throws(Interruption) in
             .number(NumberReading.float(try machine.text(of: call[0], at: call.span)))
         },
-        Method("parseInt", [.any("text"), .any("radix").optional], .computes, "The whole number at a text's start.") {
+        Method(
+            "parseInt", [.any("text"), .any("radix").optional], .computes, "The whole number at the start of a string."
+        ) {
             (machine, call) throws(Interruption) in
             .number(
                 NumberReading.integer(

@@ -38,7 +38,7 @@ let functionTable = MemberTable(
             let arguments = call[1].isNullish ? [] : try machine.elements(of: call[1], at: call.span)
             return try machine.call(call.receiver, arguments, at: call.span)
         },
-        Method("bind", [.any("this"), .rest("arguments")], .computes, "The function with its first arguments given.") {
+        Method("bind", [.any("this"), .rest("arguments")], .computes, "A function with its first arguments bound.") {
             (machine, call) throws(Interruption) in
             // The receiver holds the function and its arguments, where they stay reachable.
             let bound = try machine.array([call.receiver] + call.arguments.dropFirst())
@@ -58,7 +58,7 @@ let functionTable = MemberTable(
         },
     ])
 
-private let boundCall = Method("bound", [.rest("arguments")], .computes, "A function with arguments given.") {
+private let boundCall = Method("bound", [.rest("arguments")], .computes, "A function with bound arguments.") {
     (machine, call) throws(Interruption) in
     let bound = machine.receiverArray(call)
     try machine.checkCount(bound.count + call.count, at: call.span)
@@ -190,7 +190,7 @@ let stringNamespace = MemberTable(
         .string(call.count == 0 ? "" : try machine.text(of: call[0], at: call.span))
     },
     [
-        Method("fromCharCode", [.rest("units")], .computes, "A text of UTF-16 units.") {
+        Method("fromCharCode", [.rest("units")], .computes, "A string from UTF-16 code units.") {
             (machine, call) throws(Interruption) in
             var units: [UInt16] = []
             for argument in call.arguments {
@@ -198,7 +198,7 @@ let stringNamespace = MemberTable(
             }
             return .string(String(decoding: units, as: UTF16.self))
         },
-        Method("fromCodePoint", [.rest("numbers")], .computes, "A text of Unicode characters.") {
+        Method("fromCodePoint", [.rest("numbers")], .computes, "A string from Unicode code points.") {
             (machine, call) throws(Interruption) in
             var text = ""
             for argument in call.arguments {

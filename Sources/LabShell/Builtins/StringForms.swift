@@ -3,7 +3,7 @@ import ShellSyntax
 
 /// Methods of strings that JavaScript has for old programs, for other alphabets, or under a second name.
 let stringForms: [Method] = [
-    Method("codePointAt", [.number("index").optional], .computes, "The Unicode number of the character at an index.") {
+    Method("codePointAt", [.number("index").optional], .computes, "The code point at an index.") {
         (machine, call) throws(Interruption) in
         let units = Array(machine.receiverText(call).utf16)
         let index = call[0].isNullish ? 0 : try machine.number(of: call[0]).rounded(.towardZero)
@@ -52,5 +52,5 @@ let stringForms: [Method] = [
     Method("trimRight", [], .computes, "The old name of trimEnd.") { (machine, call) throws(Interruption) in
         .string(machine.receiverText(call).trimmed(start: false, end: true))
     },
-    Method("valueOf", [], .computes, "The text itself.") { (_, call) throws(Interruption) in call.receiver },
+    Method("valueOf", [], .computes, "The string itself.") { (_, call) throws(Interruption) in call.receiver },
 ]

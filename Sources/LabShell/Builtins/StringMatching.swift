@@ -17,7 +17,8 @@ extension Machine {
         } catch {
             throw .error(
                 ShellError(
-                    "SyntaxError", error.message, at: span, remedy: "Regular expressions run in linear time here."))
+                    "SyntaxError", error.message, at: span,
+                    remedy: "Only patterns that run in linear time are supported."))
         }
     }
 
@@ -88,7 +89,7 @@ extension Machine {
         if let regex = regularExpression(call[0]) {
             if all, !regex.options.contains("g") {
                 throw .error(
-                    ShellError("TypeError", "replaceAll needs the flag g.", at: call.span, remedy: "Write /.../g."))
+                    ShellError("TypeError", "replaceAll requires the g flag.", at: call.span, remedy: "Write /.../g."))
             }
             found = try matches(regex, in: scalars, all: all || regex.options.contains("g"), at: call.span)
         } else {
@@ -120,7 +121,7 @@ extension Machine {
 }
 
 let stringMatching: [Method] = [
-    Method("match", [.any("pattern")], .computes, "What a regular expression finds, or null.") {
+    Method("match", [.any("pattern")], .computes, "The matches of a regular expression, or null.") {
         (machine, call) throws(Interruption) in
         let regex: BSONRegex
         if let given = machine.regularExpression(call[0]) {
@@ -136,13 +137,14 @@ let stringMatching: [Method] = [
         return try machine.array(found.map { .string(String(scalars: scalars[$0.range])) })
     },
     Method(
-        "matchAll", [.any("pattern")], .computes, "All that a regular expression with flag g finds, with its groups."
+        "matchAll", [.any("pattern")], .computes,
+        "All matches of a regular expression with the g flag, with their groups."
     ) {
         (machine, call) throws(Interruption) in
         guard let regex = machine.regularExpression(call[0]), regex.options.contains("g") else {
             throw .error(
                 ShellError(
-                    "TypeError", "matchAll takes a regular expression with flag g.", at: call.span,
+                    "TypeError", "matchAll requires a regular expression with the g flag.", at: call.span,
                     remedy: "Write /.../g."))
         }
         let scalars = machine.receiverText(call).scalarValues
@@ -159,11 +161,12 @@ let stringMatching: [Method] = [
         return .int(try machine.matches(regex, in: scalars, all: false, at: call.span).first?.range.lowerBound ?? -1)
     },
     Method(
-        "replace", [.any("pattern"), .any("replacement")], .computes, "With the first match replaced, with flag g all."
+        "replace", [.any("pattern"), .any("replacement")], .computes,
+        "Replaces the first match, or all matches with the g flag."
     ) {
         (machine, call) throws(Interruption) in try machine.replaced(call, all: false)
     },
-    Method("replaceAll", [.any("pattern"), .any("replacement")], .computes, "With all matches replaced.") {
+    Method("replaceAll", [.any("pattern"), .any("replacement")], .computes, "Replaces all matches.") {
         (machine, call) throws(Interruption) in try machine.replaced(call, all: true)
     },
 ]
@@ -178,7 +181,7 @@ private func flag(_ name: String, _ letter: Character) -> Method {
 let regexpTable = MemberTable(
     "regexp", "Regular expressions, matched in linear time",
     [
-        Method("test", [.any("text")], .computes, "Whether it matches a text.") {
+        Method("test", [.any("text")], .computes, "Whether it matches a string.") {
             (machine, call) throws(Interruption) in
             guard let regex = machine.regularExpression(call.receiver) else { return .bool(false) }
             let text = try machine.text(of: call[0], at: call.span)
@@ -190,7 +193,7 @@ let regexpTable = MemberTable(
             guard !regex.options.contains("g"), !regex.options.contains("y") else {
                 throw .error(
                     ShellError(
-                        "", "exec does not remember here where the last match ended.", at: call.span,
+                        "", "exec does not support the g and y flags.", at: call.span,
                         remedy: "Loop over text.matchAll(...) instead."))
             }
             let scalars = try machine.text(of: call[0], at: call.span).scalarValues

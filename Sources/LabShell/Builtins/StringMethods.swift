@@ -54,7 +54,7 @@ private let stringParts: [Method] = [
     },
     Method(
         "slice", [.any("start").optional, .any("end").optional], .computes,
-        "A part; negative places count from the end."
+        "A substring; negative indexes count from the end."
     ) {
         (machine, call) throws(Interruption) in
         let text = machine.receiverText(call)
@@ -63,7 +63,7 @@ private let stringParts: [Method] = [
         let end = try machine.position(call[1], count: count, otherwise: count)
         return .string(start < end ? text.part(start..<end) : "")
     },
-    Method("substring", [.any("start"), .any("end").optional], .computes, "A part between two places.") {
+    Method("substring", [.any("start"), .any("end").optional], .computes, "The substring between two indexes.") {
         (machine, call) throws(Interruption) in
         let text = machine.receiverText(call)
         let count = text.utf16.count
@@ -92,7 +92,7 @@ private let stringParts: [Method] = [
         if !call[1].isNullish { parts = Array(parts.prefix(Int(max(0, min(try machine.number(of: call[1]), 1e9))))) }
         return try machine.array(parts)
     },
-    Method("concat", [.rest("texts")], .computes, "Concatenates texts.") {
+    Method("concat", [.rest("texts")], .computes, "Concatenates strings.") {
         (machine, call) throws(Interruption) in
         var text = machine.receiverText(call)
         for argument in call.arguments {
@@ -118,11 +118,12 @@ private let stringParts: [Method] = [
 ]
 
 private let stringQuestions: [Method] = [
-    Method("includes", [.any("text")], .computes, "Whether a text is in it.") { (machine, call) throws(Interruption) in
+    Method("includes", [.any("text")], .computes, "Whether it contains a substring.") {
+        (machine, call) throws(Interruption) in
         let search = TextSearch(Array(try machine.argument(call, 0).utf8))
         return .bool(search.firstPlace(in: Array(machine.receiverText(call).utf8)) != nil)
     },
-    Method("indexOf", [.any("text"), .number("from").optional], .computes, "Where a text stands, or -1.") {
+    Method("indexOf", [.any("text"), .number("from").optional], .computes, "The first index of a substring, or -1.") {
         (machine, call) throws(Interruption) in
         let text = machine.receiverText(call)
         let from = try machine.position(call[1], count: text.utf16.count, otherwise: 0)
@@ -130,23 +131,26 @@ private let stringQuestions: [Method] = [
         let found = search.firstPlace(in: Array(text.utf8), from: text.byteOffset(ofUTF16: from))
         return .int(found.map(text.utf16Offset) ?? -1)
     },
-    Method("lastIndexOf", [.any("text")], .computes, "Where a text stands last, or -1.") {
+    Method("lastIndexOf", [.any("text")], .computes, "The last index of a substring, or -1.") {
         (machine, call) throws(Interruption) in
         let text = machine.receiverText(call)
         let search = TextSearch(try machine.argument(call, 0).utf8.reversed())
         let fromEnd = search.firstPlace(in: text.utf8.reversed())
         return .int(fromEnd.map { text.utf16Offset(ofByte: text.utf8.count - search.needle.count - $0) } ?? -1)
     },
-    Method("startsWith", [.any("text")], .computes, "Whether it begins with a text.") {
+    Method("startsWith", [.any("text")], .computes, "Whether it starts with a string.") {
         (machine, call) throws(Interruption) in
         .bool(machine.receiverText(call).utf8.starts(with: try machine.argument(call, 0).utf8))
     },
-    Method("endsWith", [.any("text")], .computes, "Whether it ends with a text.") {
+    Method("endsWith", [.any("text")], .computes, "Whether it ends with a string.") {
         (machine, call) throws(Interruption) in
         let end = try machine.argument(call, 0).utf8
         return .bool(machine.receiverText(call).utf8.suffix(end.count).elementsEqual(end))
     },
-    Method("localeCompare", [.any("text")], .computes, "-1, 0 or 1: whether it sorts before, with or after a text.") {
+    Method(
+        "localeCompare", [.any("text")], .computes,
+        "-1, 0 or 1: whether it sorts before, equal to or after another string."
+    ) {
         (machine, call) throws(Interruption) in
         let other = try machine.argument(call, 0)
         let text = machine.receiverText(call)
@@ -167,8 +171,8 @@ private let stringQuestions: [Method] = [
     Method("trimEnd", [], .computes, "Removes whitespace at the end.") { (machine, call) throws(Interruption) in
         .string(machine.receiverText(call).trimmed(start: false, end: true))
     },
-    Method("toString", [], .computes, "The text itself.") { (_, call) throws(Interruption) in call.receiver },
-    Method("valueOf", [], .computes, "The text itself.") { (_, call) throws(Interruption) in call.receiver },
+    Method("toString", [], .computes, "The string itself.") { (_, call) throws(Interruption) in call.receiver },
+    Method("valueOf", [], .computes, "The string itself.") { (_, call) throws(Interruption) in call.receiver },
 ]
 
 extension String {

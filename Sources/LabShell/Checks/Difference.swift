@@ -1,6 +1,7 @@
 import BSON
 import ShellSyntax
 import SimKernel
+import Wording
 
 extension Machine {
     /// Describes where two values first differ; nil if they are equal. Numbers of different types can be equal, as for the
@@ -56,7 +57,7 @@ enum Difference {
         }
         guard a.count != b.count else { return nil }
         let name = path.isEmpty ? "the list" : path
-        return "\(name) has \(a.count) element\(a.count == 1 ? "" : "s"); expected \(b.count)"
+        return "\(name) has \(counted(a.count, "element")); expected \(b.count)"
     }
 
     /// `chunk [k, m)` for a document with the bounds of one.

@@ -10,13 +10,13 @@ enum HelpText {
     ]
 
     static let overview: String = {
-        var lines = ["Type an expression, or one of these. help(\"sh\") lists what sh has.", ""]
+        var lines = ["Type an expression, or one of these. help(\"sh\") lists the methods of sh.", ""]
         lines += columns(
             [
                 ("db", "the current database; db.orders is a collection"), ("use NAME", "changes the database"),
                 ("show dbs", "lists databases"),
                 ("show collections", "lists the collections of the database"), ("it", "shows more of the last result"),
-                ("exit", "leaves; your work is kept"),
+                ("exit", "exits; your work is saved"),
             ])
         lines.append("")
         lines += columns(databaseTables.filter { Tables.namespaces.contains($0.name) }.map { ($0.name, $0.summary) })

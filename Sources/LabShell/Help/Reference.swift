@@ -4,23 +4,24 @@ extension Shell {
         var text = """
             # The shell
 
-            What a learner types, and what labs and checks are written in, is a subset of mongosh's JavaScript. This page is made of the
-            tables that also dispatch, complete and explain; a test holds it against them.
+            Learners, labs and checks use a subset of mongosh's JavaScript. This page is generated from the tables that also drive
+            dispatch, completion and `help()`.
 
-            Values, functions, loops, templates and destructuring are JavaScript's. There are no classes, no promises (nothing needs
-            `await`), no modules and no labels. Dates are in UTC, and now is the sandbox's virtual time. Regular expressions match in
-            linear time and have no look-behind and no back references. `use NAME`, `show dbs`, `show collections`, `show users`,
-            `show roles`, `it`, `help` and `exit` are as in mongosh.
+            Values, functions, loops, templates and destructuring work as in JavaScript. There are no classes, promises (nothing needs
+            `await`), modules or labels. Dates are in UTC, and the current time is the sandbox's virtual time. Regular expressions match
+            in linear time and have no look-behind and no back references. `use NAME`, `show dbs`, `show collections`, `show users`,
+            `show roles`, `it`, `help` and `exit` work as in mongosh. An unknown option of a database, collection or session method
+            prints a warning.
 
-            An input's value is shown for reading: long lists are cut, lists of equal documents become a table, and the cluster's time
-            is left out of replies. `print(value)` shows everything, and so does `--json`.
+            Results are shortened for reading: long lists are truncated, lists of similar documents become a table, and the cluster time
+            is omitted from replies. `print(value)` and `--json` show everything.
 
-            An input may go over several lines: the shell waits while a bracket is open or something must follow. In a paste or a
-            script, a line that begins with a dot belongs to the one before. Ctrl-C drops an open input, and stops a running command,
-            which then has changed nothing. A prompt that was copied along is ignored. `load("setup.js")`, on a line of its own, runs
-            the lines of a file as if they were typed, up to the first error.
+            An input can span several lines: the shell waits while a bracket is open or an expression is incomplete. In pasted text or a
+            script, a line that starts with a dot continues the previous one. Ctrl-C discards an incomplete input, or stops and undoes a
+            running command. A copied prompt is ignored. `load("setup.js")`, on a line of its own, runs the lines of a file as if they
+            were typed, up to the first error.
 
-            There is one shell. To look at the cluster during a long command, as from a second one, use `meanwhile`:
+            To monitor the cluster during a long command, as you would from a second shell, use `meanwhile`:
 
             ```js
             meanwhile(
@@ -55,7 +56,7 @@ extension Shell {
     }
 
     private static func options(_ group: OptionGroup) -> String {
-        let beside = group.includes.map { ", beside those of `\($0)`" } ?? ""
+        let beside = group.includes.map { ", in addition to those of `\($0)`" } ?? ""
         return "Options of \(group.methods.map { "`\($0)`" }.joined(separator: ", "))\(beside):\n\n"
             + "| option | what it is |\n|---|---|\n"
             + group.options.listed.map { "| `\(escaped($0.name))` | \(escaped($0.text)) |\n" }.joined() + "\n"

@@ -10,8 +10,8 @@ package struct ListTable: Sendable, Hashable {
     /// How many documents are left out at the end.
     package var further = 0
 
-    static let mostRows = 40
-    static let widestCell = 40
+    static let maxRows = 40
+    static let maxCellWidth = 40
 }
 
 extension Machine {
@@ -24,7 +24,7 @@ extension Machine {
         var names: [String] = []
         var seen: Set<String> = []
         var documents: [PropertyMap] = []
-        for value in values.prefix(ListTable.mostRows) {
+        for value in values.prefix(ListTable.maxRows) {
             guard case .object(let reference) = value, isDocument(value) else { return nil }
             expand(reference)
             guard case .document(let fields) = state.heap[reference], fields.count > 1, fields["_id"] == nil else {
@@ -44,7 +44,7 @@ extension Machine {
                 let value = document[name] ?? .undefined
                 if case .number = value {} else if !value.isNullish { table.numeric.remove(index) }
                 let cell = cell(value)
-                guard cell.utf16.count <= ListTable.widestCell else { return nil }
+                guard cell.utf16.count <= ListTable.maxCellWidth else { return nil }
                 row.append(cell)
             }
             table.rows.append(row)

@@ -1,5 +1,6 @@
 import BSON
 import ShellSyntax
+import Wording
 
 extension Machine {
     /// Refuses a call with missing, surplus or wrong arguments before it does anything. JavaScript's own functions ignore
@@ -10,8 +11,8 @@ extension Machine {
             throw .error(
                 ShellError(
                     "",
-                    "\(method.name) takes \(arity.inWords) argument\(arity.upperBound == 1 ? "" : "s"), given \(call.count).",
-                    at: call.span, remedy: "It is called as \(method.signature)."))
+                    "\(method.name) takes \(arity.inWords) \(inflected("argument", for: arity.upperBound)), given \(call.count).",
+                    at: call.span, remedy: "Usage: \(method.signature)."))
         }
         for (index, parameter) in method.parameters.enumerated() where !parameter.isRest {
             let value = call[index]

@@ -145,7 +145,7 @@ extension Machine {
             throw .error(
                 ShellError(
                     "TypeError", "\(key) can't be set on \(describe(base)).", at: span,
-                    remedy: "Use an object of your own."))
+                    remedy: "Use a plain object."))
         }
         try checkMemory(at: span)
     }

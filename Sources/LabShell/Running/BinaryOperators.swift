@@ -119,7 +119,8 @@ extension Machine {
     private mutating func has(_ object: Value, _ key: Value, at span: SourceSpan?) throws(Interruption) -> Bool {
         guard case .object = object else {
             throw .error(
-                ShellError("TypeError", "in needs an object on its right, given \(describe(object)).", at: span))
+                ShellError(
+                    "TypeError", "The right-hand side of in must be an object, given \(describe(object)).", at: span))
         }
         let name = try text(of: key, at: span)
         return ownMember(object, name) != nil || (isArray(object) && name == "length")

@@ -60,7 +60,7 @@ extension Machine {
         guard !method.isProperty else {
             throw .error(
                 ShellError(
-                    "TypeError", "\(name) is a property, not a method.", at: span, remedy: "Leave out the brackets."))
+                    "TypeError", "\(name) is a property, not a method.", at: span, remedy: "Remove the parentheses."))
         }
         return try invoke(method, Call(receiver: object, arguments: arguments, span: span))
     }
@@ -175,6 +175,6 @@ extension Machine {
         return ShellError(
             "", "\(what) has no \(name).", at: span,
             remedy: near.map { "Did you mean \($0)?" }
-                ?? (table.map { "help(\"\($0.name)\") lists what there is." } ?? ""))
+                ?? (table.map { "help(\"\($0.name)\") lists its methods." } ?? ""))
     }
 }

@@ -49,7 +49,7 @@ extension Machine {
         }
         let result = value(of: answer, plain: true)
         try step(size(of: result) / 4, at: span)
-        try tellListeners(at: span)
+        try notifyListeners(at: span)
         return result
     }
 

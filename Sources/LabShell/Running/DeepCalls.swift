@@ -23,7 +23,7 @@ extension Machine {
         _ span: SourceSpan?, _ body: (inout Machine) throws(Interruption) -> T
     ) throws(Interruption) -> T {
         guard depth < limits.depth else {
-            throw .error(.limit("A value nests too deep.", at: span, remedy: "Does it contain itself?"))
+            throw .error(.limit("A value is nested too deeply.", at: span, remedy: "Check for a circular reference."))
         }
         return try deeper(span, body)
     }
@@ -52,6 +52,6 @@ extension Machine {
     }
 
     static func tooDeep(at span: SourceSpan?) -> ShellError {
-        .limit("Calls nest too deep.", at: span, remedy: "Does a function call itself without end?")
+        .limit("Maximum call stack size exceeded.", at: span, remedy: "Check for infinite recursion.")
     }
 }

@@ -50,9 +50,9 @@ struct Machine {
     /// Inside `start` and `fork`, where no second counts for `keep` checks.
     var isOnCopy = false
     /// Looks at the cluster beside the running command.
-    var onlooker: Onlooker?
+    var monitor: Monitor?
     /// A listener is being called.
-    var isTelling = false
+    var isNotifying = false
     /// Session and node of the method that is running.
     var connection: Connection
     let eachSecond: ((borrowing Sandbox) -> Void)?
@@ -121,7 +121,7 @@ struct Machine {
             throw .error(
                 .limit(
                     "More than \(limits.objects) objects are in use.",
-                    remedy: "Keep fewer documents, or do it in parts."))
+                    remedy: "Keep fewer documents, or split the work into smaller inputs."))
         }
         let before = state.heap.grownBytes
         let reference = state.heap.allocate(object)
@@ -156,7 +156,9 @@ struct Machine {
     func checkLength(_ bytes: Int, at span: SourceSpan?) throws(Interruption) {
         guard bytes <= limits.stringBytes else {
             throw .error(
-                .limit("A string is longer than \(limits.stringBytes >> 20) MiB.", at: span, remedy: "Keep it shorter.")
+                .limit(
+                    "A string is longer than \(limits.stringBytes >> 20) MiB.", at: span,
+                    remedy: "Use a shorter string.")
             )
         }
     }

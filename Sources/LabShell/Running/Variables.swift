@@ -46,7 +46,7 @@ extension Machine {
             if name == "db", connectDatabase(to: value) { return }
             if Tables.isBuiltin(name) {
                 throw .error(
-                    ShellError("TypeError", "\(name) belongs to the shell.", at: span, remedy: "Take another name."))
+                    ShellError("TypeError", "\(name) is a built-in name.", at: span, remedy: "Use another name."))
             }
             _ = state.heap.withScope(state.globals) { $0.declare(name, value, isConstant: false) }
             return

@@ -62,7 +62,7 @@ extension Machine {
             for (key, value) in zip(fields.keys, fields.values) {
                 try count(bsonBytes: key.utf8.count, at: span)
                 guard !key.utf8.contains(0) else {
-                    throw .error(ShellError("", "A field's name holds a zero byte.", at: span, remedy: "Take it out."))
+                    throw .error(ShellError("", "A field name contains a null byte.", at: span, remedy: "Remove it."))
                 }
                 pairs.append((key, try bson(of: value, at: span)))
             }
@@ -110,14 +110,14 @@ extension Machine {
         case .regularExpression(let regex):
             try count(bsonBytes: regex.pattern.utf8.count, at: span)
             return .regex(regex)
-        case .cursor: throw .error(notStorable("A cursor", "Take its documents: toArray().", at: span))
+        case .cursor: throw .error(notStorable("A cursor", "Get its documents with toArray().", at: span))
         // As in mongosh these two need no call.
         case .namespace("MinKey"): return .minKey
         case .namespace("MaxKey"): return .maxKey
         case .function, .method, .namespace: throw .error(notStorable("A function", "Call it: f().", at: span))
-        case .session, .connection: throw .error(notStorable("A session", "Take its id: getSessionId().", at: span))
+        case .session, .connection: throw .error(notStorable("A session", "Get its id with getSessionId().", at: span))
         case .database, .collection, .linkedDatabase, .linkedCollection, .explainable, .scope, .free:
-            throw .error(notStorable("A collection", "Take its documents: find().toArray().", at: span))
+            throw .error(notStorable("A collection", "Get its documents with find().toArray().", at: span))
         }
     }
 

@@ -71,7 +71,7 @@ package struct CheckScript: Sendable {
             case .empty: break
             default:
                 throw SyntaxDiagnostic(
-                    statement.span, "A check holds const lines and assertions only.",
+                    statement.span, "A check can contain only const declarations and assertions.",
                     remedy: "Put other statements into a function: const f = () => { ... }.")
             }
         }

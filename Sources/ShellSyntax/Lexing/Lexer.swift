@@ -39,7 +39,7 @@ struct Lexer: Sendable {
         }
         if matches(Array("<!--".utf8)) {
             throw SyntaxDiagnostic(
-                SourceSpan(start: position, end: position + 4), "JavaScript takes <!-- for a comment.",
+                SourceSpan(start: position, end: position + 4), "JavaScript treats <!-- as a comment.",
                 remedy: "Put a space after the <.")
         }
         if let name = try identifier() {
@@ -65,13 +65,13 @@ struct Lexer: Sendable {
         let span = SourceSpan(start: position, end: position + length)
         let quotes: Set<Unicode.Scalar> = ["\u{2018}", "\u{2019}", "\u{201C}", "\u{201D}"]
         if quotes.contains(scalar) {
-            return SyntaxDiagnostic(span, "A typographic quotation mark can't stand here.", remedy: "Type \" or '.")
+            return SyntaxDiagnostic(span, "Curly quotes are not allowed here.", remedy: "Use a straight \" or '.")
         }
         if scalar.value < 0x20 || scalar.value == 0x7F {
-            return SyntaxDiagnostic(span, "A control character can't stand here.", remedy: "Take it out.")
+            return SyntaxDiagnostic(span, "A control character is not allowed here.", remedy: "Remove it.")
         }
         return SyntaxDiagnostic(
-            span, "\(scalar) can't stand here.", remedy: "Take it out, or put it into quotation marks.")
+            span, "\(scalar) is not allowed here.", remedy: "Remove it, or put it in quotes.")
     }
 
     /// True if it skipped a line end.

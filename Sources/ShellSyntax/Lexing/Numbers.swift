@@ -9,14 +9,14 @@ extension Lexer {
         }
         if byte() == UInt8(ascii: "n") {
             throw SyntaxDiagnostic(
-                SourceSpan(start: start, end: position + 1), "BigInt literals are not known here.",
+                SourceSpan(start: start, end: position + 1), "BigInt literals are not supported.",
                 remedy: "Write Long(\"...\") for 64-bit integers.")
         }
         // A no-break space is white space.
         if let next = byte(), next.isNamePart || next >= 0x80 && !(next == 0xC2 && byte(1) == 0xA0) {
             throw SyntaxDiagnostic(
                 SourceSpan(start: position, end: position + 1), "A name can't follow a number directly.",
-                remedy: "Put an operator or a space between them, or the whole into quotation marks.")
+                remedy: "Add an operator or a space between them, or put the text in quotes.")
         }
         return value
     }
@@ -95,7 +95,7 @@ extension Lexer {
             if current == UInt8(ascii: "_") {
                 guard last.isDigit, let next = byte(1), next.isDigit else {
                     throw SyntaxDiagnostic(
-                        SourceSpan(start: position, end: position + 1), "_ may only stand between two digits.",
+                        SourceSpan(start: position, end: position + 1), "_ is only allowed between two digits.",
                         remedy: "As in 100_000.")
                 }
             } else {

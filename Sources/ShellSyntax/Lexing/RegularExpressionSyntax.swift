@@ -23,7 +23,7 @@ extension Lexer {
                 }
             case UInt8(ascii: ")"):
                 if groups.popLast() == nil {
-                    throw bad(index, "This ) closes no group.", "Write \\) for the sign itself.")
+                    throw bad(index, "Unmatched ).", "Write \\) for a literal parenthesis.")
                 }
                 repeatable = true
             case UInt8(ascii: "*"), UInt8(ascii: "+"), UInt8(ascii: "?"):
@@ -58,8 +58,8 @@ extension Lexer {
             return close
         }
         throw bad(
-            index - 2, "This kind of group is not known here.",
-            "Known are (...), (?<name>...), (?:...), (?=...) and (?!...).")
+            index - 2, "This kind of group is not supported.",
+            "Use (...), (?<name>...), (?:...), (?=...) and (?!...).")
     }
 
     /// The offset of the `}` in `{n}`, `{n,}` or `{n,m}`; in anything else the brace stands for itself.

@@ -31,7 +31,7 @@ extension Lexer {
             guard "gimsuy".utf8.contains(current), !seen.contains(current) else {
                 throw SyntaxDiagnostic(
                     SourceSpan(start: position, end: position + 1),
-                    "This is not a flag of a regular expression, or stands twice.",
+                    "Invalid or repeated regular expression flag.",
                     remedy: "The flags are g, i, m, s, u and y.")
             }
             seen.append(current)

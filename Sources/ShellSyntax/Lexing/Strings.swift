@@ -69,7 +69,7 @@ extension Lexer {
         case UInt8(ascii: "0") where !(byte()?.isDigit ?? false): value.append(0)
         case UInt8(ascii: "0")...UInt8(ascii: "9"):
             throw SyntaxDiagnostic(
-                SourceSpan(start: start, end: position), "Octal escapes are not JavaScript's any more.",
+                SourceSpan(start: start, end: position), "Octal escapes are not supported.",
                 remedy: "Write \\xNN.")
         case UInt8(ascii: "x"): append(scalar: try hexadecimal(count: 2, start: start), to: &value)
         case UInt8(ascii: "u"): append(scalar: try unicodeEscape(start: start), to: &value)
@@ -126,7 +126,7 @@ extension Lexer {
 
     private func badEscape(_ start: Int) -> SyntaxDiagnostic {
         SyntaxDiagnostic(
-            SourceSpan(start: start, end: min(start + 2, bytes.count)), "This escape names no character.",
+            SourceSpan(start: start, end: min(start + 2, bytes.count)), "Invalid escape sequence.",
             remedy: "As in \\x41, \\u0041 or \\u{1F600}.")
     }
 }

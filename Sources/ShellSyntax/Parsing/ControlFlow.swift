@@ -18,7 +18,7 @@ extension Parser {
     /// The body of an `if` or a loop, where JavaScript allows no declaration without a block.
     private mutating func branch() throws(SyntaxDiagnostic) -> Statement {
         if at(.let) || at(.const) || at(.function) {
-            throw SyntaxDiagnostic(token.span, "A declaration needs a block here.", remedy: "Put it into { }.")
+            throw SyntaxDiagnostic(token.span, "A declaration needs a block here.", remedy: "Wrap it in { }.")
         }
         return try statement()
     }
@@ -105,9 +105,9 @@ extension Parser {
         let span = token.span
         switch keyword {
         case .return where !context.inFunction:
-            throw SyntaxDiagnostic(span, "return only stands in functions.", remedy: "Leave it out.")
+            throw SyntaxDiagnostic(span, "return is only allowed in a function.", remedy: "Remove it.")
         case .break where !context.inLoop && !context.inSwitch, .continue where !context.inLoop:
-            throw SyntaxDiagnostic(span, "\(keyword.rawValue) only stands in loops.", remedy: "Leave it out.")
+            throw SyntaxDiagnostic(span, "\(keyword.rawValue) is only allowed in a loop.", remedy: "Remove it.")
         default: break
         }
         try advance()

@@ -29,13 +29,13 @@ extension Parser {
     }
 
     private func twice(_ name: String, _ span: SourceSpan) -> SyntaxDiagnostic {
-        SyntaxDiagnostic(span, "\(name) is already declared here.", remedy: "Take another name, or assign without let.")
+        SyntaxDiagnostic(span, "\(name) is already declared here.", remedy: "Use another name, or assign without let.")
     }
 
     /// Refuses names that JavaScript reserves.
     func checkBindable(_ name: String, _ span: SourceSpan) throws(SyntaxDiagnostic) {
         if ["undefined", "NaN", "Infinity", "eval", "arguments"].contains(name) {
-            throw SyntaxDiagnostic(span, "\(name) can't be declared.", remedy: "Take another name.")
+            throw SyntaxDiagnostic(span, "\(name) can't be declared.", remedy: "Use another name.")
         }
     }
 

@@ -90,7 +90,7 @@ extension Parser {
         default: break
         }
         throw SyntaxDiagnostic(
-            expression.span, "Nothing can be assigned to this.",
+            expression.span, "Invalid assignment target.",
             remedy: "Compare with == or ===, assign to a name or a member.")
     }
 
@@ -117,7 +117,7 @@ extension Parser {
             } else if let binary = binaryOperator(), binary.precedence > minimum {
                 if binary == .power, case .unary = left.kind {
                     throw SyntaxDiagnostic(
-                        token.span, "A sign before ** is ambiguous.", remedy: "Put brackets around one of them.")
+                        token.span, "A sign before ** is ambiguous.", remedy: "Add parentheses.")
                 }
                 try advance()
                 let right = try operand(above: binary == .power ? binary.precedence - 1 : binary.precedence)
@@ -154,8 +154,8 @@ extension Parser {
         for side in [left, right] {
             if case .logical(let other, _, _) = side.kind, (other == .coalesce) != (logical == .coalesce) {
                 throw SyntaxDiagnostic(
-                    side.span, "?? can't be mixed with || or && as it stands.",
-                    remedy: "Put brackets around one of them.")
+                    side.span, "?? can't be mixed with || or && without parentheses.",
+                    remedy: "Add parentheses.")
             }
         }
     }

@@ -28,7 +28,7 @@ extension Parser {
         return try scoped(isFunction: true) { (parser) throws(SyntaxDiagnostic) in
             for (name, span) in parameters.flatMap(\.pattern.names) + (rest?.names ?? []) {
                 guard parser.scopes[parser.scopes.count - 1].parameters.insert(name).inserted else {
-                    throw SyntaxDiagnostic(span, "\(name) is a parameter twice.", remedy: "Take another name.")
+                    throw SyntaxDiagnostic(span, "\(name) is a duplicate parameter.", remedy: "Use another name.")
                 }
             }
             return try body(&parser)

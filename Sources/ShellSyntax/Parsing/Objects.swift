@@ -29,26 +29,26 @@ extension Parser {
         let (key, shorthand) = try propertyKey()
         if try take(.colon) {
             if case .name("__proto__") = key {
-                throw SyntaxDiagnostic(span, "__proto__ can't be a field here.", remedy: "Take another name.")
+                throw SyntaxDiagnostic(span, "__proto__ can't be a field here.", remedy: "Use another name.")
             }
             return .keyed(key, try assignment())
         }
         if at(.leftParen) { return .keyed(key, try method(key, from: span.start)) }
         guard let name = shorthand else {
             throw SyntaxDiagnostic(
-                token.span, ": is missing behind the field's name: found \(found).", remedy: "As in { a: 1 }.")
+                token.span, ": is missing after the field name: found \(found).", remedy: "As in { a: 1 }.")
         }
         guard at(.assign) else {
             if at(.dot) {
                 throw SyntaxDiagnostic(
-                    token.span, "A dotted name can't stand bare.", remedy: "Put it into quotation marks: \"\(name).x\"."
+                    token.span, "A dotted name must be quoted.", remedy: "Write \"\(name).x\"."
                 )
             }
             if !at(.comma), !at(.rightBrace), token.kind != .end { throw unexpected() }
             return .shorthand(name, span, defaultValue: nil)
         }
         let open = SyntaxDiagnostic(
-            token.span, "A field's value stands behind a colon.", remedy: "As in { \(name): 1 }.")
+            token.span, "Use a colon before a field's value.", remedy: "As in { \(name): 1 }.")
         try advance()
         let value = try value()
         openDefault = openDefault ?? open
@@ -78,9 +78,9 @@ extension Parser {
             return (.computed(key), nil)
         case .template, .punctuator, .end:
             throw SyntaxDiagnostic(
-                token.span, "A field's name is missing: found \(found).",
+                token.span, "A field name is missing: found \(found).",
                 remedy: at(.dot)
-                    ? "Put dotted names into quotation marks." : "Names with other signs stand in quotation marks.")
+                    ? "Put dotted names in quotes." : "Put names with special characters in quotes.")
         }
     }
 

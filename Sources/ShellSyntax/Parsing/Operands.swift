@@ -58,7 +58,7 @@ extension Parser {
             }
         }
         if case .template = token.kind, !lineEnds, !expression.isArrow {
-            throw SyntaxDiagnostic(token.span, "Tagged templates are not known here.", remedy: "Call a function.")
+            throw SyntaxDiagnostic(token.span, "Tagged templates are not supported.", remedy: "Call a function.")
         }
         return hasOptional ? try node(.chain(expression), from: start, over: [expression]) : expression
     }
@@ -110,7 +110,7 @@ extension Parser {
             return (keyword.rawValue, span)
         default:
             throw SyntaxDiagnostic(
-                span, "A name is missing behind the dot: found \(found).", remedy: "As in db.orders.")
+                span, "A name is missing after the dot: found \(found).", remedy: "As in db.orders.")
         }
     }
 
@@ -142,7 +142,7 @@ extension Parser {
     /// A missing element: a pattern skips it, anywhere else it is refused.
     private mutating func hole(mayBePattern: Bool) throws(SyntaxDiagnostic) -> Expression {
         let missing = SyntaxDiagnostic(
-            token.span, "A value is missing before the comma.", remedy: "Write undefined or take it out.")
+            token.span, "A value is missing before the comma.", remedy: "Write undefined, or remove the comma.")
         guard mayBePattern else { throw missing }
         openDefault = openDefault ?? missing
         return Expression(kind: .hole, span: token.span, height: 1)
@@ -153,13 +153,13 @@ extension Parser {
         try advance()
         let calleeStart = token.span
         guard case .identifier(let name) = token.kind else {
-            throw SyntaxDiagnostic(calleeStart, "new needs the name of a kind.", remedy: "As in new Date().")
+            throw SyntaxDiagnostic(calleeStart, "new needs a constructor.", remedy: "As in new Date().")
         }
         try advance()
         let callee = try node(.identifier(name), from: calleeStart.start)
         let arguments = at(.leftParen) ? try arguments() : []
         if arguments.isEmpty, previousEnd == calleeStart.end, at(.dot) || at(.leftBracket) || at(.optionalDot) {
-            throw SyntaxDiagnostic(calleeStart, "() is missing behind \(name).", remedy: "As in new \(name)().")
+            throw SyntaxDiagnostic(calleeStart, "() is missing after \(name).", remedy: "As in new \(name)().")
         }
         return try node(.new(callee, arguments), from: start, over: arguments.map(\.expression))
     }

@@ -23,7 +23,7 @@ package struct Parser {
             throw SyntaxDiagnostic(
                 SourceSpan(start: Self.sizeLimit, end: Self.sizeLimit),
                 "This is longer than \(Self.sizeLimit / 1024) KiB.",
-                remedy: "Give it in parts.")
+                remedy: "Split it into smaller inputs.")
         }
         lexer = Lexer(text)
         token = try lexer.next()
@@ -73,7 +73,8 @@ package struct Parser {
     private func hint(for punctuator: Punctuator) -> String {
         switch (punctuator, token.kind) {
         case (_, .end): "Close it with \(punctuator.rawValue)."
-        case (.rightParen, _), (.rightBrace, _), (.rightBracket, _): "Is a comma or a closing mark missing before it?"
+        case (.rightParen, _), (.rightBrace, _), (.rightBracket, _):
+            "Is a comma or a closing bracket missing before it?"
         default: ""
         }
     }
@@ -94,30 +95,30 @@ package struct Parser {
     func unexpected() -> SyntaxDiagnostic {
         if token.kind == .end {
             return SyntaxDiagnostic(
-                token.span, "The input ends too early.", remedy: "Something is missing behind this.")
+                token.span, "Unexpected end of input.", remedy: "Complete the expression.")
         }
-        return SyntaxDiagnostic(token.span, "\(found) can't stand here.", remedy: remedyForUnexpected)
+        return SyntaxDiagnostic(token.span, "\(found) is not allowed here.", remedy: remedyForUnexpected)
     }
 
     private var remedyForUnexpected: String {
         if previousEnd == 0, token.onlyContinues {
-            return "It continues the line before: put it at that line's end."
+            return "It continues the previous line: move it to the end of that line."
         }
         return switch token.kind {
         case .punctuator(.rightParen), .punctuator(.rightBracket), .punctuator(.rightBrace):
-            "Nothing is open that it would close, or something is missing before it."
-        case .punctuator: "A value is missing, or there is one mark too many."
-        case .identifier, .number, .string, .template: "Is a comma, an operator or a line end missing before it?"
-        case .keyword: Self.unknownKeywordRemedies[found] ?? "It is a word of JavaScript and can't be a name."
+            "It has no matching opening bracket, or something is missing before it."
+        case .punctuator: "A value is missing, or there is an extra symbol."
+        case .identifier, .number, .string, .template: "Is a comma, an operator or a line break missing before it?"
+        case .keyword: Self.unknownKeywordRemedies[found] ?? "It is a reserved word and can't be used as a name."
         case .end: ""
         }
     }
 
     private static let unknownKeywordRemedies: [String: String] = [
-        "await": "Nothing needs to be awaited here: leave it out.",
+        "await": "Commands are synchronous here: remove it.",
         "class": "Use an object and functions.",
         "this": "Pass the object as a parameter.",
-        "import": "Nothing can be imported: all there is, is there.",
+        "import": "Modules are not supported.",
         "debugger": "Print what you want to see.",
     ]
 
@@ -132,7 +133,8 @@ package struct Parser {
     }
 
     func tooDeep(_ span: SourceSpan) -> SyntaxDiagnostic {
-        SyntaxDiagnostic(span, "This nests deeper than \(Self.depthLimit) levels.", remedy: "Split it with const.")
+        SyntaxDiagnostic(
+            span, "This is nested more than \(Self.depthLimit) levels deep.", remedy: "Split it with const.")
     }
 }
 

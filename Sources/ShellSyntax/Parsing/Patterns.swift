@@ -38,7 +38,7 @@ extension Parser {
         case .object(let properties): return try objectPattern(properties)
         default:
             throw SyntaxDiagnostic(
-                expression.span, "This can't be bound to a value.", remedy: "Only names, { a, b } and [a, b] can.")
+                expression.span, "Invalid binding pattern.", remedy: "Use a name, { a, b } or [a, b].")
         }
     }
 
@@ -76,6 +76,6 @@ extension Parser {
 
     private func restNotLast(_ span: SourceSpan) -> SyntaxDiagnostic {
         SyntaxDiagnostic(
-            span, "... takes the rest: it stands last and names a variable.", remedy: "As in [first, ...others].")
+            span, "A rest element must come last and name a variable.", remedy: "As in [first, ...others].")
     }
 }

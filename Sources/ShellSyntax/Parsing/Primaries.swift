@@ -87,7 +87,7 @@ extension Parser {
     private func unexpectedAfterParameters() -> SyntaxDiagnostic {
         // Not at the end, as the arrow can't stand on the next line either.
         let span = token.kind == .end ? SourceSpan(start: previousEnd - 1, end: previousEnd) : token.span
-        return SyntaxDiagnostic(span, "=> is missing behind the parameters.", remedy: "As in () => 1.")
+        return SyntaxDiagnostic(span, "=> is missing after the parameters.", remedy: "As in () => 1.")
     }
 
     private mutating func template() throws(SyntaxDiagnostic) -> Expression {

@@ -30,8 +30,8 @@ extension Parser {
         let expression = try wholeExpression()
         if at(.colon), case .identifier = expression.kind {
             throw SyntaxDiagnostic(
-                token.span, "Labels are not known here; a line that begins with { is a block.",
-                remedy: "Put a document into brackets: ({ ... }).")
+                token.span, "Labels are not supported; a line that begins with { is a block.",
+                remedy: "Wrap a document in parentheses: ({ ... }).")
         }
         try endStatement()
         return .expression(expression)

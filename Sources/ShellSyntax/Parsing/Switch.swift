@@ -25,13 +25,14 @@ extension Parser {
         var test: Expression?
         if at(.default) {
             if cases.contains(where: { $0.test == nil }) {
-                throw SyntaxDiagnostic(token.span, "A switch has one default.", remedy: "Leave one of them out.")
+                throw SyntaxDiagnostic(token.span, "A switch can have only one default.", remedy: "Remove one of them.")
             }
             try advance()
         } else {
             guard at(.case) else {
                 throw SyntaxDiagnostic(
-                    token.span, "A switch holds cases: found \(found).", remedy: "As in case 1: print(\"one\"); break.")
+                    token.span, "Expected case or default: found \(found).",
+                    remedy: "As in case 1: print(\"one\"); break.")
             }
             try advance()
             test = try wholeExpression()

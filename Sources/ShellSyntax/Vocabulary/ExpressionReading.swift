@@ -1,3 +1,5 @@
+import Wording
+
 extension VocabularyReader {
     mutating func read(_ expression: Expression) { _ = type(of: expression) }
 
@@ -119,15 +121,15 @@ extension VocabularyReader {
         of arguments: [Expression.Element], for method: Vocabulary.Member, at span: SourceSpan
     ) {
         guard let arity = method.arity else {
-            problems.append(SyntaxDiagnostic(span, "This is no method.", remedy: "Leave out the brackets behind it."))
+            problems.append(SyntaxDiagnostic(span, "This is not a method.", remedy: "Remove the parentheses."))
             return
         }
         for case .spread in arguments { return }
         guard !arity.contains(arguments.count) else { return }
-        let signature = method.signature.isEmpty ? "It takes \(arity.inWords)." : "It is called as \(method.signature)."
+        let signature = method.signature.isEmpty ? "It takes \(arity.inWords)." : "Usage: \(method.signature)."
         problems.append(
             SyntaxDiagnostic(
-                span, "\(arguments.count) argument\(arguments.count == 1 ? "" : "s") given, \(arity.inWords) taken.",
+                span, "\(counted(arguments.count, "argument")) given, \(arity.inWords) expected.",
                 remedy: signature))
     }
 }

@@ -26,8 +26,8 @@ extension VocabularyReader {
     private mutating func report(_ name: String, at span: SourceSpan, _ known: [String]) {
         problems.append(
             SyntaxDiagnostic(
-                span, "There is no option \(name) here.",
+                span, "Unknown option \(name).",
                 remedy: nearest(name, in: known).map { "Did you mean \($0)?" }
-                    ?? "There are \(known.joined(separator: ", "))."))
+                    ?? "Valid options: \(known.joined(separator: ", "))."))
     }
 }

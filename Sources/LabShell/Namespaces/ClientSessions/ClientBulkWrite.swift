@@ -10,7 +10,7 @@ private let clientWrites: [(name: String, fields: [String])] = [
 /// `db.getMongo().bulkWrite`: one command with writes to several collections.
 let clientBulkWrite = Method(
     "bulkWrite", [.array("operations"), .document("options").optional], .writes,
-    "Runs writes to several collections by one command.",
+    "Writes to several collections in one command.",
     example:
         "db.getMongo().bulkWrite([{ namespace: \"shop.orders\", name: \"insertOne\", document: { qty: 1 } }])"
 ) {
@@ -53,7 +53,7 @@ extension Machine {
                 ShellError(
                     "MongoInvalidArgumentError", "bulkWrite has no operation \"\(name)\".", at: call.span,
                     remedy: nearest(name, in: known).map { "Did you mean \($0)?" }
-                        ?? "It knows \(known.joined(separator: ", "))."))
+                        ?? "Valid operations: \(known.joined(separator: ", "))."))
         }
         for field in ["namespace"] + kind.fields where write[field] == nil {
             throw .error(

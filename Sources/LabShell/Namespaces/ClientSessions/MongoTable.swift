@@ -22,11 +22,11 @@ private let connectionMethods: [Method] = [
 ]
 
 let mongoTable = MemberTable(
-    "mongo", "The connection, as `db.getMongo()` gives it", connectionMethods.map(\.checkingOptions))
+    "mongo", "The connection that `db.getMongo()` returns", connectionMethods.map(\.checkingOptions))
 
 /// `Mongo("shard-01")`: a connection of its own.
 let connectionTable = MemberTable(
-    "Mongo", "A connection of its own",
+    "Mongo", "A separate connection",
     constructor: Method(
         "Mongo", [.string("host")], .reads,
         "A connection to a node: a shard's primary, a member, a router. A connection string's options apply to all that it sends.",

@@ -72,7 +72,7 @@ extension Machine {
         throw .error(
             ShellError(
                 "SagaCrash", "The orchestrator died after step \(crash), before it logged that.", at: call.span,
-                remedy: "saga.resume(id) goes on from the log."))
+                remedy: "saga.resume(id) continues from the log."))
     }
 
     mutating func log(_ saga: Saga, _ call: Call) throws(Interruption) {
@@ -119,10 +119,10 @@ extension Machine {
             throw sagaError("A step has no \(key).", "It takes name, database, action and compensation.", call)
         }
         guard !earlier.contains(where: { $0.name == name }) else {
-            throw sagaError("Two steps are called \(name).", "Give each a name of its own.", call)
+            throw sagaError("Two steps are named \(name).", "Give each step a unique name.", call)
         }
         if let other = given["compensation"], other.document?.isEmpty ?? true {
-            throw sagaError("The compensation of \(name) is no command.", "As in { update: ... }.", call)
+            throw sagaError("The compensation of \(name) is not a command.", "As in { update: ... }.", call)
         }
         return Saga.Step(
             name: name, database: given["database"]?.string ?? state.client.database, action: action,
@@ -148,8 +148,8 @@ let sagaTable = namespace(
             let saga = try machine.newSaga(given, call)
             guard try machine.loggedSaga(saga.id, call) == nil else {
                 throw machine.sagaError(
-                    "The log has a saga of this _id.",
-                    "saga.resume(id) goes on with it; take another _id for a new one.",
+                    "A saga with this _id already exists.",
+                    "Continue it with saga.resume(id), or use another _id.",
                     call)
             }
             try machine.log(saga, call)
@@ -162,7 +162,7 @@ let sagaTable = namespace(
             (machine, call) throws(Interruption) in
             let id = try machine.bson(of: call[0], at: call.span)
             guard let saga = try machine.loggedSaga(id, call) else {
-                throw machine.sagaError("The log has no saga of this _id.", "saga.log() shows all.", call)
+                throw machine.sagaError("No saga with this _id exists.", "saga.log() shows all.", call)
             }
             guard !saga.isOver else {
                 throw machine.sagaError("This saga is \(saga.state).", "There is nothing left to do.", call)

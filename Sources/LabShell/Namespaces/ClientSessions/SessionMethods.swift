@@ -6,7 +6,7 @@ extension Machine {
     func receiverSession(_ call: Call) throws(Interruption) -> Int {
         guard case .object(let reference) = call.receiver, case .session(let place) = state.heap[reference],
             state.client.sessions.indices.contains(place)
-        else { throw .error(ShellError("", "This is no session.", at: call.span)) }
+        else { throw .error(ShellError("", "This is not a session.", at: call.span)) }
         try requireOpen(place, at: call.span)
         return place
     }

@@ -63,7 +63,7 @@ extension Machine {
         let near = nearest(name, in: known)
         return ShellError(
             "MongoInvalidArgumentError", "bulkWrite has no operation \(name).", at: call.span,
-            remedy: near.map { "Did you mean \($0)?" } ?? "It knows \(known.joined(separator: ", ")).")
+            remedy: near.map { "Did you mean \($0)?" } ?? "Valid operations: \(known.joined(separator: ", ")).")
     }
 
     /// Sends writes as drivers do: one command for each run of statements of a kind or, if the order is free, for each

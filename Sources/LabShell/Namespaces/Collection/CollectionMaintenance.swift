@@ -34,7 +34,7 @@ let collectionMaintenance: [Method] = [
     },
     Method(
         "analyzeShardKey", [.document("key"), .document("options").optional], .reads,
-        "How well a key would suit as shard key.", example: "db.orders.analyzeShardKey({ customer: 1 })"
+        "Analyzes how suitable a key is as a shard key.", example: "db.orders.analyzeShardKey({ customer: 1 })"
     ) {
         (machine, call) throws(Interruption) in
         var body: BSONDocument = [
@@ -80,7 +80,7 @@ let collectionMaintenance: [Method] = [
     },
     Method(
         "watch", [.array("pipeline").optional, .document("options").optional], .reads,
-        "Change streams, which the sandbox does not have.", example: "db.orders.watch()"
+        "Change streams are not supported in the sandbox.", example: "db.orders.watch()"
     ) {
         (machine, call) throws(Interruption) in
         let collection = machine.receiverCollection(call)

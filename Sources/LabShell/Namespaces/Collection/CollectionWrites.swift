@@ -93,7 +93,7 @@ func checkUpdate(_ change: BSONValue, isReplacement: Bool, at span: SourceSpan) 
         throw .error(
             ShellError(
                 "MongoInvalidArgumentError", "Replacement document must not contain atomic operators.", at: span,
-                remedy: "Use updateOne for $set and its kin."))
+                remedy: "Use updateOne for operators such as $set."))
     }
     if !isReplacement, !hasOperators {
         throw .error(

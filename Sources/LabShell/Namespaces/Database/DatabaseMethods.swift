@@ -109,7 +109,7 @@ private let databaseCommands: [Method] = [
             .string("name"), .string("source"), .of(.documentOrArray, "pipeline").optional,
             .document("options").optional,
         ],
-        .writes, "Creates a view: what a pipeline makes of a collection.",
+        .writes, "Creates a view from a collection and a pipeline.",
         example: "db.createView(\"paid\", \"orders\", [{ $match: { status: \"paid\" } }])"
     ) {
         (machine, call) throws(Interruption) in
@@ -192,7 +192,7 @@ private let databaseCommands: [Method] = [
     },
     Method(
         "watch", [.array("pipeline").optional, .document("options").optional], .reads,
-        "Change streams, which the sandbox does not have.", example: "db.watch()"
+        "Change streams are not supported in the sandbox.", example: "db.watch()"
     ) {
         (machine, call) throws(Interruption) in try machine.watch(1, on: machine.receiverDatabase(call), call)
     },

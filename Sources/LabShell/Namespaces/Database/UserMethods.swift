@@ -167,8 +167,8 @@ extension Machine {
             if let mechanism = given["mechanism"], !["SCRAM-SHA-1", "SCRAM-SHA-256"].contains(mechanism.string) {
                 throw .error(
                     ShellError(
-                        "MongoInvalidArgumentError", "auth knows no such mechanism.", at: call.span,
-                        remedy: "SCRAM-SHA-256 and SCRAM-SHA-1 are here; without one the shell finds out."))
+                        "MongoInvalidArgumentError", "Unsupported authentication mechanism.", at: call.span,
+                        remedy: "Use SCRAM-SHA-256 or SCRAM-SHA-1, or omit the mechanism."))
             }
         }
         guard let user, let password else {

@@ -8,7 +8,7 @@ private func fault(
 
 /// Nodes are named by host ("shard-01-b"), by set ("shard-01", "config": its primary now), as "mongos" or "client".
 let faultTable = namespace(
-    "faults", "What goes wrong: processes, disks, clocks, the network",
+    "faults", "Fault injection for processes, disks, clocks and the network",
     [
         fault(
             "kill", [.string("node"), .span("span").optional],

@@ -5,7 +5,7 @@ import ShellSyntax
 
 private let on = Method(
     "on", [.string("event"), .function("listener")], .writes,
-    "Calls a function with each event of this name, or of all with \"*\", from now on; gives the listener's number.",
+    "Calls a function with each event of this name, or of all with \"*\", from now on. Returns the listener's number.",
     example: "events.on(\"NODE_STATUS_CHANGED\", e => print(e.node, e.to))"
 ) { (machine, call) throws(Interruption) in
     let event = machine.string(call[0])
@@ -17,22 +17,24 @@ private let on = Method(
     guard machine.state.client.listeners.all.count < Listeners.limit else {
         throw .error(
             ShellError(
-                "", "There are \(Listeners.limit) listeners; a shell takes no more.", at: call.span,
+                "", "A shell can have at most \(Listeners.limit) listeners.", at: call.span,
                 remedy: "events.off(number) removes one."))
     }
-    if machine.state.client.listeners.all.isEmpty { machine.state.client.listeners.heard = machine.world.eventCount }
+    if machine.state.client.listeners.all.isEmpty {
+        machine.state.client.listeners.notifiedCount = machine.world.eventCount
+    }
     return .number(Double(machine.state.client.listeners.add(event, call[1])))
 }
 
 private let off = Method(
-    "off", [.number("listener")], .writes, "Ends a listener by its number.", example: "events.off(1)"
+    "off", [.number("listener")], .writes, "Removes a listener by its number.", example: "events.off(1)"
 ) { (machine, call) throws(Interruption) in
     let number = try machine.number(of: call[0])
     guard let id = Int(exactly: number), machine.state.client.listeners.remove(id) else {
         throw .error(
             ShellError(
                 "", "There is no listener \(NumberText.text(number)).", at: call.span,
-                remedy: "events.on gave each its number."))
+                remedy: "Use the number that events.on returned."))
     }
     return .bool(true)
 }

@@ -7,7 +7,7 @@ private let timeLimit: Micros = .hours(48)
 
 /// `stress.run`, beside what the platform answers.
 let stressRun = Method(
-    "run", [.options(StressPlan.options)], .waits, "Runs a stress test to its end and gives its report.",
+    "run", [.options(StressPlan.options)], .waits, "Runs a stress test to completion and returns its report.",
     example: "stress.run(\(StressPlan.example))"
 ) { (machine, call) throws(Interruption) in
     let began = try machine.platform("stress.start", call.arguments, at: call.span)

@@ -8,7 +8,7 @@ private func server(
 
 /// Hosts are named as in the lab, processes by "host:port", or by the host that runs just one.
 let serverTable = namespace(
-    "servers", "Processes on bare hosts, to build a cluster from nothing",
+    "servers", "Processes on bare hosts, to build a cluster from scratch",
     [
         server("hosts", [], .reads, "The names of the hosts.", example: "servers.hosts()"),
         server(

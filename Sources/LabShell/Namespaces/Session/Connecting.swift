@@ -41,7 +41,7 @@ extension Machine {
                     (isRefused ? "connect ECONNREFUSED " : "connection timed out: ") + host + ".", at: span,
                     remedy: isBuiltManually
                         ? "servers.list() shows what runs, servers.log(process) what it waits for."
-                        : "Is the node up, and does anything cut it off? faults.list() tells."))
+                        : "The node may be down or unreachable. See faults.list()."))
         }
         return node == .router(0) && !isBuiltManually ? Connection() : Connection(node: host)
     }

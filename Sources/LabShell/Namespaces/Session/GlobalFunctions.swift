@@ -51,7 +51,7 @@ private let printing: [Method] = [
             throw .error(
                 ShellError(
                     "", "There is no help on \(topic).", at: call.span,
-                    remedy: near.map { "Did you mean \($0)?" } ?? "help() lists what there is."))
+                    remedy: near.map { "Did you mean \($0)?" } ?? "help() lists all topics."))
         }
         return .string(text)
     },
@@ -67,7 +67,7 @@ private let printing: [Method] = [
 
 private let conversion: [Method] = [
     Method(
-        "parseInt", [.any("text"), .any("radix").optional], .computes, "The whole number at a text's start.",
+        "parseInt", [.any("text"), .any("radix").optional], .computes, "The whole number at the start of a string.",
         example: "parseInt(\"12 shards\")"
     ) {
         (machine, call) throws(Interruption) in
@@ -76,11 +76,14 @@ private let conversion: [Method] = [
                 try machine.text(of: call[0], at: call.span),
                 radix: call[1].isNullish ? 0 : try machine.number(of: call[1])))
     },
-    Method("parseFloat", [.any("text")], .computes, "The number at a text's start.", example: "parseFloat(\"1.5 s\")") {
+    Method(
+        "parseFloat", [.any("text")], .computes, "The number at the start of a string.",
+        example: "parseFloat(\"1.5 s\")"
+    ) {
         (machine, call) throws(Interruption) in
         .number(NumberReading.float(try machine.text(of: call[0], at: call.span)))
     },
-    Method("isNaN", [.any("value")], .computes, "Whether a value is no number.", example: "isNaN(NaN)") {
+    Method("isNaN", [.any("value")], .computes, "Whether a value is not a number.", example: "isNaN(NaN)") {
         (machine, call) throws(Interruption) in
         .bool(try machine.number(of: call[0]).isNaN)
     },
@@ -94,7 +97,7 @@ let globalFunctions = MemberTable(
     "global", "Functions without a namespace", timeFunctions + printing + conversion + connecting + shellFunctions)
 
 let consoleTable = MemberTable(
-    "console", "Printing as browsers have it",
+    "console", "Console output, as in a browser",
     ["log", "info", "warn", "error"].map { name in
         Method(name, [.rest("values")], .computes, "Prints values in one line.", example: "console.\(name)(1)") {
             (machine, call) throws(Interruption) in try machine.printLine(call)

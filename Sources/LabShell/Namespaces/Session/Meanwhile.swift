@@ -4,7 +4,7 @@ import ShellSyntax
 import SimKernel
 
 /// The function that `meanwhile` calls beside a command, as a second shell would.
-struct Onlooker {
+struct Monitor {
     let function: Value
     let span: SourceSpan
     let every: Micros
@@ -17,52 +17,52 @@ struct Onlooker {
 
 let meanwhileMethod = Method(
     "meanwhile", [.function("command"), .function("look"), .document("options").optional], .readsOrWrites,
-    "Runs a command and looks at the cluster beside it, as a second shell does: prints what the second function returns every minute, or at the interval given as every, if it has changed.",
+    "Runs a command and monitors the cluster meanwhile, as a second shell would. Calls the second function every minute, or at the interval given as every, and prints its result when it changes.",
     example: "meanwhile(() => sh.reshardCollection(\"shop.orders\", { region: 1 }), () => db.currentOp().inprog.length)"
 ) { (machine, call) throws(Interruption) in
     var every: Micros = .minutes(1)
     for (key, value) in try machine.fields(of: call[2].isNullish ? try machine.document([]) : call[2], at: call.span) {
         guard key == "every" else {
             throw .error(
-                ShellError("", "meanwhile has no option \(key).", at: call.span, remedy: "It knows every."))
+                ShellError("", "meanwhile has no option \(key).", at: call.span, remedy: "The only option is every."))
         }
         every = max(1_000, try machine.span(value, named: key, call))
     }
-    let outer = machine.onlooker
-    machine.onlooker = Onlooker(function: call[1], span: call.span, every: every, next: machine.world.now + every)
-    defer { machine.onlooker = outer }
+    let outer = machine.monitor
+    machine.monitor = Monitor(function: call[1], span: call.span, every: every, next: machine.world.now + every)
+    defer { machine.monitor = outer }
     let result = try machine.call(call[0], [], at: call.span)
-    if let error = machine.onlooker?.error { throw error }
+    if let error = machine.monitor?.error { throw error }
     return result
 }
 
 extension Machine {
-    /// Sends a command; an onlooker is called until the reply is there.
+    /// Sends a command; a monitor is called until the reply is there.
     mutating func run(_ command: BSONDocument, on database: String) -> BSONDocument {
         let (world, node) = (world, connection.node)
-        guard let onlooker, !isOnCopy else { return world.run(command, database: database, on: node) }
-        return world.run(command, database: database, on: node, every: onlooker.every, from: onlooker.next) { sandbox in
+        guard let monitor, !isOnCopy else { return world.run(command, database: database, on: node) }
+        return world.run(command, database: database, on: node, every: monitor.every, from: monitor.next) { sandbox in
             self.look(at: copy sandbox)
         }
     }
 
-    /// Lets time pass with `wait`, and calls an onlooker in between.
-    mutating func passLooking(
+    /// Lets time pass with `wait`, and calls a monitor in between.
+    mutating func waitMonitoring(
         _ span: Micros, _ wait: (inout Machine, Micros) throws(Interruption) -> Void
     ) throws(Interruption) {
         let end = world.now.addingReportingOverflow(span).partialValue
-        while let next = onlooker?.next, !isOnCopy, next <= end, !StopRequest.isMade {
+        while let next = monitor?.next, !isOnCopy, next <= end, !StopRequest.isMade {
             try wait(&self, max(next - world.now, 0))
             look(at: world.copy)
         }
-        try wait(&self, onlooker == nil ? span : max(end - world.now, 0))
+        try wait(&self, monitor == nil ? span : max(end - world.now, 0))
     }
 
-    /// Calls the onlooker on a copy of the cluster, so that it can't disturb the command.
+    /// Calls the monitor on a copy of the cluster, so that it can't disturb the command.
     private mutating func look(at sandbox: Sandbox) {
-        guard var current = onlooker else { return }
+        guard var current = monitor else { return }
         current.next = sandbox.now + current.every
-        onlooker = current
+        monitor = current
         guard current.error == nil else { return }
         do throws(Interruption) {
             var brief: Brief?
@@ -74,9 +74,9 @@ extension Machine {
             }
             guard case .string(let text) = shown, text != current.shown else { return }
             try print(text, brief: brief)
-            onlooker?.shown = text
+            monitor?.shown = text
         } catch {
-            onlooker?.error = error
+            monitor?.error = error
         }
     }
 }

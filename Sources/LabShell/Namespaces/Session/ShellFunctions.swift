@@ -3,11 +3,11 @@ import SimKernel
 
 /// `exit` and `quit` end the shell where they stand alone; the front end sees to that.
 private func leaving(_ name: String) -> Method {
-    Method(name, [.any("code").optional], .computes, "Leaves the shell; it stands on a line of its own.") {
+    Method(name, [.any("code").optional], .computes, "Exits the shell. It must be on a line of its own.") {
         (_, call) throws(Interruption) in
         throw .error(
             ShellError(
-                "", "\(name) works on a line of its own.", at: call.span, remedy: "Type exit; your work is kept."))
+                "", "\(name) must be on a line of its own.", at: call.span, remedy: "Type exit; your work is saved."))
     }
 }
 
@@ -21,7 +21,7 @@ let shellFunctions: [Method] = [
         guard let span = Micros(exactly: (milliseconds * 1_000).rounded()), span >= 0 else {
             throw .error(
                 ShellError(
-                    "", "\(machine.describe(call[0])) is no number of milliseconds.", at: call.span,
+                    "", "\(machine.describe(call[0])) is not a valid number of milliseconds.", at: call.span,
                     remedy: "As in sleep(500)."))
         }
         try machine.pass(span, call)
@@ -32,7 +32,7 @@ let shellFunctions: [Method] = [
         (_, call) throws(Interruption) in
         throw .error(
             ShellError(
-                "", "No password can be asked for here.", at: call.span,
+                "", "Password prompts are not supported.", at: call.span,
                 remedy: "Write it as a string: pwd: \"secret\"."))
     },
 ]

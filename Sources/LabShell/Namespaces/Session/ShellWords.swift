@@ -10,7 +10,7 @@ extension Machine {
             guard Namespace.isDatabaseName(name) else {
                 throw .error(
                     ShellError(
-                        "", "\(name) can't be a database's name.", at: span, remedy: "Take letters, digits, - and _."))
+                        "", "\(name) can't be a database's name.", at: span, remedy: "Use letters, digits, - and _."))
             }
             let wasThere = name == state.client.database
             state.client.database = name
@@ -48,8 +48,8 @@ extension Machine {
             let near = nearest(what, in: ["dbs", "databases", "collections", "tables", "users", "roles"])
             throw .error(
                 ShellError(
-                    "", "show doesn't know \(what).", at: span,
-                    remedy: near.map { "Did you mean show \($0)?" } ?? "It knows dbs, collections, users and roles."))
+                    "", "show does not support \(what).", at: span,
+                    remedy: near.map { "Did you mean show \($0)?" } ?? "Use dbs, collections, users or roles."))
         }
     }
 

@@ -15,7 +15,7 @@ extension Machine {
         } catch let interruption as Interruption {
             throw interruption
         } catch {
-            throw .error(ShellError("", "\(name) is no span of time.", at: call.span))
+            throw .error(ShellError("", "\(name) is not a valid duration.", at: call.span))
         }
     }
 
@@ -23,13 +23,13 @@ extension Machine {
     mutating func pass(_ span: Micros, _ call: Call) throws(Interruption) {
         try step(50, at: call.span)
         try passing(span, at: call.span) { (machine, span) throws(Interruption) in
-            try machine.passLooking(span) { (machine, span) throws(Interruption) in
-                try machine.passAlone(span, at: call.span)
+            try machine.waitMonitoring(span) { (machine, span) throws(Interruption) in
+                try machine.waitUnmonitored(span, at: call.span)
             }
         }
     }
 
-    private func passAlone(_ span: Micros, at place: SourceSpan) throws(Interruption) {
+    private func waitUnmonitored(_ span: Micros, at place: SourceSpan) throws(Interruption) {
         do throws(CommandError) {
             if let eachSecond, !isOnCopy {
                 try world.wait(span) { sandbox in
@@ -68,7 +68,8 @@ private let waitUntilMethod = Method(
         case "every": every = max(1_000, try machine.span(value, named: key, call))
         default:
             throw .error(
-                ShellError("", "waitUntil has no option \(key).", at: call.span, remedy: "It knows timeout and every."))
+                ShellError(
+                    "", "waitUntil has no option \(key).", at: call.span, remedy: "Valid options: timeout, every."))
         }
     }
     machine.beginWaiting()
@@ -87,8 +88,8 @@ private let startMethod = Method(
     guard let snapshot = machine.startSnapshot else {
         throw .error(
             ShellError(
-                "", "There is no start to look back to here.", at: call.span,
-                remedy: "start() works in a step's commands and checks."))
+                "", "start() is not available here.", at: call.span,
+                remedy: "Use it in a step's commands and checks."))
     }
     return try machine.onCopy(of: snapshot) { (machine) throws(Interruption) in
         try machine.call(call[0], [], at: call.span)

@@ -5,14 +5,14 @@ import SimKernel
 /// Elections and faults during a wait, and the faults that last.
 extension Machine {
     /// Older entries and further names are left out.
-    private static let mostEntries = 200
-    private static let mostNames = 4
+    private static let maxEntries = 200
+    private static let maxNames = 4
 
     /// `shard-01-c became primary of shard-01`, `n1 and n2 are down`, `slowDisk shard-02-b is still in effect`.
     func incidents(since start: WaitRecord.Start) -> [String] {
         let cluster = world.cluster
-        let recent = cluster.timeline.entries.suffix(Self.mostEntries).filter { $0.time > start.time }
-        let event = max(start.events, world.eventCount - Self.mostEntries)
+        let recent = cluster.timeline.entries.suffix(Self.maxEntries).filter { $0.time > start.time }
+        let event = max(start.events, world.eventCount - Self.maxEntries)
         return elections(recent, cluster) + promotions(since: event) + lasting(cluster)
             + over(recent, cluster, since: event)
     }
@@ -66,9 +66,9 @@ extension Machine {
 
     private func sentence(_ names: [String], _ one: String, _ many: String) -> [String] {
         guard names.count > 1 else { return names.map { "\($0) \(one)" } }
-        let isCut = names.count > Self.mostNames
-        let shown = isCut ? names.prefix(Self.mostNames) : names.dropLast()
-        let last = isCut ? "\(names.count - Self.mostNames) more" : names[names.count - 1]
+        let isCut = names.count > Self.maxNames
+        let shown = isCut ? names.prefix(Self.maxNames) : names.dropLast()
+        let last = isCut ? "\(names.count - Self.maxNames) more" : names[names.count - 1]
         return ["\(shown.joined(separator: ", ")) and \(last) \(many)"]
     }
 }

@@ -161,7 +161,7 @@ let clusterTable = platformTable(
         },
         Method(
             "rollbacks", [], .reads,
-            "What members took back when they came to follow another primary: for each rollback the documents that its "
+            "The writes that members rolled back after a change of primary: for each rollback the documents that its "
                 + "files keep.",
             example: "cluster.rollbacks().map(r => r.documents)"
         ) {

@@ -146,7 +146,7 @@ private let reading: [Method] = [
         "status", "replSetGetStatus",
         "The members' states as seen by the connected one; a router answers with an error."),
     configuration("conf", "The configuration."),
-    configuration("config", "Another name of conf."),
+    configuration("config", "An alias of conf."),
     asking("hello", "hello", "The role and state of the node."),
     asking("isMaster", "isMaster", "The old name of hello."),
     Method(

@@ -14,8 +14,9 @@ extension Machine {
         guard let maximum = stats["maxSize"]?.double, let size = stats["size"]?.double else {
             throw .error(
                 ShellError(
-                    "MongoshInvalidInputError", "local.oplog.rs is not there: this node is no member of a replica set.",
-                    at: call.span, remedy: "Go to a member first, as in db = connect(\"shard-01-a\")."))
+                    "MongoshInvalidInputError",
+                    "local.oplog.rs does not exist: this node is not a member of a replica set.",
+                    at: call.span, remedy: "Connect to a member first, as in db = connect(\"shard-01-a\")."))
         }
         let first = try edge(&self, 1) ?? world.date
         let last = try edge(&self, -1) ?? first

@@ -38,7 +38,7 @@ private let shardCollectionMethod = Method(
 private let members: [Method] = [
     sending(
         "addShard", "addShard", [.string("shard")], fields: [],
-        "Adds a shard: a name makes a new replica set, \"set/host:port\" takes one that exists.",
+        "Adds a shard: a name creates a new replica set, \"set/host:port\" adds an existing one.",
         example: "sh.addShard(\"shard-03\")"),
     sending(
         "enableSharding", "enableSharding", [.string("database"), .string("primaryShard").optional],

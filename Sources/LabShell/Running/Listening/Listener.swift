@@ -15,7 +15,7 @@ struct Listeners: Sendable {
     private(set) var all: [Listener] = []
     private(set) var made = 0
     /// The number of the sandbox's events that listeners were called for.
-    var heard = 0
+    var notifiedCount = 0
 
     mutating func add(_ event: String, _ function: Value) -> Int {
         made += 1

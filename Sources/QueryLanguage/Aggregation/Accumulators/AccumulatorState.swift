@@ -4,7 +4,7 @@ import SimKernel
 /// The state of an accumulator for one group.
 struct AccumulatorState: Sendable {
     private let kind: AccumulatorKind
-    private let most: Int
+    private let maxCount: Int
     private var sum = NumberSum()
     private var count: Int64 = 0
     private var value: BSONValue?
@@ -23,10 +23,10 @@ struct AccumulatorState: Sendable {
     /// Greatest number of values per group, which stands for the server's memory limit of 100 MB.
     static let valueLimit = 1_000_000
 
-    /// - Parameter most: How many values `$topN` and similar accumulators return.
-    init(_ kind: AccumulatorKind, keeping most: Int = 1) {
+    /// - Parameter maxCount: How many values `$topN` and similar accumulators return.
+    init(_ kind: AccumulatorKind, keeping maxCount: Int = 1) {
         self.kind = kind
-        self.most = most
+        self.maxCount = maxCount
     }
 
     /// - Returns: By how many bytes the state has grown.
@@ -62,11 +62,11 @@ struct AccumulatorState: Sendable {
             if let new, new.isNumber, !MatchComparison.isNaN(new) { try collect(new) }
         case .mergeObjects: try merge(new)
         case .firstN:
-            if values.count < most { try collect(new ?? .null) }
+            if values.count < maxCount { try collect(new ?? .null) }
         case .lastN:
             try collect(new ?? .null)
-            guard values.count >= 2 * most else { return }
-            values.removeFirst(values.count - most)
+            guard values.count >= 2 * maxCount else { return }
+            values.removeFirst(values.count - maxCount)
             valueBytes = values.reduce(0) { $0 + $1.memoryBytes }
         case .minN, .maxN:
             if let new, !new.isNullish { try collect(new) }
@@ -123,10 +123,10 @@ struct AccumulatorState: Sendable {
         case .average: return sum.average
         case .minimum, .maximum, .first, .last: return value ?? .null
         case .push, .addToSet, .firstN: return .array(values)
-        case .lastN: return .array(Array(values.suffix(most)))
-        case .minN: return .array(Array(StableSort.sorted(values, by: BSONValue.compare).prefix(most)))
+        case .lastN: return .array(Array(values.suffix(maxCount)))
+        case .minN: return .array(Array(StableSort.sorted(values, by: BSONValue.compare).prefix(maxCount)))
         case .maxN:
-            return .array(Array(StableSort.sorted(values) { BSONValue.compare($1, $0) }.prefix(most)))
+            return .array(Array(StableSort.sorted(values) { BSONValue.compare($1, $0) }.prefix(maxCount)))
         case .deviation(let isSample):
             let divisor = count - (isSample ? 1 : 0)
             return divisor > 0 ? .double(Arithmetic.sqrt(squares / Double(divisor))) : .null
@@ -138,7 +138,7 @@ struct AccumulatorState: Sendable {
             let order = keys.indices.sorted {
                 isBottom && keys[$0] != keys[$1] ? keys[$1] < keys[$0] : precedes($0, $1)
             }
-            let picked = order.prefix(most).sorted(by: precedes).map { values[$0] }
+            let picked = order.prefix(maxCount).sorted(by: precedes).map { values[$0] }
             return isSingle ? picked.first ?? .null : .array(picked)
         }
     }

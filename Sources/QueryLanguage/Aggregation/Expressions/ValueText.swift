@@ -24,7 +24,7 @@ extension BSONValue {
             let (coefficient, exponent) = DecimalArithmetic.decimal(number, digits: 6).finite
         else { return number == 0 ? (number.sign == .minus ? "-0" : "0") : BSONValue.double(number).serverText }
         return NumberText.general(
-            isNegative: number < 0, digits: String(coefficient), exponent: exponent, longestWhole: 6)
+            isNegative: number < 0, digits: String(coefficient), exponent: exponent, maxWholeDigits: 6)
     }
 }
 
@@ -33,14 +33,14 @@ extension Optional where Wrapped == BSONValue {
 }
 
 enum NumberText {
-    /// Digits times a power of ten without trailing zeros, plain from 0.0001 up to `longestWhole` digits before the point,
+    /// Digits times a power of ten without trailing zeros, plain from 0.0001 up to `maxWholeDigits` digits before the point,
     /// else as 1.5e+20.
-    static func general(isNegative: Bool, digits given: String, exponent: Int, longestWhole: Int) -> String {
+    static func general(isNegative: Bool, digits given: String, exponent: Int, maxWholeDigits: Int) -> String {
         var digits = given
         let power = exponent + digits.utf8.count - 1
         while digits.utf8.count > 1, digits.utf8.last == UInt8(ascii: "0") { digits.removeLast() }
         let sign = isNegative ? "-" : ""
-        if power < -4 || power >= longestWhole {
+        if power < -4 || power >= maxWholeDigits {
             let tail = digits.utf8.count > 1 ? "." + digits.dropFirst() : ""
             let magnitude = String(Swift.abs(power))
             return

@@ -118,7 +118,7 @@ enum Conversion {
         if number == 0 { return number.sign == .minus ? "-0" : "0" }
         let digits = (try? Decimal128(parsing: Swift.abs(number).description))?.finite ?? (0, 0)
         return NumberText.general(
-            isNegative: number < 0, digits: String(digits.coefficient), exponent: digits.exponent, longestWhole: 16)
+            isNegative: number < 0, digits: String(digits.coefficient), exponent: digits.exponent, maxWholeDigits: 16)
     }
 
     private static func whole(_ value: BSONValue, to type: BSONType) throws(CommandError) -> Int64 {

@@ -123,7 +123,7 @@ enum DateArithmetic {
     }
 
     /// The greatest `binSize` of `$dateTrunc`, which keeps the interval's length within 64 bits.
-    static func longestBin(_ unit: String) -> Int64 {
+    static func maxBinSize(_ unit: String) -> Int64 {
         milliseconds(ofUnit: unit).map { .max / 2 / $0 } ?? .max / 2 / DateArithmetic.dayMs / 400
     }
 

@@ -32,7 +32,7 @@ extension ExpressionOperator {
                 let zone = try DateOperand.zone("$dateTrunc", operands[3])
             else { return .null }
             let date = try DateOperand.date("$dateTrunc", "date", 5_439_012, operands[0])
-            guard size <= DateArithmetic.longestBin(unit) else {
+            guard size <= DateArithmetic.maxBinSize(unit) else {
                 throw .location(5_439_006, "dateTrunc unsupported binSize value")
             }
             let bin = DateArithmetic.bin(date, unit, size: size, startOfWeek: week, zone: zone)
