@@ -122,7 +122,7 @@ import Testing
         ("s.replace('x', '$\\''.repeat(1e5))", "A string is longer"),
         ("print(...Array(1e5).fill([s]))", "This prints more"), ("Array(1e5).fill(Error(s))", "This prints more"),
         ("Array(1e5).fill({ [s]: 1 })", "This prints more"),
-        ("[].concat(...Array(1e4).fill(list(1e5)))", "An array can have at most"),
+        ("[].concat(...Array(100).fill(list(1e5)))", "An array can have at most"),
         ("const a = list(1e5); a.flatMap(() => a)", "An array can have at most"),
     ]) func aSharedValueIsNotExpandedWithoutEnd(_ source: String, _ message: String) {
         #expect(error(of: source).hasPrefix(message))

@@ -52,7 +52,8 @@ import Testing
             bench.shell.rules.rejectsUnknownOptions = rejects
             let result = bench.shell.run(input, on: &bench.sandbox)
             #expect((result.error != nil) == rejects)
-            #expect((result.error?.text ?? result.text).contains(text))
+            let report = result.error?.text ?? result.text
+            #expect(report.contains(text))
             #expect(bench.run("db.u.countDocuments()") == (rejects ? "0" : "1"))
         }
     }

@@ -10,12 +10,12 @@ struct ShellRulesTests {
     private static let tooMuch = Input.command(
         """
         db.items.insertOne({ _id: 7, a: Array(60000).fill(0) })
-        db.items.updateOne({}, { $pullAll: { a: Array(60000).fill(1) } })
+        db.items.updateOne({ _id: 7 }, { $pullAll: { a: Array(60000).fill(1) } })
         """)
 
     private func items(_ session: Session) -> String? {
         var session = session
-        guard case .output(let text, _)? = session.type(.command("db.items.countDocuments()")).first else { return nil }
+        guard case .output(let text, _)? = session.type(.command("db.items.countDocuments({ _id: 7 })")).first else { return nil }
         return text
     }
 
@@ -58,7 +58,7 @@ struct ShellRulesTests {
     @Test(
         "Recorded commands keep their meaning",
         arguments: [
-            (Input.command("db.items.insertOne({}, { ordered: true })"), [7: "1", 9: "0", 10: "1"]),
+            (Input.command("db.items.insertOne({ _id: 7 }, { ordered: true })"), [7: "1", 9: "0", 10: "1"]),
             (tooMuch, [7: "1", 9: "1", 10: "0"]),
         ])
     func recorded(_ input: Input, _ counts: [Int: String]) throws {
