@@ -22,7 +22,8 @@ struct InputText {
     var outcome: String {
         effects.compactMap { effect in
             switch effect {
-            case .failed(let text), .refused(let text): text
+            case .failed(let text): text
+            case .refused(let refusal): refusal.message
             case .verdicts(let verdicts): "\(verdicts.count { $0.holds }) of \(verdicts.count) parts hold."
             case .points(let points): "\(points.points) of \(counted(points.of, "point"))."
             case .hint(let number, let count, _, _): "Hint \(number) of \(count) is shown."

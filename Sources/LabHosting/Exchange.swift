@@ -37,7 +37,7 @@ extension [Exchange] {
 extension Effect {
     fileprivate var textBytes: Int {
         switch self {
-        case .output(let text, _), .failed(let text), .refused(let text), .echo(let text): text.utf8.count
+        case .output(let text, _), .failed(let text), .echo(let text): text.utf8.count
         default: 200
         }
     }

@@ -24,7 +24,7 @@ package struct LiveAttempt: Sendable {
 
     package init(_ session: Session) {
         self.session = session
-        standing = session.standing
+        standing = session.currentVerdicts
     }
 
     /// By which a page says what it shows: another number after each input, also of other attempts and of the copy.
@@ -58,7 +58,7 @@ extension LiveAttempt {
         if let refusal = session.handle(input, text, clock: clock, exchanges: &exchanges, film: &film) {
             return refusal
         }
-        standing = session.standing(after: exchanges.last?.effects ?? [], from: before, known: standing)
+        standing = session.currentVerdicts(after: exchanges.last?.effects ?? [], from: before, known: standing)
         notices = []
         return nil
     }
@@ -90,7 +90,7 @@ extension Session {
         let recorder = FilmRecorder(state.sandbox)
         let effects = handle(input, clock: clock) { recorder.note($0) }
         guard journal.lines.count > count else {
-            let texts = effects.compactMap { if case .refused(let text) = $0 { text } else { nil } }
+            let texts = effects.compactMap { if case .refused(let refusal) = $0 { refusal.message } else { nil } }
             return LiveAttempt.Refusal(text: texts.joined(separator: " "))
         }
         exchanges.note(Exchange(number: count + 1, text: text, effects: effects))

@@ -5,11 +5,10 @@ package enum Effect: Sendable, Hashable {
     /// What the shell printed. `brief` is what a person reads instead; empty if it is the same.
     case output(String, brief: [Brief] = [])
     /// The shell's error, and the input that it points into.
-    case error(ShellError, source: String)
+    indirect case error(ShellError, source: String)
     /// The lab itself failed; the text says where.
     case failed(String)
-    /// The input cannot be done now; nothing changed. The text says what to do.
-    case refused(String)
+    case refused(Refusal)
     /// A shown command as it is run.
     case echo(String)
     /// A `:check`: every part of the step, and whether the step has passed by it.

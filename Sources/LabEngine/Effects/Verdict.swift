@@ -34,19 +34,3 @@ package struct Verdict: Sendable, Hashable {
         self.reasons = reasons
     }
 }
-
-/// One false assertion, explained.
-package struct Reason: Sendable, Hashable, Codable {
-    /// The assertion's source; empty where there is none (a quiz, a blank).
-    package var assertion: String
-    /// The values of both sides, or the differences of two states.
-    package var details: [String]
-    /// The author's words.
-    package var message: String?
-
-    package init(assertion: String = "", details: [String] = [], message: String? = nil) {
-        self.assertion = assertion
-        self.details = details
-        self.message = message
-    }
-}

@@ -1,5 +1,6 @@
 import LabFormat
 import ShellSyntax
+import Wording
 
 /// The meaning of a line that a learner typed or a script contains.
 ///
@@ -17,14 +18,14 @@ package enum TypedLine: Sendable, Hashable {
         "text", "status", "chart", "topology", "replication", "timeline", "explain", "svg", "help", "quit",
     ]
     /// Those of them that take no argument.
-    private static let wordsAlone = ["status", "topology", "replication", "quit"]
+    private static let wordsWithoutArguments = ["status", "topology", "replication", "quit"]
     /// Words that are inputs of the session.
     package static let inputWords = ["check", "next", "hint", "solution", "fill", "reveal", "answer", "undo"]
 
     /// Reads a line; `quizzes` is the step's number of quizzes and `openQuiz` the first that is not answered right, from 1.
     package init(_ line: String, quizzes: Int = 1, openQuiz: Int = 1) {
         let trimmed = line.trimmed
-        if Self.leaves(trimmed) {
+        if Self.isExit(trimmed) {
             self = .view(word: "quit", argument: "")
             return
         }
@@ -53,27 +54,25 @@ package enum TypedLine: Sendable, Hashable {
         case ("solution", ""): return .input(.solution(run: false))
         case ("solution", "run"): return .input(.solution(run: true))
         case ("solution", _):
-            return .problem(
-                ":solution does not know \"\(rest)\". Did you mean :solution run? It does what :solution alone shows.")
+            return .problem("Unknown argument \"\(rest)\". Usage: :solution, or :solution run to also run it.")
         case ("undo", ""): return .input(.undo(1))
-        case ("undo", _): return numbered(rest, "Write :undo or :undo N.") { .undo($0) }
-        case ("reveal", _): return numbered(rest, "Write :reveal N with the number of a blank.") { .reveal($0) }
+        case ("undo", _): return numbered(rest, "Usage: :undo [N]") { .undo($0) }
+        case ("reveal", _): return numbered(rest, "Usage: :reveal N, where N is the number of a blank.") { .reveal($0) }
         case ("fill", _): return fill(rest)
         case ("answer", _): return answer(rest, quizzes: quizzes, openQuiz: openQuiz)
         case ("wrong", _): return .view(word: word, argument: rest)
         default: break
         }
-        if wordsAlone.contains(word), !rest.isEmpty {
-            return .problem("\":\(word)\" takes nothing behind it. Write :\(word) alone.")
+        if wordsWithoutArguments.contains(word) || inputWords.contains(word), !rest.isEmpty {
+            return .problem(":\(word) takes no arguments.")
         }
         if viewWords.contains(word) { return .view(word: word, argument: rest) }
-        if inputWords.contains(word) { return .problem("\":\(word)\" takes nothing behind it. Write :\(word) alone.") }
         let near = nearest(word, in: inputWords + viewWords).map { "Did you mean :\($0)?" }
-        return .problem("There is no \":\(word)\". \(near ?? "Type :help.")")
+        return .problem("Unknown command \":\(word)\". \(near ?? "Type :help for a list.")")
     }
 
-    /// What mongosh is left with: `exit`, `quit()`, `exit(0);`.
-    private static func leaves(_ line: String) -> Bool {
+    /// The commands that exit mongosh: `exit`, `quit()`, `exit(0);`.
+    private static func isExit(_ line: String) -> Bool {
         var words = line.split { $0 == "(" || $0 == ")" || $0 == ";" || $0 == " " }
         if words.count == 2, Int(words[1]) != nil, line.contains("(") { words.removeLast() }
         return words == ["exit"] || words == ["quit"]
@@ -88,9 +87,9 @@ package enum TypedLine: Sendable, Hashable {
         }
     }
 
-    private static func numbered(_ text: String, _ remedy: String, _ make: (Int) -> Input) -> TypedLine {
+    private static func numbered(_ text: String, _ usage: String, _ make: (Int) -> Input) -> TypedLine {
         guard let number = Int(text), number > 0 else {
-            return .problem("\"\(text)\" is not a number from 1. \(remedy)")
+            return .problem(text.isEmpty ? usage : "\"\(text)\" is not a positive integer. \(usage)")
         }
         return .input(make(number))
     }
@@ -98,7 +97,7 @@ package enum TypedLine: Sendable, Hashable {
     private static func fill(_ rest: String) -> TypedLine {
         let (first, value) = split(rest[...])
         guard let number = Int(first), number > 0, !value.isEmpty else {
-            return .problem(":fill takes a blank's number and its text. Write :fill N VALUE.")
+            return .problem("Usage: :fill N VALUE, where N is the number of a blank.")
         }
         return .input(.fill(number, value))
     }
@@ -106,7 +105,7 @@ package enum TypedLine: Sendable, Hashable {
     /// `:answer 2` answers the open quiz, `:answer 1,3` with two options; the quiz's number may precede the answer.
     private static func answer(_ rest: String, quizzes: Int, openQuiz: Int) -> TypedLine {
         guard !rest.isEmpty else {
-            return .problem(":answer takes an option's number or a value. Write :answer N.")
+            return .problem("Usage: :answer N for option N, or :answer VALUE.")
         }
         let (first, value) = split(rest[...])
         guard !value.isEmpty, let quiz = Int(first), quizzes > 1 || isChoice(value) else {
@@ -114,9 +113,9 @@ package enum TypedLine: Sendable, Hashable {
         }
         if (1...max(1, quizzes)).contains(quiz) { return .input(.answer(quiz, value)) }
         guard isChoice(value) else { return .input(.answer(openQuiz, rest)) }
-        let known = quizzes > 1 ? "questions 1 to \(quizzes)" : "one question"
+        let existing = quizzes == 0 ? "no questions" : "only \(counted(quizzes, "question"))"
         return .problem(
-            "This step has \(known), and no question \(quiz). Write :answer N, or :answer N,M to choose several options."
+            "There is no question \(quiz): this step has \(existing). To choose several options, type :answer N,M."
         )
     }
 

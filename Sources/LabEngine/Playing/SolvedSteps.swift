@@ -14,7 +14,7 @@ package struct SolvedSteps: Sendable {
     }
 
     /// Variants that are kept; a session can hold a lot of memory.
-    private static let mostVariants = 3
+    private static let maxVariants = 3
 
     /// The steps that are solved, in order.
     private var solved: [Variant: [Solved]] = [:]
@@ -27,7 +27,7 @@ package struct SolvedSteps: Sendable {
     ) throws(SessionError) -> Session {
         let lab = edition.lab
         let places = lab.steps.indices.filter { lab.steps[$0].isPlayed(in: mode) }
-        guard places.isEmpty || places.indices.contains(step - 1) else {
+        guard places.isEmpty || places[number: step] != nil else {
             throw .noStep(lab: lab.id, step: step, of: places.count)
         }
         let variant = Variant(seed: identity.seed, mode: mode)
@@ -36,7 +36,7 @@ package struct SolvedSteps: Sendable {
         }
         var steps = known.map(\.element)
         defer {
-            if solved[variant] == nil, solved.count >= Self.mostVariants { solved = [:] }
+            if solved[variant] == nil, solved.count >= Self.maxVariants { solved = [:] }
             solved[variant] = steps
         }
         var session: Session

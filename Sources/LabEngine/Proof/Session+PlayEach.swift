@@ -27,7 +27,8 @@ extension Session {
             for effect in handle(input) {
                 switch effect {
                 case .error(let error, _): failures.append(MoveFailure(command: place, text: error.text))
-                case .failed(let text), .refused(let text): failures.append(MoveFailure(command: place, text: text))
+                case .failed(let text): failures.append(MoveFailure(command: place, text: text))
+                case .refused(let refusal): failures.append(MoveFailure(command: place, text: refusal.message))
                 default: break
                 }
             }

@@ -8,16 +8,14 @@ import ShellSyntax
 extension Session {
     /// Fills a blank; if that completes a file, the file is written to the sandbox, right or wrong.
     mutating func fill(_ number: Int, _ text: String) -> [Effect] {
-        guard step.blanks.indices.contains(number - 1) else {
-            return [.refused(noSuch("blank", number, of: step.blanks.count))]
-        }
-        if rules.refusesUnreadable, let problem = unreadable(text, in: step.blanks[number - 1]) {
-            return [.refused(problem)]
+        guard let blank = step.blanks[number: number] else { return [noSuch("blank", number, of: step.blanks.count)] }
+        if rules.refusesUnreadable, let problem = unreadable(text, in: blank) {
+            return [.refused(problem, nil)]
         }
         let before = state
         state.entered[number] = text
         var file: String?
-        if case .fill(let index) = step.blanks[number - 1].place {
+        if case .fill(let index) = blank.place {
             do throws(CommandError) {
                 if try write(fill: index) { file = step.fills[index].file }
             } catch {
@@ -30,23 +28,23 @@ extension Session {
         return [.filled(blank: number, text: text, file: file)] + broken(since: before)
     }
 
-    /// Why a text can't stand in a command, and how to write it; nil if it can.
+    /// Why a text cannot be used in a command, and how to write it; nil if it can.
     ///
     /// Only where the right answer is a value: a blank may also be the name of a method.
     private func unreadable(_ text: String, in blank: OpenBlank) -> String? {
         guard blank.place == .command, problem(in: blank.answer) == nil, let problem = problem(in: text) else {
             return nil
         }
-        return "\(problem) Write a text as \"\(text.trimmed.filter { $0 != "\"" })\", a document as { name: value }."
+        return "\(problem) Write a string as \"\(text.trimmed.filter { $0 != "\"" })\" and a document as { name: value }."
     }
 
     private func problem(in text: String) -> String? {
         switch Parser.expression(text) {
-        case .failure(let diagnostic): return "\"\(text)\" can't be read: \(diagnostic.text)"
+        case .failure(let diagnostic): return "Cannot parse \"\(text)\": \(diagnostic.text)"
         case .success(let expression):
             let declared = Set(state.shell.variableNames).union(step.declaredNames)
             return Shell.vocabulary.problems(in: expression, declared: declared).first.map { _ in
-                "\"\(text)\" is not the name of a value here."
+                "\"\(text)\" is not defined."
             }
         }
     }
@@ -86,17 +84,17 @@ extension Session {
         for blank in fill.blanks {
             let number = blank.number
             guard let text = state.entered[number] else {
-                reasons.append(Reason(details: ["blank \(number) is empty"], message: "Type :fill \(number) VALUE."))
+                reasons.append(Reason(notes: ["blank \(number) is empty"], remedy: .fill(blank: number)))
                 continue
             }
             if !isRight(text, for: blank) {
                 reasons.append(
                     Reason(
-                        details: ["blank \(number) is not right"], message: blank.hint.isEmpty ? nil : blank.hint))
+                        notes: ["blank \(number) is incorrect"], message: blank.hint.isEmpty ? nil : blank.hint))
             }
         }
         if reasons.isEmpty, !state.written.contains(index) {
-            reasons.append(Reason(details: ["\(fill.file) is not written yet"]))
+            reasons.append(Reason(notes: ["\(fill.file) has not been written yet"]))
         }
         let holds = reasons.isEmpty
         return Verdict(

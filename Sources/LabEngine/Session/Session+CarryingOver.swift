@@ -40,7 +40,7 @@ extension Session {
         guard passed == kept.count + 1, passed <= records.count else {
             throw .differs(line: line.n, what: "it passes \(passed - kept.count) steps at once")
         }
-        let claimed = line.record.points - kept.reduce(0) { $0 + $1.points }
+        let claimed = max(0, line.record.points) - kept.reduce(0) { $0 + $1.points }
         let points = max(0, min(claimed, plan.steps[passed - 1].points))
         let score = records[passed - 1].score
         let isEarned = score.passed && score.points == points

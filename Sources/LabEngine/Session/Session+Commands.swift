@@ -1,6 +1,7 @@
 import LabSandbox
 import LabShell
 import ShellSyntax
+import Wording
 
 extension Session {
     /// Runs a line of the shell in the sandbox, monitoring the step's invariants every virtual second.
@@ -19,7 +20,9 @@ extension Session {
         if let question = openPrediction, state.changes(since: before) != nil {
             state = before
             return [
-                .refused("First say what you expect: \(question.ask) Type :answer N. Until then you can look around.")
+                .refused(
+                    "Make a prediction before you change anything: \(question.ask)",
+                    .answer(question: question.number, isOnly: step.quizzes.count == 1))
             ]
         }
         writeCompleteFiles()
@@ -33,14 +36,9 @@ extension Session {
 
     mutating func runShown(_ number: Int, eachSecond: ((borrowing Sandbox) -> Void)? = nil) -> [Effect] {
         let commands = step.commands
-        guard (1...max(1, commands.count)).contains(number), !commands.isEmpty else {
-            return [.refused(noSuch("command", number, of: commands.count))]
-        }
-        let command = commands[number - 1]
+        guard let command = commands[number: number] else { return [noSuch("command", number, of: commands.count)] }
         if let empty = command.blanks.first(where: { state.entered[$0] == nil }) {
-            return [
-                .refused("Blank \(empty) of this command is empty. Type :fill \(empty) VALUE, or the command itself.")
-            ]
+            return [.refused("Blank \(empty) of this command is empty.", .fill(blank: empty))]
         }
         let text = command.text(entered: state.entered)
         return [.echo(text)] + run(text, eachSecond: eachSecond)
@@ -55,11 +53,13 @@ extension Session {
         }
     }
 
-    func noSuch(_ what: String, _ number: Int, of count: Int) -> String {
-        switch count {
-        case 0: "This step shows no \(what). Type :text to read it again."
-        case 1: "This step has one \(what), number 1, and no number \(number). Type :text to see it."
-        default: "This step has \(what)s 1 to \(count), and no number \(number). Type :text to see them."
-        }
+    func noSuch(_ noun: String, _ number: Int, of count: Int) -> Effect {
+        let existing = count == 0 ? "no \(noun)s" : "only \(counted(count, noun))"
+        return .refused("There is no \(noun) \(number): this step has \(existing).", .rereadStep)
     }
+}
+
+extension Array {
+    /// The element that a learner means by a number, counted from 1; nil for any other number.
+    subscript(number number: Int) -> Element? { number >= 1 && number <= count ? self[number - 1] : nil }
 }

@@ -19,14 +19,14 @@ extension Session {
     }
 
     /// What a `:check` would find now; it awards nothing.
-    package var standing: [Verdict] { evaluateParts() }
+    package var currentVerdicts: [Verdict] { evaluateParts() }
 
-    /// The same after an input, given the state and the standing before it. A check may simulate hours, so checks only
+    /// The same after an input, given the state and the verdicts before it. A check may simulate hours, so checks only
     /// run again if the input changed something.
-    package func standing(after effects: [Effect], from earlier: SessionState, known: [Verdict]) -> [Verdict] {
+    package func currentVerdicts(after effects: [Effect], from earlier: SessionState, known: [Verdict]) -> [Verdict] {
         for effect in effects.reversed() {
             switch effect {
-            case .entered, .undone: return standing
+            case .entered, .undone: return currentVerdicts
             case .verdicts(let verdicts): return verdicts
             default: break
             }
@@ -36,14 +36,14 @@ extension Session {
     }
 
     /// Whether a `:check` with these verdicts would add points to the step.
-    package func wouldImprove(with verdicts: [Verdict]) -> Bool {
+    package func wouldRaiseScore(with verdicts: [Verdict]) -> Bool {
         var score = records[current].score
         score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: false)
         return score.points > records[current].score.points
     }
 
     package func hasPassed(step number: Int) -> Bool {
-        records.indices.contains(number - 1) && records[number - 1].score.passed
+        records[number: number]?.score.passed ?? false
     }
 
     /// The current points of a step, counted from 1.
@@ -62,8 +62,7 @@ extension Session {
     }
 
     package func isAnswered(quiz number: Int) -> Bool {
-        let quizzes = records[current].quizzes
-        return quizzes.indices.contains(number - 1) && quizzes[number - 1].state == .right
+        records[current].quizzes[number: number]?.state == .right
     }
 
     /// The answers to the step's questions, in order.

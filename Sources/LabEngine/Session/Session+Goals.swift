@@ -8,19 +8,19 @@ extension Session {
         guard let par = pars.indices.contains(index) ? pars[index] : nil else {
             return Verdict(
                 .goal, goal.title, .fails, points: 0, of: goal.points,
-                reasons: [Reason(assertion: goal.value, details: ["no solution of the lab reaches a number here"])])
+                reasons: [Reason(assertion: goal.value, notes: ["the lab defines no target for this goal"])])
         }
         guard let value = state.number(goal.value, stepStart: stepStart) else {
             return Verdict(
                 .goal, goal.title, .fails, points: 0, of: goal.points,
-                reasons: [Reason(assertion: goal.value, details: ["no data yet"])])
+                reasons: [Reason(assertion: goal.value, notes: ["no data yet"])])
         }
         let earned = GolfScore.points(goal.points, value: value, par: par, better: goal.better)
         let reached = earned == goal.points
         if reached, !stepHolds {
             return Verdict(
                 .goal, goal.title, .fails, points: 0, of: goal.points,
-                reasons: [Reason(details: ["it counts once the other tasks are done"])])
+                reasons: [Reason(notes: ["counts once the other tasks are done"])])
         }
         return Verdict(
             .goal, goal.title, reached ? .holds : .fails, points: stepHolds ? earned : 0, of: goal.points,
@@ -31,7 +31,7 @@ extension Session {
         let direction = goal.better == .lower ? "less" : "more"
         return Reason(
             assertion: goal.value,
-            details: ["you have \(figure(value)); full points at \(figure(par)) or \(direction)"],
+            notes: ["you have \(figure(value)); full points at \(figure(par)) or \(direction)"],
             message: "This goal is optional. You can improve it and check again until you start the next step.")
     }
 

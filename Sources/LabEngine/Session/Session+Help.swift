@@ -3,13 +3,7 @@ extension Session {
     mutating func hint() -> [Effect] {
         let shown = records[current].hintsShown
         guard shown < step.hints.count else {
-            let more =
-                switch shown {
-                case 0: "This step has no hints."
-                case 1: "That was the only hint."
-                default: "Those were all \(shown) hints."
-                }
-            return [.refused("\(more) Type :solution to see how it is done; it halves the step's points.")]
+            return [.refused(shown == 0 ? "This step has no hints." : "There are no more hints.", .showSolution)]
         }
         let cost = records[current].score.charge(Costs(plan.mode).hint)
         records[current].hintsShown += 1
@@ -21,13 +15,9 @@ extension Session {
 
     /// Shows a blank's answer and fills it in; showing it again is free.
     mutating func reveal(_ number: Int) -> [Effect] {
-        guard step.blanks.indices.contains(number - 1) else {
-            return [.refused(noSuch("blank", number, of: step.blanks.count))]
-        }
-        guard let answer = answer(to: step.blanks[number - 1]) else {
-            return [
-                .refused("Nothing can be told of blank \(number) yet: its value comes from what you do before. Go on.")
-            ]
+        guard let blank = step.blanks[number: number] else { return [noSuch("blank", number, of: step.blanks.count)] }
+        guard let answer = answer(to: blank) else {
+            return [.refused("Blank \(number) depends on earlier commands. Run them first.", nil)]
         }
         var cost = 0
         if records[current].revealed.insert(number).inserted {
@@ -40,7 +30,7 @@ extension Session {
     /// The step's reference solutions; with `run`, the first one is played as well.
     mutating func solution(run: Bool) -> [Effect] {
         guard !step.solutions.isEmpty || !step.quizzes.isEmpty || !step.fills.isEmpty else {
-            return [.refused("This step has nothing to solve. Type :next.")]
+            return [.refused("This step has nothing to solve.", .next)]
         }
         records[current].score.revealSolution()
         let shown = step.solutions.map { NamedSolution(name: $0.name, text: $0.text) }

@@ -4,13 +4,10 @@ import LabFormat
 extension Session {
     /// Answers a quiz; a wrong try halves what it is worth.
     mutating func answer(_ number: Int, _ text: String) -> [Effect] {
-        guard step.quizzes.indices.contains(number - 1) else {
-            return [.refused(noSuch("question", number, of: step.quizzes.count))]
+        guard let quiz = step.quizzes[number: number] else {
+            return [noSuch("question", number, of: step.quizzes.count)]
         }
-        let quiz = step.quizzes[number - 1]
-        if records[current].quizzes[number - 1].state == .right {
-            return [.refused("Question \(number) is answered. Type :check to see what is missing.")]
-        }
+        if isAnswered(quiz: number) { return [.refused("Question \(number) is already answered.", .check)] }
         switch quiz.response {
         case .options(let options): return choose(text, of: options, in: quiz)
         case .expression(let source, let within): return give(text, source, within, in: quiz)
@@ -19,13 +16,10 @@ extension Session {
 
     private mutating func choose(_ text: String, of options: [QuizOption], in quiz: QuizPlan) -> [Effect] {
         guard let chosen = Answers.options(text, of: options.count) else {
-            return [
-                .refused(
-                    "\"\(text)\" is no choice among options 1 to \(options.count). Type :answer N, or N,M for several.")
-            ]
+            return [.refused("\"\(text)\" is not a valid choice. The options are 1 to \(options.count).", .chooseOptions)]
         }
         var why = chosen.map { options[$0 - 1] }.filter { !$0.right }.map(\.why)
-        if why.isEmpty, chosen != quiz.rightOptions { why = ["More than that is right."] }
+        if why.isEmpty, chosen != quiz.rightOptions { why = ["At least one more option is correct."] }
         return grade(quiz, right: chosen == quiz.rightOptions, why: why)
     }
 
@@ -36,11 +30,11 @@ extension Session {
         let text = rules.readsGroupedDigits && value?.string == nil ? Answers.ungrouped(text) : text
         if quiz.isGradedAtCheck { return wait(for: quiz, with: text) }
         guard let value else {
-            return [.refused("The sandbox cannot show the answer yet. Do the step's commands first.")]
+            return [.refused("The answer depends on the step's commands. Run them first.", nil)]
         }
         if rules.refusesUnreadable, value.double != nil, Double(text.trimmed) == nil {
             return [
-                .refused("This question asks for a number without a unit, such as 12 or 3.5. This try costs nothing.")
+                .refused("Enter a number without a unit, such as 12 or 3.5. No points were deducted.", nil)
             ]
         }
         return grade(quiz, right: Answers.matches(text, value, within: within), why: [])
@@ -119,12 +113,12 @@ extension Session {
         func verdict(_ state: Verdict.State, points: Int = 0, _ detail: String...) -> Verdict {
             Verdict(
                 .quiz, quiz.ask, state, points: points, of: quiz.points,
-                reasons: detail.isEmpty ? [] : [Reason(details: detail)])
+                reasons: detail.isEmpty ? [] : [Reason(notes: detail)])
         }
         return switch record.state {
         case .right: verdict(.holds, points: record.value(of: quiz.points))
-        case .open: verdict(.fails, record.tried ? "not answered right yet" : "not answered yet")
-        case .waiting: verdict(.waiting, "the sandbox cannot show the answer yet")
+        case .open: verdict(.fails, record.tried ? "not answered correctly yet" : "not answered yet")
+        case .waiting: verdict(.waiting, "the result is not available yet")
         }
     }
 }

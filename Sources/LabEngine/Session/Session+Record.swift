@@ -35,18 +35,17 @@ extension Journal {
     private static let lineReserveBytes = 1 << 20
 
     /// Why an input is rejected before it is handled; nil if it is not. Rejected inputs are not recorded.
-    func refusal(of input: Input, limitBytes: Int = Journal.limitBytes) -> String? {
+    func refusal(of input: Input, limitBytes: Int = Journal.limitBytes) -> Refusal? {
         let text: String =
             switch input {
             case .command(let text), .fill(_, let text), .answer(_, let text): text
             default: ""
             }
         if text.utf8.count > Self.inputLimitBytes {
-            return "This input is longer than \(Self.inputLimitBytes >> 10) KiB. Give it in parts."
+            return Refusal("This input is longer than \(Self.inputLimitBytes >> 10) KiB. Split it into smaller inputs.")
         }
         if bytes + Self.lineReserveBytes > limitBytes {
-            return
-                "The journal of this session is full (\(limitBytes >> 20) MiB). Submit it, or start over as another learner."
+            return Refusal("The journal of this attempt is full (\(limitBytes >> 20) MiB). You can still submit it.", remedy: .startOver)
         }
         return nil
     }

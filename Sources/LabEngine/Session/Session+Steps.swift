@@ -21,16 +21,16 @@ extension Session {
         var effects: [Effect] = []
         if step.isReading, !records[current].score.passed { effects += check() }
         guard records[current].score.passed else {
-            return [.refused("Step \(current + 1) has not passed yet. Type :check to see what is missing.")]
+            return [.refused("Step \(current + 1) has not passed yet.", .check)]
         }
         guard current + 1 < plan.steps.count else {
-            return effects.isEmpty ? [.refused("This was the last step. Type :quit to leave.")] : effects
+            return effects.isEmpty ? [.refused("This is the last step.", .quit)] : effects
         }
         do {
             try enter(current + 1)
             return effects + [.entered(step: current + 1)]
         } catch {
-            return effects + [.failed(error.description)]
+            return effects + [.failed(error.message)]
         }
     }
 }

@@ -1,3 +1,5 @@
+import Wording
+
 /// Why a lab cannot start or continue: a mistake in the lab, or a mode that it does not offer.
 package enum SessionError: Error, Sendable, Hashable, CustomStringConvertible {
     case noValue(variable: String)
@@ -12,25 +14,32 @@ package enum SessionError: Error, Sendable, Hashable, CustomStringConvertible {
     /// The solution of a step that is to be skipped does not pass it.
     case unsolved(lab: String, line: Int, step: Int, message: String)
 
-    package var description: String {
+    /// What is wrong, for any front end.
+    package var message: String {
         switch self {
         case .noValue(let variable):
-            "The lab's variable \(variable) has no value that differs from the other. Give it more values."
+            "The variable \(variable) has no value that satisfies its `not` constraint."
         case .modeNotOffered(let mode, let lab, let offered):
             "\(lab) has no \(mode) mode. Choose one of: \(offered.joined(separator: ", "))."
-        case .noSteps(let lab, let mode):
-            "\(lab) has no step in \(mode) mode. Run shardlab lint on it."
-        case .sandbox(let lab, let message):
-            "The sandbox of \(lab) cannot be made: \(message) Correct sandbox in its front matter."
-        case .unreadable(let lab, let line, let message):
-            "\(lab), line \(line): \(message) Run shardlab lint on it."
-        case .setup(let lab, let line, let message):
-            "\(lab): the set-up in line \(line) fails: \(message) Correct the lab, then run shardlab test on it."
+        case .noSteps(let lab, let mode): "\(lab) has no steps in \(mode) mode."
+        case .sandbox(let lab, let message): "Cannot create the sandbox of \(lab): \(message)"
+        case .unreadable(let lab, let line, let message): "\(lab), line \(line): \(message)"
+        case .setup(let lab, let line, let message): "\(lab): the setup on line \(line) failed: \(message)"
         case .noStep(let lab, let step, let count):
-            count == 1
-                ? "\(lab) has one step, and no step \(step)." : "\(lab) has steps 1 to \(count), and no step \(step)."
+            "There is no step \(step): \(lab) has only \(counted(count, "step"))."
         case .unsolved(let lab, let line, let step, let message):
-            "\(lab), line \(line): step \(step) cannot be skipped. \(message) Run shardlab test on the lab."
+            "\(lab), line \(line): step \(step) cannot be skipped. \(message)"
+        }
+    }
+
+    /// The message with advice for an author at the command line.
+    package var description: String {
+        switch self {
+        case .modeNotOffered, .noStep: message
+        case .noValue: "\(message) Give it more values."
+        case .sandbox: "\(message) Fix `sandbox` in its front matter."
+        case .noSteps, .unreadable: "\(message) Run shardlab lint on the lab."
+        case .setup, .unsolved: "\(message) Run shardlab test on the lab."
         }
     }
 }

@@ -21,7 +21,7 @@ struct CheckEvaluator {
         let outcomes = CheckRun.evaluate(check.script, shell: shell, sandbox: sandbox, start: start)
         let reasons = outcomes.filter { !$0.holds && !$0.isConsequence }.map { outcome in
             Reason(
-                assertion: outcome.source, details: outcome.explanation,
+                assertion: outcome.source, findings: outcome.findings,
                 message: outcome.authorMessage.isEmpty ? nil : outcome.authorMessage)
         }
         return Outcome(holds: outcomes.map(\.holds), reasons: reasons)

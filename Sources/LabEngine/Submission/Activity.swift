@@ -6,7 +6,7 @@ package struct Activity: Sendable, Hashable, Codable {
     package var began: Int64?
     package var ended: Int64?
     package var reached: Int64?
-    /// Seconds between inputs; longer pauses than `longestPause` do not count.
+    /// Seconds between inputs; longer pauses than `maxPauseSeconds` do not count.
     package var worked: Int64
     /// Whether the clock went back by more than a minute between two inputs.
     package var clockWentBack: Bool
@@ -39,7 +39,7 @@ package struct Activity: Sendable, Hashable, Codable {
         package var points: Int
     }
 
-    package static let longestPause: Int64 = 600
+    package static let maxPauseSeconds: Int64 = 600
 
     /// `shown` are the commands that everybody sees, as `LabPlan.shownCommands` gives them.
     package init(_ lines: [JournalLine], shown: Set<String> = []) {
@@ -48,9 +48,9 @@ package struct Activity: Sendable, Hashable, Codable {
         ended = clocks.last
         worked = zip(clocks, clocks.dropFirst()).reduce(0) { sum, pair in
             let (span, overflow) = pair.1.subtractingReportingOverflow(pair.0)
-            return !overflow && (0...Self.longestPause).contains(span) ? sum + span : sum
+            return !overflow && (0...Self.maxPauseSeconds).contains(span) ? sum + span : sum
         }
-        clockWentBack = zip(clocks, clocks.dropFirst()).contains { $0 > $1 && $0 - 60 > $1 }
+        clockWentBack = zip(clocks, clocks.dropFirst()).contains { Int128($0) - Int128($1) > 60 }
         let counted = lines.filter { $0.record.refused != true }
         hints = counted.count { $0.input == .hint }
         revealedBlanks = Set(counted.compactMap(Self.revealed)).count

@@ -18,7 +18,8 @@ struct EffectMarkup {
         switch effect {
         case .output(let text, let brief): brief.isEmpty ? output(text) : brief.flatMap(self.brief)
         case .error(let error, let source): [.element("pre", ["class": "error"], error.rendered(source: source))]
-        case .failed(let text), .refused(let text): [.element("p", ["class": "error"], PageWords.of(text))]
+        case .failed(let text): [.element("p", ["class": "error"], text)]
+        case .refused(let refusal): [.element("p", ["class": "error"], refusal.pageText)]
         case .echo(let text): [.element("pre", ["class": "echo"], text)]
         case .verdicts(let verdicts):
             [.element("p", [:], "\(verdicts.count(where: \.holds)) of \(verdicts.count) tasks are done.")]

@@ -19,7 +19,8 @@ struct LineAnswer {
             switch effect {
             case .output(let text, _): (text, false)
             case .error(let error, _): (error.text, true)
-            case .failed(let text), .refused(let text): (text, true)
+            case .failed(let text): (text, true)
+            case .refused(let refusal): (refusal.pageText, true)
             default: nil
             }
         }

@@ -30,7 +30,7 @@ struct StatusLine {
         let session = page.live.session
         let isLast = session.stepNumber == session.plan.steps.count
         if session.plan.mode != .demo, session.hasPassed(step: session.stepNumber) {
-            if session.wouldImprove(with: page.live.standing) {
+            if session.wouldRaiseScore(with: page.live.standing) {
                 return "Your result is better now: press Check for the points."
             }
             return isLast ? "" : "Press Next for step \(session.stepNumber + 1)."
@@ -48,7 +48,8 @@ struct StatusLine {
     private static func words(_ effect: Effect) -> String? {
         switch effect {
         case .error(let error, _): short(error.text)
-        case .failed(let text), .refused(let text): short(PageWords.of(text))
+        case .failed(let text): short(text)
+        case .refused(let refusal): short(refusal.pageText)
         case .broken(let title, _): "No longer kept: \(title)."
         case .passed(let step, _): "Step \(step) passed."
         case .entered(let step): "Step \(step) begins."

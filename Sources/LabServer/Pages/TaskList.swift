@@ -52,8 +52,8 @@ struct TaskList {
             return found(reason.details.isEmpty ? [reason.assertion] : reason.details)
         }
         let isAssertion = verdict.part == .check || verdict.part == .keep
-        return [.element("p", ["class": "advice"], Markup.prose(PageWords.of(message)))]
-            + found(isAssertion ? reason.details.compactMap(PageWords.figures) : reason.details)
+        return [.element("p", ["class": "advice"], Markup.prose(message))]
+            + found(isAssertion ? reason.comparisons.compactMap(\.pageText) : reason.details)
     }
 
     static let demonstrates = "Show what comes next"

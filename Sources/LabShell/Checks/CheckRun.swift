@@ -7,11 +7,14 @@ package struct AssertionOutcome: Sendable, Hashable {
     package var source: String
     package var holds: Bool
     /// If it is false: the value of each side, what is missing, or where two values differ.
-    package var explanation: [String]
+    package var findings: [Finding]
     /// The author's message to the learner if it is false; may be empty.
     package var authorMessage: String
     /// Whether it is false because a value is missing that an earlier false assertion has already named.
     package var isConsequence = false
+
+    /// The findings as plain text.
+    package var explanation: [String] { findings.map(\.text) }
 }
 
 /// Evaluates check blocks.
@@ -40,7 +43,7 @@ package enum CheckRun {
             for assertion in script.assertions.dropFirst(outcomes.count) {
                 outcomes.append(
                     AssertionOutcome(
-                        source: assertion.source, holds: false, explanation: [error.text],
+                        source: assertion.source, holds: false, findings: [.note(error.text)],
                         authorMessage: assertion.message))
             }
         }
@@ -113,10 +116,10 @@ struct CheckMachine {
         of assertion: CheckScript.Assertion, in machine: inout Machine
     ) throws(Interruption) -> AssertionOutcome {
         var outcome = AssertionOutcome(
-            source: assertion.source, holds: false, explanation: [], authorMessage: assertion.message)
+            source: assertion.source, holds: false, findings: [], authorMessage: assertion.message)
         let used = assertion.expression.namesUsed
         for (name, reason) in failed.sorted(by: { $0.key < $1.key }) where used.contains(name) {
-            outcome.explanation = ["\(name): \(reason)"]
+            outcome.findings = [.note("\(name): \(reason)")]
             return outcome
         }
         let outerScope = machine.scope
@@ -125,11 +128,11 @@ struct CheckMachine {
             let explanation = Explanation(constants: constants.filter { used.contains($0.name) })
             let verdict = try explanation.judge(assertion.expression, in: &machine)
             outcome.holds = verdict.holds
-            outcome.explanation = verdict.holds ? [] : verdict.lines
+            outcome.findings = verdict.findings
         } catch {
             machine.scope = outerScope
             machine.depth = outerDepth
-            outcome.explanation = [try Explanation.reason(error, in: &machine)]
+            outcome.findings = [.note(try Explanation.reason(error, in: &machine))]
         }
         return outcome
     }

@@ -3,8 +3,12 @@ import ShellSyntax
 /// Evaluates an assertion and explains why it is false.
 struct Explanation {
     struct Verdict {
-        var holds: Bool
-        var lines: [String]
+        let holds: Bool
+        let findings: [Finding]
+
+        static let passed = Verdict(holds: true, findings: [])
+
+        static func failed(_ note: String) -> Verdict { Verdict(holds: false, findings: [.note(note)]) }
     }
 
     /// The check's constants that the assertion uses.
@@ -22,21 +26,21 @@ struct Explanation {
             let first = try judge(left, in: &machine)
             if first.holds { return first }
             let second = try judge(right, in: &machine)
-            return second.holds ? second : Verdict(holds: false, lines: first.lines + second.lines)
+            return second.holds ? second : Verdict(holds: false, findings: first.findings + second.findings)
         case .binary(let op, let left, let right) where op.isOrdering || op.isEquality:
             return try judgeComparison(op, left, right, in: &machine)
         case .call(let callee, let arguments, _):
             if let verdict = try judgeCall(callee, arguments, in: &machine) { return verdict }
         case .unary(.not, let operand):
             let value = try machine.evaluate(operand)
-            if !isTruthy(value) { return Verdict(holds: true, lines: []) }
-            return Verdict(holds: false, lines: ["it is \(text(value, operand, in: &machine))" + suffix(in: &machine)])
+            if !isTruthy(value) { return .passed }
+            return .failed("it is \(text(value, operand, in: &machine))" + suffix(in: &machine))
         default: break
         }
         let value = try machine.evaluate(expression)
-        if isTruthy(value) { return Verdict(holds: true, lines: []) }
-        if value.isNullish { return Verdict(holds: false, lines: ["no data yet: it is \(machine.describe(value))"]) }
-        return Verdict(holds: false, lines: ["it is \(text(value, expression, in: &machine))" + suffix(in: &machine)])
+        if isTruthy(value) { return .passed }
+        if value.isNullish { return .failed("no data yet: it is \(machine.describe(value))") }
+        return .failed("it is \(text(value, expression, in: &machine))" + suffix(in: &machine))
     }
 
     private func judgeComparison(
@@ -45,15 +49,16 @@ struct Explanation {
         let first = try machine.evaluate(left)
         let second = try machine.evaluate(right)
         let value = try machine.binary(op, first, second, left, right)
-        if isTruthy(value) { return Verdict(holds: true, lines: []) }
+        if isTruthy(value) { return .passed }
         let unit = units.unit(of: left) ?? units.unit(of: right)
-        let sides =
-            "left \(text(first, unit: unit, in: &machine)), right \(text(second, unit: unit, in: &machine))"
-        var lines = [sides + suffix(in: &machine, besides: [left, right])]
+        let comparison = Comparison(
+            left: operand(first, unit: unit, in: &machine), right: operand(second, unit: unit, in: &machine),
+            constants: usedConstants(in: &machine, besides: [left, right]))
+        var findings = [Finding.comparison(comparison)]
         if case .object = first, case .object = second, op.isEquality {
-            lines.append("== asks whether both are the same object; same(a, b) compares what they hold")
+            findings.append(.note("== compares object identity; use same(a, b) to compare contents"))
         }
-        return Verdict(holds: false, lines: lines)
+        return Verdict(holds: false, findings: findings)
     }
 
     /// For `every`, `some` and `same`, the explanation names the element or field.
@@ -64,9 +69,9 @@ struct Explanation {
             let values = try machine.values(of: arguments)
             guard values.count == 2 else { return nil }
             guard let difference = try machine.difference(values[0], values[1], at: callee.span) else {
-                return Verdict(holds: true, lines: [])
+                return .passed
             }
-            return Verdict(holds: false, lines: [difference])
+            return .failed(difference)
         }
         guard case .member(let base, let name, let span, false) = callee.kind, name == "every" || name == "some",
             arguments.count == 1
@@ -74,7 +79,7 @@ struct Explanation {
         let list = try machine.evaluate(base)
         guard machine.isArray(list) else {
             let value = try machine.callMember(list, name, try machine.values(of: arguments), at: span)
-            return Verdict(holds: isTruthy(value), lines: ["it is \(machine.describe(value))"])
+            return isTruthy(value) ? .passed : .failed("it is \(machine.describe(value))")
         }
         let values = try machine.values(of: arguments)
         return try judgeElements(list, name, values, span, in: &machine)
@@ -87,14 +92,14 @@ struct Explanation {
         for (index, element) in elements.enumerated() {
             try machine.step(at: span)
             let holds = isTruthy(try machine.call(arguments[0], [element, .int(index), list], at: span))
-            if name == "some", holds { return Verdict(holds: true, lines: []) }
+            if name == "some", holds { return .passed }
             if name == "every", !holds {
-                return Verdict(holds: false, lines: ["false for \(machine.describe(element))" + suffix(in: &machine)])
+                return .failed("false for \(machine.describe(element))" + suffix(in: &machine))
             }
         }
-        if name == "every" { return Verdict(holds: true, lines: []) }
+        if name == "every" { return .passed }
         let what = elements.isEmpty ? "the list is empty" : "true for none of \(elements.count)"
-        return Verdict(holds: false, lines: [what + suffix(in: &machine)])
+        return .failed(what + suffix(in: &machine))
     }
 
     private func text(_ value: Value, _ expression: Expression, in machine: inout Machine) -> String {
@@ -106,8 +111,16 @@ struct Explanation {
         return machine.describe(value)
     }
 
-    /// ` (before 4.2 s)`: the constants that the assertion uses, except those that are one of its sides.
-    private func suffix(in machine: inout Machine, besides sides: [Expression] = []) -> String {
+    private func operand(_ value: Value, unit: String?, in machine: inout Machine) -> Comparison.Operand {
+        var isNumber = false
+        if case .number(let number) = value { isNumber = number.isFinite }
+        return Comparison.Operand(text(value, unit: unit, in: &machine), isNumber: isNumber)
+    }
+
+    private func suffix(in machine: inout Machine) -> String { Finding.suffix(usedConstants(in: &machine)) }
+
+    /// `before 4.2 s`: the constants that the assertion uses, except those that are one of its sides.
+    private func usedConstants(in machine: inout Machine, besides sides: [Expression] = []) -> [String] {
         let bare = sides.compactMap { if case .identifier(let name) = $0.withoutParentheses.kind { name } else { nil } }
         var parts: [String] = []
         for (name, unit) in constants where !bare.contains(name) {
@@ -122,7 +135,7 @@ struct Explanation {
             case .undefined: break
             }
         }
-        return parts.isEmpty ? "" : " (" + parts.joined(separator: ", ") + ")"
+        return parts
     }
 
     /// Why an assertion could not be evaluated. Rethrows what ends the whole check.

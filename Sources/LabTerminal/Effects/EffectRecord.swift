@@ -10,13 +10,25 @@ struct EffectRecord: Encodable {
         case reasons, inputs
     }
 
+    private struct ReasonRecord: Encodable {
+        let assertion: String
+        let details: [String]
+        let message: String?
+
+        init(_ reason: Reason) {
+            assertion = reason.assertion
+            details = reason.details
+            message = reason.terminalAdvice
+        }
+    }
+
     private struct Part: Encodable {
         let part: String
         let title: String
         let holds: Bool
         let points: Int
         let of: Int
-        let reasons: [Reason]
+        let reasons: [ReasonRecord]
 
         init(_ verdict: Verdict) {
             part = verdict.part.rawValue
@@ -24,7 +36,7 @@ struct EffectRecord: Encodable {
             holds = verdict.holds
             points = verdict.points
             of = verdict.of
-            reasons = verdict.reasons
+            reasons = verdict.reasons.map(ReasonRecord.init)
         }
     }
 
@@ -34,7 +46,7 @@ struct EffectRecord: Encodable {
         case .output(let text, _): try text.put("output", &fields)
         case .error(let error, let source): try error.rendered(source: source).put("error", &fields)
         case .failed(let text): try text.put("failed", &fields)
-        case .refused(let text): try text.put("refused", &fields)
+        case .refused(let refusal): try refusal.terminalText.put("refused", &fields)
         case .echo(let text): try text.put("echo", &fields)
         case .verdicts(let verdicts):
             try fields.encode("verdicts", forKey: .type)
@@ -72,7 +84,7 @@ struct EffectRecord: Encodable {
         case .broken(let title, let reasons):
             try fields.encode("broken", forKey: .type)
             try fields.encode(title, forKey: .title)
-            try fields.encode(reasons, forKey: .reasons)
+            try fields.encode(reasons.map(ReasonRecord.init), forKey: .reasons)
         case .undone(let inputs):
             try fields.encode("undone", forKey: .type)
             try fields.encode(inputs.count, forKey: .inputs)

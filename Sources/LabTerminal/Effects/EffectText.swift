@@ -46,7 +46,7 @@ struct EffectText {
             brief.isEmpty ? rows(text) : brief.flatMap { BriefText(surface: surface).lines($0) }
         case .error(let error, let source): self.error(error, in: source, promptWidth: nil)
         case .failed(let text): surface.sentence(TerminalText.clean(text)).map { surface.paint($0, .red) }
-        case .refused(let text): TextWrapping.wrap(TerminalText.clean(text), width: surface.width)
+        case .refused(let refusal): TextWrapping.wrap(TerminalText.clean(refusal.terminalText), width: surface.width)
         case .echo(let text):
             surface.command(TerminalText.clean(text), indent: Self.echoMark.count).enumerated()
                 .map { surface.paint(($0 == 0 ? Self.echoMark : "  ") + $1, .dim) }

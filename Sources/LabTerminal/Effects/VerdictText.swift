@@ -56,7 +56,7 @@ struct VerdictText {
     }
 
     private func message(_ reason: Reason) -> [String] {
-        guard let message = reason.message, !message.isEmpty else { return [] }
+        guard let message = reason.terminalAdvice else { return [] }
         return TextWrapping.wrap(
             TerminalText.clean(message), width: surface.width, first: "    ", rest: "    "
         ).map { surface.paint($0, .yellow) }

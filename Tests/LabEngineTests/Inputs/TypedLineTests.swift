@@ -36,26 +36,26 @@ struct TypedLineTests {
     @Test(
         "What is not understood says what to write",
         arguments: [
-            (":chekc", "There is no \":chekc\". Did you mean :check?"),
-            (":frobnicate", "There is no \":frobnicate\". Type :help."),
-            (":", "There is no \":\". Type :help."),
-            (":check now", "\":check\" takes nothing behind it. Write :check alone."),
-            (":topology shard-01", "\":topology\" takes nothing behind it. Write :topology alone."),
-            (":replication now", "\":replication\" takes nothing behind it. Write :replication alone."),
+            (":chekc", "Unknown command \":chekc\". Did you mean :check?"),
+            (":frobnicate", "Unknown command \":frobnicate\". Type :help for a list."),
+            (":", "Unknown command \":\". Type :help for a list."),
+            (":check now", ":check takes no arguments."),
+            (":topology shard-01", ":topology takes no arguments."),
+            (":replication now", ":replication takes no arguments."),
             (
                 ":solution walk",
-                ":solution does not know \"walk\". Did you mean :solution run? It does what :solution alone shows."
+                "Unknown argument \"walk\". Usage: :solution, or :solution run to also run it."
             ),
             (
                 ":answer 2 1",
-                "This step has one question, and no question 2. Write :answer N, or :answer N,M to choose several options."
+                "There is no question 2: this step has only 1 question. To choose several options, type :answer N,M."
             ),
-            (":undo x", "\"x\" is not a number from 1. Write :undo or :undo N."),
-            (":undo 0", "\"0\" is not a number from 1. Write :undo or :undo N."),
-            (":undo 99999999999999999999", "\"99999999999999999999\" is not a number from 1. Write :undo or :undo N."),
-            (":fill 2", ":fill takes a blank's number and its text. Write :fill N VALUE."),
-            (":answer", ":answer takes an option's number or a value. Write :answer N."),
-            (":-1", "There is no \":-1\". Type :help."),
+            (":undo x", "\"x\" is not a positive integer. Usage: :undo [N]"),
+            (":undo 0", "\"0\" is not a positive integer. Usage: :undo [N]"),
+            (":undo 99999999999999999999", "\"99999999999999999999\" is not a positive integer. Usage: :undo [N]"),
+            (":fill 2", "Usage: :fill N VALUE, where N is the number of a blank."),
+            (":answer", "Usage: :answer N for option N, or :answer VALUE."),
+            (":-1", "Unknown command \":-1\". Type :help for a list."),
         ])
     func problems(line: String, message: String) {
         #expect(TypedLine(line) == .problem(message))

@@ -64,7 +64,7 @@ struct SolvedStepsTests {
         var expected = try Self.entered(edited, &fresh)
         #expect(session.stateHash() == expected.stateHash())
         #expect(session.plan.steps.map(\.title) == expected.plan.steps.map(\.title))
-        #expect(session.standing == expected.standing)
+        #expect(session.currentVerdicts == expected.currentVerdicts)
         for command in ["db.items.insertOne({ _id: 2 })", "db.other.find()"] {
             #expect(session.handle(.command(command)) == expected.handle(.command(command)))
         }

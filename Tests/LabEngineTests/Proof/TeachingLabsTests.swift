@@ -53,13 +53,13 @@ struct TeachingLabsTests {
     func standing() throws {
         for lab in Self.labs {
             var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"), mode: .demo)
-            var known = session.standing
+            var known = session.currentVerdicts
             for _ in 0..<500 {
                 guard let input = session.nextDemonstrated else { break }
                 let before = session.state
                 let effects = session.handle(input)
-                known = session.standing(after: effects, from: before, known: known)
-                #expect(known.map(\.state) == session.standing.map(\.state), "\(lab.id): \(input)")
+                known = session.currentVerdicts(after: effects, from: before, known: known)
+                #expect(known.map(\.state) == session.currentVerdicts.map(\.state), "\(lab.id): \(input)")
             }
             #expect(session.isFinished, "\(lab.id)")
         }

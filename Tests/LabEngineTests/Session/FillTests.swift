@@ -25,7 +25,7 @@ struct FillTests {
         var session = try atTheList()
         session.type(.runShown(1), .fill(1, "huge"), .fill(2, "1"), .check)
         let fill = session.verdictsOfCheck().first { $0.part == .fill }
-        #expect(fill?.reasons == [Reason(details: ["blank 1 is not right"], message: "the drawn one")])
+        #expect(fill?.reasons == [Reason(notes: ["blank 1 is incorrect"], message: "the drawn one")])
         session.type(.fill(1, Shop.size(session)), .check)
         #expect(session.points == 19)
     }

@@ -54,9 +54,9 @@ struct GoalVerdictTests {
         var session = try session()
         session.type(.command("db.items.insertMany([{}, {}, { a: 1 }, { a: 1 }])"), .check)
         #expect(session.points == 4)
-        #expect(!session.wouldImprove(with: session.standing))
+        #expect(!session.wouldRaiseScore(with: session.currentVerdicts))
         session.type(.command("db.items.deleteMany({ a: 1 })"))
-        #expect(session.wouldImprove(with: session.standing))
+        #expect(session.wouldRaiseScore(with: session.currentVerdicts))
         session.type(.check)
         #expect(session.points == 6)
     }

@@ -19,7 +19,7 @@ struct HelpTests {
         #expect(session.type(.hint).first == .hint(number: 2, of: 2, text: "Insert twice.\n", cost: 1))
         #expect(
             session.type(.hint).refusals == [
-                "Those were all 2 hints. Type :solution to see how it is done; it halves the step's points."
+                Refusal("There are no more hints.", remedy: .showSolution)
             ])
     }
 
@@ -33,7 +33,7 @@ struct HelpTests {
         #expect(session.points == points)
         #expect(
             session.type(.reveal(9)).refusals == [
-                "This step has one blank, number 1, and no number 9. Type :text to see it."
+                Refusal("There is no blank 9: this step has only 1 blank.", remedy: .rereadStep)
             ])
     }
 
@@ -60,13 +60,13 @@ struct HelpTests {
         var session = try Shop.session()
         #expect(
             session.type(.runShown(1)).refusals == [
-                "Blank 1 of this command is empty. Type :fill 1 VALUE, or the command itself."
+                Refusal("Blank 1 of this command is empty.", remedy: .fill(blank: 1))
             ])
         session.type(.fill(1, "1"), .runShown(1), .runShown(2), .answer(1, "1"), .check)
         #expect(session.hasPassed(step: 1))
         #expect(
             session.type(.runShown(3)).refusals == [
-                "This step has commands 1 to 2, and no number 3. Type :text to see them."
+                Refusal("There is no command 3: this step has only 2 commands.", remedy: .rereadStep)
             ])
     }
 }

@@ -10,7 +10,7 @@ struct KeepTests {
         let effects = session.type(
             .command("db.items.deleteOne({ _id: 0 }); wait(\"2s\"); db.items.insertOne({ _id: 0 })"))
         let reason = Reason(
-            assertion: "db.items.findOne({ _id: 0 }) != null", details: [], message: "Item 0 was there before you.")
+            assertion: "db.items.findOne({ _id: 0 }) != null", message: "Item 0 was there before you.")
         guard case .broken(title: "Nothing lost", let reasons)? = effects.last else {
             Issue.record("not seen: \(effects)")
             return

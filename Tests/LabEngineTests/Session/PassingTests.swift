@@ -27,7 +27,7 @@ struct PassingTests {
     @Test("A step passes when one check finds everything true, and not by going on")
     func passing() throws {
         var session = try Shop.session()
-        #expect(session.type(.next).refusals == ["Step 1 has not passed yet. Type :check to see what is missing."])
+        #expect(session.type(.next).refusals == [Refusal("Step 1 has not passed yet.", remedy: .check)])
         session.type(Shop.items)
         session.type(.check)
         #expect(session.points == 4)
@@ -60,7 +60,7 @@ struct PassingTests {
         session.type(.command("db.items.insertOne({ _id: 3 })"), .fill(2, "1"), .check)
         #expect(session.isFinished)
         #expect(session.points == 19)
-        #expect(session.type(.next).refusals == ["This was the last step. Type :quit to leave."])
+        #expect(session.type(.next).refusals == [Refusal("This is the last step.", remedy: .quit)])
     }
 
     @Test("In demo mode nothing counts")

@@ -20,15 +20,15 @@ struct QuizTests {
         var session = try Shop.session()
         #expect(
             session.type(.answer(1, "7")).refusals == [
-                "\"7\" is no choice among options 1 to 2. Type :answer N, or N,M for several."
+                Refusal("\"7\" is not a valid choice. The options are 1 to 2.", remedy: .chooseOptions)
             ])
         #expect(
             session.type(.answer(2, "1")).refusals == [
-                "This step has one question, number 1, and no number 2. Type :text to see it."
+                Refusal("There is no question 2: this step has only 1 question.", remedy: .rereadStep)
             ])
         session.type(.answer(1, "1"))
         #expect(
-            session.type(.answer(1, "1")).refusals == ["Question 1 is answered. Type :check to see what is missing."])
+            session.type(.answer(1, "1")).refusals == [Refusal("Question 1 is already answered.", remedy: .check)])
         session.type(Shop.items + [.check])
         #expect(session.points == 10)
     }
@@ -40,7 +40,7 @@ struct QuizTests {
         #expect(session.stepNumber == 3)
         #expect(
             session.type(.runShown(1)).refusals == [
-                "First say what you expect: How many items will there be in twos? Type :answer N. Until then you can look around."
+                Refusal("Make a prediction before you change anything: How many items will there be in twos?", remedy: .answer(question: 1, isOnly: true))
             ])
         #expect(session.type(.command("db.items.countDocuments()")) == [.output("3")])
         #expect(session.type(.answer(1, "1.5")) == [.answered(quiz: 1, right: nil, why: [])])

@@ -149,7 +149,7 @@ extension Session {
 }
 
 extension [Effect] {
-    var refusals: [String] {
-        compactMap { if case .refused(let text) = $0 { text } else { nil } }
+    var refusals: [Refusal] {
+        compactMap { if case .refused(let refusal) = $0 { refusal } else { nil } }
     }
 }

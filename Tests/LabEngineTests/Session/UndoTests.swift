@@ -30,11 +30,11 @@ struct UndoTests {
     @Test("It does not reach beyond the step, and says how far it does")
     func reach() throws {
         var session = try Shop.session()
-        #expect(session.type(.undo(1)).refusals == ["Nothing was done in this step that could be taken back. Go on."])
+        #expect(session.type(.undo(1)).refusals == [Refusal("Nothing to undo in this step.")])
         session.type(.command("let a = 1"))
-        #expect(session.type(.undo(2)).refusals == ["One input of this step can be taken back, not 2. Type :undo."])
+        #expect(session.type(.undo(2)).refusals == [Refusal("Cannot undo 2 inputs: this step has only 1 to undo.", remedy: .undo(atMost: 1))])
         session.type(Shop.items + [.answer(1, "1"), .check, .next])
-        #expect(session.type(.undo(1)).refusals == ["Nothing was done in this step that could be taken back. Go on."])
+        #expect(session.type(.undo(1)).refusals == [Refusal("Nothing to undo in this step.")])
     }
 
     @Test("Large changes leave fewer states, and the start of the step is one of them")
@@ -129,7 +129,7 @@ struct UndoTests {
         session.type(.command("let x = 1"), .command("db.items.insertOne({ _id: 1 })"))
         session.type(.command(command), .undo(1))
         #expect(session.checked().first == "Items: - 0")
-        #expect(session.type(.undo(2)).refusals == ["One input of this step can be taken back, not 2. Type :undo."])
+        #expect(session.type(.undo(2)).refusals == [Refusal("Cannot undo 2 inputs: this step has only 1 to undo.", remedy: .undo(atMost: 1))])
     }
 
     @Test(

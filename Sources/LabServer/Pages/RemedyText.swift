@@ -1,0 +1,31 @@
+import LabEngine
+import LabShell
+
+extension Refusal {
+    /// The message and its remedy, worded for a page.
+    var pageText: String { [message, remedy?.pageText].compactMap(\.self).joined(separator: " ") }
+}
+
+extension Remedy {
+    /// Nil where the page makes the remedy obvious.
+    var pageText: String? {
+        switch self {
+        case .check: "Press Check to see what is missing."
+        case .next: "Press Next to continue."
+        case .startOver: "To continue, start a new attempt."
+        case .showSolution: "You can show the solution, which halves the step's points."
+        case .answer(let question, let isOnly): isOnly ? "Answer the question first." : "Answer question \(question) first."
+        case .fill: "Fill it in first."
+        case .undo: "Press Undo once for each input."
+        case .quit, .rereadStep, .chooseOptions: nil
+        }
+    }
+}
+
+extension Comparison {
+    /// For a reader who does not see the assertion. Nil unless the numbers differ: other values make no sense without it.
+    var pageText: String? {
+        guard left.isNumber, right.isNumber, left != right else { return nil }
+        return "Found \(left.text), compared with \(right.text)."
+    }
+}

@@ -1,0 +1,31 @@
+import LabEngine
+
+extension Refusal {
+    /// The message and its remedy, worded for a terminal.
+    var terminalText: String { [message, remedy?.terminalText].compactMap(\.self).joined(separator: " ") }
+}
+
+extension Reason {
+    /// The author's advice and the remedy; nil if there is neither.
+    var terminalAdvice: String? {
+        let text = [message, remedy?.terminalText].compactMap(\.self).joined(separator: " ")
+        return text.isEmpty ? nil : text
+    }
+}
+
+extension Remedy {
+    var terminalText: String {
+        switch self {
+        case .check: "Type :check to see what is missing."
+        case .next: "Type :next to continue."
+        case .quit: "Type :quit to exit."
+        case .startOver: "To continue, start a new attempt with --again."
+        case .showSolution: "Type :solution to see the solution, which halves the step's points."
+        case .rereadStep: "Type :text to see the step again."
+        case .answer(let question, let isOnly): "Type :answer \(isOnly ? "" : "\(question) ")followed by your answer."
+        case .chooseOptions: "Type :answer N, or :answer N,M to choose several."
+        case .fill(let blank): "Type :fill \(blank) VALUE."
+        case .undo(let count): "Type \(Input.undo(count).line())."
+        }
+    }
+}
