@@ -34,7 +34,17 @@ package struct SessionIdentity: Sendable, Hashable {
     /// Each part is prefixed with its length, so that different identities give different bytes.
     package var seed: UInt64 {
         if let practiceSeed { return practiceSeed }
-        let parts = [course, lab, learner] + (attempt > 1 ? ["\(attempt)"] : [])
+        return Self.seed(of: [course, lab, learner] + (attempt > 1 ? ["\(attempt)"] : []))
+    }
+
+    /// Practice with values that are unrelated to this identity's, and the same each time.
+    package var unrelatedPractice: SessionIdentity {
+        var practice = self
+        practice.practiceSeed = Self.seed(of: ["practice", "\(seed)"])
+        return practice
+    }
+
+    private static func seed(of parts: [String]) -> UInt64 {
         let text = parts.map(\.lengthPrefixed).joined()
         return HashFunction.sha256.hash(text.utf8).bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
     }

@@ -4,7 +4,7 @@ package import SimKernel
 /// A lab prepared for one learner and mode: variables are drawn and replaced, blocks are parsed, blanks and commands are numbered.
 package struct LabPlan: Sendable {
     package let lab: Lab
-    /// The enhancements that the played steps name.
+    /// The enhancements that the played steps name; in expert mode without their code.
     package let enhancements: [Enhancement]
     package let mode: Mode
     package let variables: [DrawnVariable]
@@ -20,7 +20,12 @@ package struct LabPlan: Sendable {
         guard lab.modes.contains(mode) else {
             throw .modeNotOffered(mode: mode.rawValue, lab: lab.id, offered: lab.modes.map(\.rawValue))
         }
-        let variables = try VariableDraw.values(lab.variables, from: &generator)
+        var variables = try VariableDraw.values(lab.variables, from: &generator)
+        if mode == .demo {
+            // A demonstration shows every answer, so it must not share values or a sandbox with the graded attempt.
+            generator = Generator(seed: generator.next())
+            variables = try VariableDraw.values(lab.variables, from: &generator, avoiding: variables)
+        }
         let words = Substitution(variables)
         let played = lab.steps.filter { $0.modes.isEmpty || $0.modes.contains(mode) }
         guard !played.isEmpty else { throw .noSteps(lab: lab.id, mode: mode.rawValue) }
@@ -33,7 +38,7 @@ package struct LabPlan: Sendable {
         }
         let named = Set(played.compactMap { $0.enhancement?.name })
         self.lab = lab
-        self.enhancements = enhancements.filter { named.contains($0.id) }
+        self.enhancements = enhancements.filter { named.contains($0.id) }.map { mode == .expert ? $0.withoutCode : $0 }
         self.mode = mode
         self.variables = variables
         setup = lab.setup.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) }
@@ -52,6 +57,20 @@ package struct LabPlan: Sendable {
 struct SetupBlock: Sendable, Hashable {
     let source: String
     let line: Int
+}
+
+extension Enhancement {
+    /// Examples and fill-in exercises often contain lines of a step's solution.
+    fileprivate var withoutCode: Enhancement {
+        var enhancement = self
+        enhancement.nodes.removeAll { node in
+            switch node {
+            case .code, .shell, .given, .fill: true
+            case .prose, .quiz, .check, .goal, .view: false
+            }
+        }
+        return enhancement
+    }
 }
 
 extension Substitution {

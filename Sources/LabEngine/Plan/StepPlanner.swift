@@ -115,7 +115,7 @@ struct StepPlanner {
 
     private func ordered(_ options: [QuizBlock.Option]) -> [QuizBlock.Option] {
         guard let optionSeed else { return options }
-        return OptionDraw.order(options, seed: optionSeed, step: number, quiz: quizzes)
+        return OptionDraw.order(options, seed: optionSeed, step: number, quiz: quizzes, isRotated: mode == .demo)
     }
 
     /// In demo mode a file's blanks are filled as the file's turn comes, so that their values can come from the sandbox.

@@ -3,16 +3,23 @@ package import SimKernel
 
 /// Draws the values of a lab's variables from a learner's seed.
 package enum VariableDraw {
+    private static let maxRedraws = 64
+
     /// One value per declaration, in file order; equal seeds give equal values.
+    ///
+    /// `avoided` are the values of another draw. Each variable gets a different one, if it has any.
     package static func values(
-        _ declarations: [VariableDeclaration], from generator: inout Generator
+        _ declarations: [VariableDeclaration], from generator: inout Generator, avoiding avoided: [DrawnVariable] = []
     ) throws(SessionError) -> [DrawnVariable] {
         var drawn: [DrawnVariable] = []
         for declaration in declarations {
             let other = declaration.not.flatMap { name in drawn.first { $0.name == name }?.value }
-            guard let value = draw(declaration, other: other, from: &generator) else {
-                throw .noValue(variable: declaration.name)
+            let unwanted = avoided.first { $0.name == declaration.name }?.value
+            var value = draw(declaration, other: other, from: &generator)
+            for _ in 0..<maxRedraws where unwanted != nil && value == unwanted {
+                value = draw(declaration, other: other, from: &generator)
             }
+            guard let value else { throw .noValue(variable: declaration.name) }
             drawn.append(DrawnVariable(name: declaration.name, value: value))
         }
         return drawn

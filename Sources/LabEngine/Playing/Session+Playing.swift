@@ -1,9 +1,14 @@
+import LabFormat
+
 extension Session {
     /// The moves of the current step's first solution, for a demonstration.
     package var demonstration: [Move] { step.moves(step.solutions.first) }
 
-    /// The next input of a demonstration, which plays the moves of each step, checks it and goes on; nil at its end.
+    /// The next input of a demonstration, which plays the moves of each step, checks it and continues.
+    ///
+    /// Nil at its end, and in every other mode, where playing the solution would earn points.
     package var nextDemonstrated: Input? {
+        guard plan.mode == .demo else { return nil }
         let entering = stepNumber > 1 ? 1 : 0
         let played = journal.lines.count { $0.record.step == stepNumber } - entering
         if let input = demonstration.dropFirst(played).lazy.compactMap(input).first { return input }

@@ -35,7 +35,8 @@ extension Session {
         guard blank.place == .command, problem(in: blank.answer) == nil, let problem = problem(in: text) else {
             return nil
         }
-        return "\(problem) Write a string as \"\(text.trimmed.filter { $0 != "\"" })\" and a document as { name: value }."
+        return
+            "\(problem) Write a string as \"\(text.trimmed.filter { $0 != "\"" })\" and a document as { name: value }."
     }
 
     private func problem(in text: String) -> String? {

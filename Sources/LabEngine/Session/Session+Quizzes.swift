@@ -16,7 +16,9 @@ extension Session {
 
     private mutating func choose(_ text: String, of options: [QuizOption], in quiz: QuizPlan) -> [Effect] {
         guard let chosen = Answers.options(text, of: options.count) else {
-            return [.refused("\"\(text)\" is not a valid choice. The options are 1 to \(options.count).", .chooseOptions)]
+            return [
+                .refused("\"\(text)\" is not a valid choice. The options are 1 to \(options.count).", .chooseOptions)
+            ]
         }
         var why = chosen.map { options[$0 - 1] }.filter { !$0.right }.map(\.why)
         if why.isEmpty, chosen != quiz.rightOptions { why = ["At least one more option is correct."] }
@@ -103,10 +105,11 @@ extension Session {
         return trial
     }
 
-    /// The state that the step's first solution leads to from where the step began; nil if the step has none.
-    package var solvedState: SessionState? {
-        step.solutions.isEmpty ? nil : afterSolution(from: stepStart).state
-    }
+    /// Whether the learner may see `solvedState`. It would give away what the harder modes ask for.
+    package var offersSolvedState: Bool { !step.solutions.isEmpty && (plan.mode == .lab || plan.mode == .demo) }
+
+    /// The state that the step's first solution leads to from where the step began; nil unless it is offered.
+    package var solvedState: SessionState? { offersSolvedState ? afterSolution(from: stepStart).state : nil }
 
     func verdict(_ quiz: QuizPlan) -> Verdict {
         let record = records[current].quizzes[quiz.number - 1]

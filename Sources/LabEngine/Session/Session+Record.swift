@@ -45,7 +45,9 @@ extension Journal {
             return Refusal("This input is longer than \(Self.inputLimitBytes >> 10) KiB. Split it into smaller inputs.")
         }
         if bytes + Self.lineReserveBytes > limitBytes {
-            return Refusal("The journal of this attempt is full (\(limitBytes >> 20) MiB). You can still submit it.", remedy: .startOver)
+            return Refusal(
+                "The journal of this attempt is full (\(limitBytes >> 20) MiB). You can still submit it.",
+                remedy: .startOver)
         }
         return nil
     }
