@@ -1,12 +1,17 @@
 package import LabFormat
+import SimKernel
 
 /// A lab with the enhancements of its topic.
 package struct LabEdition: Sendable {
-    package var lab: Lab
+    package var lab: Lab {
+        _read { yield labBox.value }
+        _modify { yield &labBox.value }
+    }
+    private var labBox: CopyOnWrite<Lab>
     package var enhancements: [Enhancement]
 
     package init(lab: Lab, enhancements: [Enhancement]) {
-        self.lab = lab
+        labBox = CopyOnWrite(lab)
         self.enhancements = enhancements
     }
 

@@ -7,12 +7,21 @@ import SimKernel
 /// The sandbox, the shell's variables and the filled blanks are the `state`, which undo restores; points, tries and
 /// reveals are the `records`, which it does not. Equal lab, identity, mode and inputs give equal journals everywhere.
 package struct Session: Sendable {
-    package let plan: LabPlan
-    package let identity: SessionIdentity
-    package internal(set) var journal: Journal
-    package internal(set) var state: SessionState
+    package var plan: LabPlan { _read { yield planBox.value } }
+    package var identity: SessionIdentity { _read { yield identityBox.value } }
+    package internal(set) var journal: Journal {
+        _read { yield journalBox.value }
+        _modify { yield &journalBox.value }
+    }
+    package internal(set) var state: SessionState {
+        _read { yield stateBox.value }
+        _modify { yield &stateBox.value }
+    }
     /// The state at the start of the current step, after its set-up: what `start(() => x)` sees.
-    var stepStart: SessionState
+    var stepStart: SessionState {
+        _read { yield stepStartBox.value }
+        _modify { yield &stepStartBox.value }
+    }
     /// One per step, in order.
     var records: [StepRecord]
     /// Index of the current step.
@@ -21,6 +30,12 @@ package struct Session: Sendable {
     var undoHistory = UndoHistory()
     /// The present rules, except while a line of an earlier behaviour is replayed.
     var rules = InputRules()
+
+    private let planBox: CopyOnWrite<LabPlan>
+    private let identityBox: CopyOnWrite<SessionIdentity>
+    private var journalBox: CopyOnWrite<Journal>
+    private var stateBox: CopyOnWrite<SessionState>
+    private var stepStartBox: CopyOnWrite<SessionState>
 
     /// Creates the sandbox, runs the lab's set-up and enters the first step.
     package init(
@@ -37,11 +52,11 @@ package struct Session: Sendable {
         var generator = Generator(seed: identity.seed)
         let plan = try LabPlan(
             lab, enhancements: enhancements, mode: mode, generator: &generator, optionSeed: identity.optionSeed)
-        self.plan = plan
-        self.identity = identity
-        journal = Journal(header: header)
-        state = try SessionState(plan, seed: generator.next())
-        stepStart = state
+        planBox = CopyOnWrite(plan)
+        identityBox = CopyOnWrite(identity)
+        journalBox = CopyOnWrite(Journal(header: header))
+        stateBox = CopyOnWrite(try SessionState(plan, seed: generator.next()))
+        stepStartBox = stateBox
         records = plan.steps.map(StepRecord.init)
         try enter(0)
     }
@@ -50,16 +65,19 @@ package struct Session: Sendable {
     /// the end of that step. The step's invariants stay those of the earlier edition, so the next one must be entered.
     init(continuing earlier: Session, in edition: LabEdition) throws(SessionError) {
         let mode = earlier.plan.mode
-        identity = earlier.identity
+        let identity = earlier.identity
         var generator = Generator(seed: identity.seed)
-        plan = try LabPlan(
+        let plan = try LabPlan(
             edition.lab, enhancements: edition.enhancements, mode: mode, generator: &generator,
             optionSeed: identity.optionSeed)
-        journal = Journal(
+        var journal = Journal(
             header: JournalHeader(edition.lab, enhancements: edition.enhancements, identity: identity, mode: mode))
         for line in earlier.journal.lines { journal.append(line) }
-        state = earlier.state
-        stepStart = earlier.stepStart
+        planBox = CopyOnWrite(plan)
+        identityBox = earlier.identityBox
+        journalBox = CopyOnWrite(journal)
+        stateBox = earlier.stateBox
+        stepStartBox = earlier.stepStartBox
         current = earlier.current
         records = earlier.records.prefix(current + 1) + plan.steps.dropFirst(current + 1).map(StepRecord.init)
     }

@@ -40,11 +40,11 @@ extension SessionState {
         _ text: String, stepStart: SessionState, eachSecond: ((borrowing Sandbox) -> Void)?
     ) -> ShellResult {
         guard !invariants.isIdle else {
-            return shell.run(text, on: &sandboxBox.value, start: stepStart.sandbox, eachSecond: eachSecond)
+            return shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, eachSecond: eachSecond)
         }
         var invariants = invariants
         let checker = checker
-        let result = shell.run(text, on: &sandboxBox.value, start: stepStart.sandbox) { sandbox in
+        let result = shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox) { sandbox in
             eachSecond?(sandbox)
             let evaluator = CheckEvaluator(shell: checker, sandbox: copy sandbox, start: stepStart.sandbox)
             invariants.evaluate(evaluator.reasons)

@@ -16,8 +16,8 @@ extension SessionState {
             throw .sandbox(lab: plan.lab.id, message: error.message)
         }
         let constants = plan.variables.map { ($0.name, BSONValue.string($0.value)) }
-        checker = Shell(database: plan.lab.database, constants: constants)
-        shell = checker
+        checkerBox = CopyOnWrite(Shell(database: plan.lab.database, constants: constants))
+        shellBox = checkerBox
         try setUp(plan.setup, of: plan.lab.id)
     }
 
@@ -31,7 +31,7 @@ extension SessionState {
             // Questions and closing words may use it as well; what it does to the sandbox happens once.
             var copy = sandbox
             try Self.run(block, in: &checker, on: &copy, of: lab)
-            try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab)
+            try Self.run(block, in: &shellBox.value, on: &sandboxBox.value, of: lab)
         }
         invariants = InvariantMonitor(step.checks.filter { $0.kind == .keep })
     }

@@ -9,7 +9,8 @@ package struct SessionState: Sendable {
         _read { yield sandboxBox.value }
         _modify { yield &sandboxBox.value }
     }
-    package internal(set) var shell: Shell
+    var shellBox: CopyOnWrite<Shell>
+    package var shell: Shell { _read { yield shellBox.value } }
     /// The learner's texts for the step's open blanks, by number.
     package internal(set) var entered: [Int: String] = [:]
     /// Indices of the step's fill blocks whose file has been written.
@@ -17,7 +18,11 @@ package struct SessionState: Sendable {
     var invariants = InvariantMonitor([])
     /// The shell that runs checks; it has the lab's variables and database and what set-ups declare, but nothing of the
     /// learner's.
-    var checker: Shell
+    var checker: Shell {
+        _read { yield checkerBox.value }
+        _modify { yield &checkerBox.value }
+    }
+    var checkerBox: CopyOnWrite<Shell>
 
     package var now: Micros { sandbox.now }
     package var database: String { shell.database }
