@@ -118,7 +118,6 @@ extension CommandLineTests {
 
         @Test("Watching tests again when a file is written or replaced")
         func watching() throws {
-            guard FileManager.default.isExecutableFile(atPath: "/usr/bin/setsid") else { return }
             try withShardlab { shardlab in
                 let terminal = try Terminal(shardlab, "test", "sample/shop", "--watch")
                 let end = "Waiting until a file is saved."

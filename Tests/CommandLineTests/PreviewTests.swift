@@ -6,7 +6,6 @@ extension CommandLineTests {
     struct PreviewTests {
         @Test("The page follows the lab's file, also through mistakes, and shows what the test finds")
         func follows() throws {
-            guard FileManager.default.isExecutableFile(atPath: "/usr/bin/setsid") else { return }
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
             let terminal = try Terminal(shardlab, "preview", "sample/shop", "--port", "0")

@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import Testing
 
 /// A `shardlab run` at a terminal of its own, where keys make signals.
 final class Terminal: Sendable {
@@ -7,10 +8,13 @@ final class Terminal: Sendable {
     private let master: Int32
     private let shown = Mutex("")
 
+    private static let setsid = "/usr/bin/setsid"
     /// TIOCSPTLCK and TIOCGPTN, which are macros that Swift does not see.
     private static let (setLock, getNumber): (UInt, UInt) = (0x4004_5431, 0x8004_5430)
 
     init(_ shardlab: Shardlab, _ arguments: String..., columns: UInt16 = 80) throws {
+        try #require(
+            FileManager.default.isExecutableFile(atPath: Self.setsid), "Install util-linux: this test needs setsid.")
         master = Foundation.open("/dev/ptmx", O_RDWR | O_NOCTTY)
         var (unlocked, number): (Int32, UInt32) = (0, 0)
         guard master >= 0, ioctl(master, Self.setLock, &unlocked) == 0, ioctl(master, Self.getNumber, &number) == 0
@@ -21,7 +25,7 @@ final class Terminal: Sendable {
         let line = FileHandle(
             fileDescriptor: Foundation.open("/dev/pts/\(number)", O_RDWR | O_NOCTTY), closeOnDealloc: true)
         // A session of its own makes the terminal the controlling one.
-        process.executableURL = URL(filePath: "/usr/bin/setsid")
+        process.executableURL = URL(filePath: Self.setsid)
         process.arguments = ["--ctty", "--wait", Shardlab.binary.path] + arguments
         process.currentDirectoryURL = shardlab.folder
         process.environment = [
