@@ -39,7 +39,7 @@ static inline int shardlab_el_set_history(EditLine *editor, History *past) {
     return el_set(editor, EL_HIST, history, past);
 }
 
-static inline int shardlab_history_keep(History *past, int lines) {
+static inline int shardlab_history_set_size(History *past, int lines) {
     HistEvent event;
     return history(past, &event, H_SETSIZE, lines) < 0 ? -1 : history(past, &event, H_SETUNIQUE, 1);
 }
@@ -47,16 +47,6 @@ static inline int shardlab_history_keep(History *past, int lines) {
 static inline int shardlab_history_add(History *past, const char *line) {
     HistEvent event;
     return history(past, &event, H_ENTER, line);
-}
-
-static inline int shardlab_history_load(History *past, const char *path) {
-    HistEvent event;
-    return history(past, &event, H_LOAD, path);
-}
-
-static inline int shardlab_history_save(History *past, const char *path) {
-    HistEvent event;
-    return history(past, &event, H_SAVE, path);
 }
 
 /* The function reads one character: it returns 1, or 0 at the end of the input, or -1 after an error. */

@@ -64,7 +64,7 @@ package final class Attempt: Sendable {
     }
 
     /// Stores the line that follows `previous`. It is on disk when this returns.
-    package func keep(_ line: JournalLine, after previous: JournalLine?) throws(ProgressError) {
+    package func save(_ line: JournalLine, after previous: JournalLine?) throws(ProgressError) {
         try store.append(line, after: previous, to: saved)
     }
 

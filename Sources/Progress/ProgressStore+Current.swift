@@ -7,16 +7,20 @@ extension ProgressStore {
     /// The identity of the attempt that opening a lab continues, or with `again` of the one that it begins.
     ///
     /// An existing attempt keeps its course, and so its seed. The course of `requested` is recorded in new attempts.
+    /// Practice and graded work never share a seed. A demonstration gets the identity of the graded attempt, whose values
+    /// it avoids.
     package func identity(
         opening requested: SessionIdentity, mode: Mode, again: Bool = false
     ) throws(ProgressError) -> SessionIdentity {
-        let attempts = try attempts(like: requested, mode: mode)
-        var identity = requested
+        var identity = try separatedFromGradedWork(requested)
+        let attempts = try attempts(like: identity, mode: mode == .demo ? .lab : mode)
         identity.attempt = (attempts.map(\.attempt.header.number).max() ?? 0) + 1
-        guard let current = attempts.current(preferring: requested.course)?.attempt.header else { return identity }
+        guard let current = attempts.current(preferring: requested.course)?.attempt.header else {
+            return try separatedFromPractice(identity)
+        }
         if !again { identity.attempt = current.number }
         if !again || requested.course.isEmpty { identity.course = current.course }
-        return identity
+        return again ? try separatedFromPractice(identity) : identity
     }
 
     /// The learner's attempts on a lab in a mode, in any course, oldest first. Each practice seed has its own attempts.

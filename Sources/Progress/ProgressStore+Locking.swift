@@ -50,5 +50,6 @@ extension ProgressStore {
             return locks
         }
         for lock in locks { lock?.removeFile() }
+        removeHistory(of: id)
     }
 }

@@ -77,7 +77,7 @@ def blanks(world: World):
         person.open("/labs/shop/first")
         person.field("Blank 1").fill("milk")
         person.press("Play line 1")
-        expect('Write a text as "milk"' in person.status, f"Nothing says how to write a text: {person.status}")
+        expect('Write a string as "milk"' in person.status, f"Nothing says how to write a text: {person.status}")
         person.press("Show blank 1 (2 points)")
         expect(person.field("Blank 1").input_value() == '"tea"', "The revealed blank is not filled in.")
         person.press("Play line 1")

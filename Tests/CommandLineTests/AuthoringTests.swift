@@ -50,11 +50,11 @@ extension CommandLineTests {
                 #expect(run.output.contains("Nothing of this is kept or counts."))
                 #expect(run.output.contains("> db.items.insertMany([{ _id: 1 }, { _id: 2 }])"))
                 #expect(run.output.contains("[ ] An item"))
-                #expect(!run.output.contains("Hand it in"))
+                #expect(!run.output.contains("Submit it"))
                 #expect(!FileManager.default.fileExists(atPath: shardlab.folder.appending(path: "data").path))
                 #expect(
                     try shardlab("run", "sample/shop", "--step", "2").error
-                        == "shardlab: sample/shop has one step, and no step 2.\n")
+                        == "shardlab: There is no step 2: sample/shop has only 1 step.\n")
                 let graded = try shardlab("run", "sample/shop", input: script)
                 #expect(graded.output.contains("A wrong answer is played in practice only."))
             }

@@ -53,7 +53,7 @@ extension CommandLineTests {
             defer { shardlab.remove() }
             try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs"))
             #expect(try shardlab("list").output.contains("scale-out/overview"))
-            #expect(try shardlab("show", "scale-out").output.contains("Begin with: shardlab run --course scale-out"))
+            #expect(try shardlab("show", "scale-out").output.contains("Start with: shardlab run --course scale-out"))
             #expect(try shardlab("lint").status == 0)
             #expect(try shardlab("test", "scale-up/overview").status == 0)
             let played = ":solution run\n:check\n:next\n"

@@ -70,7 +70,7 @@ extension CommandLineTests {
                     refused.error.hasPrefix(
                         "shardlab: Your work on sample/shop was recorded by a shardlab with behaviour 0, and this one has behaviour "
                     ))
-                #expect(refused.error.hasSuffix("Nothing has changed yet. Add --replay to the call to go on.\n"))
+                #expect(refused.error.hasSuffix("Nothing has changed yet. Add --replay to continue.\n"))
             }
         }
 
@@ -119,10 +119,10 @@ extension CommandLineTests {
             running.type("what\n\(answer)\n" + (answer == "y" ? ":quit\n" : ""))
             let output = running.wait().output
             running.closeInput()
-            #expect(output.components(separatedBy: "Replay it and go on? [y/n]").count == 3)
+            #expect(output.components(separatedBy: "Replay it and continue? [y/n]").count == 3)
             #expect(output.contains("1 step passed stays passed with its points."))
             #expect(output.contains("Done: 4 of 4 points.") == (answer == "y"))
-            #expect(output.contains("Nothing has changed. The same call offers it again.") == (answer == "n"))
+            #expect(output.contains("Nothing was changed. Run the same command to be asked again.") == (answer == "n"))
             let next = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: ":quit\n")
             #expect(next.status == (answer == "y" ? 0 : 2))
         }

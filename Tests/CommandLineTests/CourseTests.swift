@@ -46,7 +46,7 @@ extension CommandLineTests {
             for part in [
                 "Two Shops (course shops)", "For: Shopkeepers.", "A shop becomes two.", "Take your time.",
                 "2. sample/second: The Second (5 min), after sample/shop", "Shops: https://example.org/shops",
-                "1. Why two?", "One was too small.", "Begin with: shardlab run --course shops",
+                "1. Why two?", "One was too small.", "Start with: shardlab run --course shops",
             ] { #expect(text.contains(part), "\(part)") }
         }
 
@@ -66,8 +66,9 @@ extension CommandLineTests {
             #expect(
                 rows == [
                     "The Second First? (course wholesale)", "lab sample/second", "Two Shops (course shops)",
-                    "lab sample/shop", "lab sample/second", "More labs", "lab sample/alone", "Modes of all labs: lab",
-                    "Begin with: shardlab run sample/second",
+                    "lab sample/shop", "lab sample/second", "More labs", "lab sample/alone",
+                    "All labs offer these modes: lab",
+                    "Start with: shardlab run sample/second",
                 ])
             let json = try shardlab("list", "--json").output
             #expect(json.matches(of: /"id" : "([^"]+)"/).map(\.1) == ["sample/alone", "sample/second", "sample/shop"])

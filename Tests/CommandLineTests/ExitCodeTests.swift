@@ -39,7 +39,7 @@ extension CommandLineTests {
                 ),
                 (
                     ["submit", "sample/shop", "--learner", "Ann O'Neil"],
-                    "shardlab: Ann O'Neil has no work on sample/shop. Begin with: shardlab run sample/shop --learner 'Ann O'\\''Neil'\n"
+                    "shardlab: Ann O'Neil has no work on sample/shop. Start with: shardlab run sample/shop --learner 'Ann O'\\''Neil'\n"
                 ),
                 (
                     ["learners", "forget", "eve"],
@@ -72,12 +72,12 @@ extension CommandLineTests {
                 list.output == """
                     lab sample/shop, title The Shop, minutes 5, difficulty beginner, points 4
 
-                    Modes of all labs: lab, demo. shardlab run --help explains the modes.
-                    Begin with: shardlab run sample/shop
+                    All labs offer these modes: lab, demo. See shardlab run --help for details on the modes.
+                    Start with: shardlab run sample/shop
 
                     """)
             #expect(try shardlab("lint").status == 0)
-            #expect(try shardlab("show", "sample/shop").output.hasSuffix("Begin with: shardlab run sample/shop\n"))
+            #expect(try shardlab("show", "sample/shop").output.hasSuffix("Start with: shardlab run sample/shop\n"))
             let test = try shardlab("test", "--seeds", "2", "--junit", "report.xml")
             #expect(test.output.hasSuffix(" at 2 seeds hold.\n"))
             #expect(test.status == 0)

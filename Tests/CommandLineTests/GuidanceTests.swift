@@ -92,9 +92,11 @@ extension CommandLineTests {
         func continuing() throws {
             try withShop { shardlab in
                 let first = try shardlab("run", "sample/shop", input: Self.firstSolved).output
-                #expect(first.contains("Step passed.\nThe shelf is no longer empty.\n:next continues.\n"), "\(first)")
+                #expect(
+                    first.contains("Step passed.\nThe shelf is no longer empty.\nType :next to continue.\n"), "\(first)"
+                )
                 let second = try shardlab("run", "sample/shop", input: ":next\n").output
-                #expect(second.contains("Resumed after step 1: 4 of 6 points. :next continues.\n"))
+                #expect(second.contains("Resumed after step 1: 4 of 6 points. Type :next to continue.\n"))
                 #expect(second.contains("\n:next continues   :help\n"), "\(second)")
                 #expect(second.contains("Step 2 of 2: Is it full? (2 points, about 5 min)"))
             }
@@ -111,7 +113,7 @@ extension CommandLineTests {
                     return running.wait().output
                 }
                 let end = """
-                    Hand it in with: shardlab submit sample/shop --learner ann
+                    Submit it with: shardlab submit sample/shop --learner ann
                     Next in the course shops: shardlab run sample/sales --learner ann
 
                     """
@@ -147,11 +149,11 @@ extension CommandLineTests {
                 try #require(parts.count == 8, "\(shown)")
                 #expect(parts[0] == "help stock outs\nStock-out: Nothing of tea is left.\n1/2 0:00:00 ")
                 #expect(parts[1].contains("addShard("))
-                #expect(parts[2].contains("Terms of this lab, for :help: Stock-out."))
+                #expect(parts[2].contains("Terms that :help explains: Stock-out."))
                 #expect(parts[2].contains("--mode demo plays the lab for you"))
-                #expect(parts[3].contains("There is no help on soup."))
+                #expect(parts[3].contains("No help found for soup."))
                 #expect(parts[4].contains("A shop.\n") && parts[4].contains("Stock-out: "))
-                #expect(parts[5].contains("Step 2 comes later. This is step 1."))
+                #expect(parts[5].contains("You have not reached step 2 yet. This is step 1."))
                 #expect(parts[6].contains("How much stock") && !parts[6].contains("right"), "\(parts[6])")
                 #expect(parts[6].contains("Answers: :text sample.stock answers"))
                 #expect(parts[7].contains("is right"))

@@ -76,7 +76,7 @@ extension CommandLineTests {
         func leaving(word: String) throws {
             let result = try output("\(word)\nnobody.reads.this\n")
             #expect(result.status == 0, "\(result.output)")
-            #expect(result.output.contains("Come back with: shardlab run sample/shop"))
+            #expect(result.output.contains("Resume with: shardlab run sample/shop"))
         }
 
         @Test("Every input has a record, so that a program knows when it is done")
@@ -101,7 +101,7 @@ extension CommandLineTests {
             #expect(result.status == 2)
             #expect(
                 result.error
-                    == "shardlab: Standard input is not UTF-8 in line 2. Write it as UTF-8; what came before is kept.\n"
+                    == "shardlab: Standard input is not valid UTF-8 on line 2. The lines before it were run.\n"
             )
         }
 
@@ -115,8 +115,8 @@ extension CommandLineTests {
             try shardlab.write("load('setup.js')\na + 2\n", to: "pipe")
             let result = running.wait()
             #expect(result.output.contains("\n42\n"), "\(result.output)")
-            #expect(result.output.contains("missing.js cannot be read."), "\(result.output)")
-            #expect(result.output.contains("setup.js ends here, at its first error."), "\(result.output)")
+            #expect(result.output.contains("Cannot read missing.js."), "\(result.output)")
+            #expect(result.output.contains("setup.js stopped at its first error."), "\(result.output)")
             #expect(result.status == 2)
         }
 

@@ -15,7 +15,7 @@ extension CommandLineTests {
             first.type("  Ada   Lovelace \r")
             try #require(first.shows("shop> "))
             first.type("db.items.insertOne({ _id: 1 })\r:check\r:quit\r")
-            #expect(first.shows("Hand it in with: shardlab submit sample/shop --learner 'Ada Lovelace'"))
+            #expect(first.shows("Submit it with: shardlab submit sample/shop --learner 'Ada Lovelace'"))
             #expect(first.status() == 0)
             let second = try Terminal(shardlab, "run", "sample/shop")
             #expect(second.shows("Done: 4 of 4 points."), "\(second.text)")

@@ -62,7 +62,7 @@ extension CommandLineTests {
             let running = try shardlab.start(["run", "sample/shop", "--script", "-"] + names)
             running.type("db.items.insertOne({ _id: 1 })\n")
             running.closeInput()
-            let call = try #require(running.wait().output.split(separator: "Come back with: ").last)
+            let call = try #require(running.wait().output.split(separator: "Resume with: ").last)
             let process = Process()
             process.executableURL = URL(filePath: "/bin/sh")
             process.arguments = ["-c", call.trimmingCharacters(in: .newlines) + " --script -"]

@@ -4,7 +4,6 @@ import Testing
 extension CommandLineTests {
     @Suite("At a terminal") struct TerminalTests {
         private func withTerminal(columns: UInt16 = 80, _ body: (Terminal) throws -> Void) throws {
-            guard FileManager.default.isExecutableFile(atPath: "/usr/bin/setsid") else { return }
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
             let terminal = try Terminal(shardlab, "run", "sample/shop", "--learner", "ann", columns: columns)
@@ -14,7 +13,7 @@ extension CommandLineTests {
             #expect(terminal.shows("^C"))
             terminal.type("exit\r")
             #expect(terminal.status() == 0)
-            #expect(terminal.shows("Come back with: shardlab run sample/shop"))
+            #expect(terminal.shows("Resume with: shardlab run sample/shop"))
         }
 
         @Test("An input of several lines comes back from history with its line ends")
@@ -37,13 +36,56 @@ extension CommandLineTests {
             }
         }
 
+        @Test("A pasted tab is text, and a typed one completes")
+        func tabs() throws {
+            try withTerminal { terminal in
+                terminal.type("const\tword = JSON.stringify('al\tx'); word\r")
+                #expect(terminal.shows("\n\"al\\tx\"\n"), "\(terminal.text)")
+                terminal.type("\u{1B}[200~JSON.stringify('al\t\u{1B}[201~')\r")
+                #expect(terminal.shows("\n\"al\\t\"\n"), "\(terminal.text)")
+                terminal.type("db.items.countDoc\t")
+                #expect(terminal.shows("db.items.countDocuments"), "\(terminal.text)")
+            }
+        }
+
+        @Test("Ctrl moves and deletes by words, and unbound keys type nothing")
+        func keys() throws {
+            try withTerminal { terminal in
+                let (left, right, delete, pageUp) = ("\u{1B}[1;5D", "\u{1B}[1;5C", "\u{1B}[3;5~", "\u{1B}[5~")
+                terminal.type("'one.twö.three'\(left)\(left)<\(right)>\(delete)\(pageUp)\r")
+                #expect(terminal.shows("\none.<twö>\n"), "\(terminal.text)")
+            }
+        }
+
+        @Test("History belongs to one learner, and is deleted with the learner")
+        func privateHistory() throws {
+            let shardlab = try Shardlab()
+            defer { shardlab.remove() }
+            func screen(of learner: String, typing keys: String) throws -> String {
+                let terminal = try Terminal(shardlab, "run", "sample/shop", "--learner", learner)
+                try #require(terminal.shows("shop> "))
+                terminal.type("\(keys)\r\u{4}")
+                try #require(terminal.shows("You are in step 1"), "\(terminal.text)")
+                #expect(terminal.status() == 0)
+                return terminal.text
+            }
+            let up = "\u{1B}[A"
+            _ = try screen(of: "Ada", typing: "'secret'")
+            #expect(try screen(of: "Ada", typing: up).contains("secret"))
+            #expect(try !screen(of: "Bo", typing: up).contains("secret"))
+            try shardlab.write("_HiStOrY_V2_\n'secret'\n", to: "data/shardlab/history")
+            #expect(try shardlab("learners", "forget", "Ada").status == 0)
+            #expect(!FileManager.default.fileExists(atPath: shardlab.folder.path + "/data/shardlab/history"))
+            #expect(try !screen(of: "Ada", typing: up).contains("secret"))
+        }
+
         @Test("An open input says how to drop it, and does not swallow :quit")
         func open() throws {
             try withTerminal { terminal in
                 terminal.type("[40 + 2,\r")
                 #expect(terminal.shows("... "))
                 terminal.type(":quit\r")
-                #expect(terminal.shows("The input is still open. Ctrl-C drops it."))
+                #expect(terminal.shows("The input is incomplete. Press Ctrl-C to discard it."))
                 terminal.type("1]\r")
                 #expect(terminal.shows("[ 42, 1 ]"), "\(terminal.text)")
             }
@@ -55,7 +97,7 @@ extension CommandLineTests {
                 terminal.type("db.items.insertOne({ _id: 1 }); for (;;) db.items.countDocuments()\r")
                 #expect(terminal.shows("working, "))
                 terminal.type("\u{3}")
-                #expect(terminal.shows("Stopped. This input has changed nothing."), "\(terminal.text)")
+                #expect(terminal.shows("Interrupted. Nothing was changed."), "\(terminal.text)")
                 terminal.type("db.items.countDocuments() + 40\r")
                 #expect(terminal.shows("\n40\n"), "\(terminal.text)")
             }
@@ -76,7 +118,7 @@ extension CommandLineTests {
         func narrow() throws {
             try withTerminal(columns: 30) { terminal in
                 terminal.type(":help\rhelp(\"sh.addShard\")\rdb.nobody.findAnything()\r:nonsense\r")
-                #expect(terminal.shows("There is no \":nonsense\""))
+                #expect(terminal.shows("Unknown command \":nonsense\""))
                 let rows = terminal.text.split(separator: "\n").filter {
                     !$0.contains("> ") && !$0.contains("shardlab ")
                 }

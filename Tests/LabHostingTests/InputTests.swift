@@ -186,7 +186,7 @@ struct InputTests {
             try await attempt.run(String(repeating: "1", count: 70_000), after: 0)
             Issue.record("It was taken.")
         } catch {
-            #expect(error.text == "This input is longer than 64 KiB. Give it in parts.")
+            #expect(error.text == "This input is longer than 64 KiB. Split it into smaller inputs.")
         }
         #expect(try await attempt.view().live.exchanges.isEmpty)
     }

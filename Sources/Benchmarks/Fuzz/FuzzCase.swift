@@ -140,7 +140,7 @@ struct FuzzCase {
                 store: try ProgressStore(folder: folder), clock: 1)
         }
         do {
-            var kept = KeptSession(try open())
+            var kept = PersistedSession(try open())
             for _ in 0..<10 { _ = try kept.handle(.hint) }
         }
         let file = folder.appending(path: ProgressStore.fileName)
@@ -158,7 +158,7 @@ struct FuzzCase {
         _ = try? ProgressStore(folder: folder).learners()
         _ = try? ProgressStore(folder: folder).summaries()
         _ = try? ProgressStore(folder: folder).export(learner: "me")
-        if var kept = (try? open()).map({ KeptSession($0) }) { _ = try? kept.handle(.hint) }
+        if var kept = (try? open()).map({ PersistedSession($0) }) { _ = try? kept.handle(.hint) }
         return (changes.joined(separator: ", "), nil)
     }
 }

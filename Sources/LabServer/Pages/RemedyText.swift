@@ -14,7 +14,8 @@ extension Remedy {
         case .next: "Press Next to continue."
         case .startOver: "To continue, start a new attempt."
         case .showSolution: "You can show the solution, which halves the step's points."
-        case .answer(let question, let isOnly): isOnly ? "Answer the question first." : "Answer question \(question) first."
+        case .answer(let question, let isOnly):
+            isOnly ? "Answer the question first." : "Answer question \(question) first."
         case .fill: "Fill it in first."
         case .undo: "Press Undo once for each input."
         case .quit, .rereadStep, .chooseOptions: nil

@@ -37,6 +37,12 @@ final class ArrivingBytes {
         return Array(bytes[position...])
     }
 
+    /// Whether a byte has arrived, or arrives in time.
+    func hasByte(withinMs timeout: Int32) -> Bool {
+        var source = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
+        return position < bytes.count || poll(&source, 1, timeout) > 0
+    }
+
     /// What has arrived and has not been read, after at most `ms` milliseconds.
     func arrived(within ms: Int32) -> ArraySlice<UInt8> {
         var source = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)

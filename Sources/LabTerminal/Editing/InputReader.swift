@@ -16,7 +16,7 @@ struct InputReader {
     private let source: any LineSource
 
     /// The most bytes of an input; beyond it, an open one no longer continues.
-    private static let mostBytes = 1 << 20
+    private static let maxBytes = 1 << 20
 
     init(_ source: any LineSource) {
         self.source = source
@@ -31,9 +31,9 @@ struct InputReader {
             case .interrupted: return .interrupted
             case .end: return input.isEmpty ? .end : .text(input.text, isAsTyped: !input.hadPrompt)
             case .text(let line):
-                if !input.isEmpty, try isLost(line, in: input) { continue }
+                if !input.isEmpty, try handlesExitAttempt(line, in: input) { continue }
                 input.append(line, isVariable: isVariable)
-                if input.text.utf8.count < Self.mostBytes,
+                if input.text.utf8.count < Self.maxBytes,
                     input.isOpen || (input.isCommand && source.upcoming() == .continuation)
                 {
                     continue
@@ -49,15 +49,15 @@ struct InputReader {
         if case .input(.runShown) = TypedLine(line) { true } else { false }
     }
 
-    /// Keeps an input for later runs.
+    /// Adds an input to the history.
     func remember(_ input: String) { source.remember(input) }
 
     /// Tells a learner who wants to leave an open input how; true if the line is not part of the input.
-    private func isLost(_ line: String, in input: TypedInput) throws -> Bool {
+    private func handlesExitAttempt(_ line: String, in input: TypedInput) throws -> Bool {
         guard source.isTyped, source.upcoming() == .nothing else { return false }
         let isWord = TypedLine.isWord(line)
         guard isWord || line.allSatisfy(\.isWhitespace) else { return false }
-        try Console.print("The input is still open. Ctrl-C drops it.")
+        try Console.print("The input is incomplete. Press Ctrl-C to discard it.")
         return isWord
     }
 

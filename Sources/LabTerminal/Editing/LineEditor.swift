@@ -1,6 +1,7 @@
 import CEditLine
 import Foundation
 import LabViews
+import Progress
 import SystemIO
 
 /// A learner's line, edited with libedit: arrows, history kept over runs, completion with Tab.
@@ -8,13 +9,15 @@ final class LineEditor: LineSource {
     /// Returns completions of a line's last word.
     typealias Completion = (String) -> [String]
 
-    private static let historyLines: Int32 = 2_000
+    /// The character that makes libedit apply `pendingEdit`: Ctrl-^, which has no other function.
+    private static let editTrigger: Unicode.Scalar = "\u{1E}"
 
     private let editor: OpaquePointer
-    private let past: OpaquePointer
-    /// Nil if typed lines are not kept.
-    private let historyPath: String?
-    private let bytes = ArrivingBytes(STDIN_FILENO)
+    private let recallList: OpaquePointer
+    /// Nil if typed lines are not saved.
+    private let history: CommandHistory?
+    private var keys = KeyReader(ArrivingBytes(STDIN_FILENO))
+    private var pendingEdit: LineEdit?
     private var prompt = strdup("")
     private var promptWidth = 0
     private var signals: SignalWatch?
@@ -24,41 +27,48 @@ final class LineEditor: LineSource {
     var isTyped: Bool { true }
 
     /// Nil if libedit does not support the terminal.
-    init?(historyPath: String?, surface: @escaping () -> Surface, complete: @escaping Completion) {
+    init?(
+        history: CommandHistory?, bracketedPaste: Bool, surface: @escaping () -> Surface, complete: @escaping Completion
+    ) {
         Self.useUTF8()
-        TypeAhead.hide()
-        guard let editor = shardlab_el_open("shardlab"), let past = history_init() else {
-            TypeAhead.show()
+        TerminalModes.apply(bracketedPaste: bracketedPaste)
+        guard let editor = shardlab_el_open("shardlab"), let recallList = history_init() else {
+            TerminalModes.restore()
             return nil
         }
         self.editor = editor
-        self.past = past
-        self.historyPath = historyPath
+        self.recallList = recallList
+        self.history = history
         self.surface = surface
         self.complete = complete
         _ = shardlab_el_set_data(editor, Unmanaged.passUnretained(self).toOpaque())
-        _ = shardlab_history_keep(past, Self.historyLines)
-        if let historyPath { _ = shardlab_history_load(past, historyPath) }
+        _ = shardlab_history_set_size(recallList, Int32(CommandHistory.maxEntries))
+        for entry in history?.load() ?? [] { _ = shardlab_history_add(recallList, entry) }
         configure()
     }
 
     deinit {
         el_end(editor)
-        history_end(past)
+        history_end(recallList)
         free(prompt)
-        TypeAhead.show()
+        TerminalModes.restore()
     }
 
     private func configure() {
         _ = shardlab_el_set_prompt(editor) { editor in LineEditor.owner(of: editor)?.prompt }
         _ = shardlab_el_set_emacs(editor)
-        _ = shardlab_el_set_history(editor, past)
+        _ = shardlab_el_set_history(editor, recallList)
         _ = shardlab_el_set_reader(editor) { editor, character in
             LineEditor.owner(of: editor)?.read(into: character) ?? 0
         }
         _ = shardlab_el_add(editor, "shardlab-complete", "Complete the word") { editor, _ in
             LineEditor.owner(of: editor)?.completeWord() ?? UInt8(CC_ERROR)
         }
+        _ = shardlab_el_add(editor, "shardlab-edit", "Apply the pending edit") { editor, _ in
+            guard let editor, let edit = LineEditor.owner(of: editor)?.pendingEdit.take() else { return UInt8(CC_NORM) }
+            return edit.apply(to: editor)
+        }
+        _ = shardlab_el_bind(editor, String(Self.editTrigger), "shardlab-edit")
         _ = shardlab_el_bind(editor, "\t", "shardlab-complete")
         _ = shardlab_el_bind(editor, "^R", "em-inc-search-prev")
     }
@@ -75,7 +85,7 @@ final class LineEditor: LineSource {
         guard let line = el_gets(editor, &count), count > 0 else {
             guard signals.wasInterrupted else { return .end }
             el_reset(editor)
-            bytes.drop()
+            keys.reset()
             try Console.write("^C\n")
             return .interrupted
         }
@@ -84,12 +94,12 @@ final class LineEditor: LineSource {
         return .text(text)
     }
 
-    func upcoming() -> UpcomingLine { UpcomingLine(bytes.arrived(within: UpcomingLine.pasteGapMs)) }
+    func upcoming() -> UpcomingLine { UpcomingLine(keys.bytes.arrived(within: UpcomingLine.pasteGapMs)) }
 
     /// An input of several lines is one entry with its line ends, so that it can be recalled as a whole.
     func remember(_ input: String) {
-        _ = shardlab_history_add(past, input)
-        if let historyPath { _ = shardlab_history_save(past, historyPath) }
+        _ = shardlab_history_add(recallList, input)
+        history?.append(input)
     }
 
     private func coloured(_ prompt: String) -> String {
@@ -131,36 +141,24 @@ final class LineEditor: LineSource {
 extension LineEditor {
     /// Returns 1 for a character, 0 at the end of the input, and -1 after Control-C.
     private func read(into character: UnsafeMutablePointer<wchar_t>?) -> Int32 {
-        var code: wchar_t = 0
-        var following = 0
-        repeat {
-            let byte: UInt8
-            switch nextByte() {
-            case .byte(let next): byte = next
-            case .interrupted: return -1
-            case .end: return 0
-            }
-            if following > 0 {
-                code = code << 6 | wchar_t(byte & 0x3F)
-                following -= 1
-            } else if byte < 0x80 {
-                code = wchar_t(byte)
-            } else {
-                // Leading ones tell the length; a lone following byte has one, and no character has more than four.
-                following = (~byte).leadingZeroBitCount - 1
-                code = (1...3).contains(following) ? wchar_t(byte & (0x3F >> following)) : 0xFFFD
-                if code == 0xFFFD { following = 0 }
-            }
-        } while following > 0
-        character?.pointee = code
+        let bytes = keys.bytes
+        switch keys.next({ nextByte(of: bytes) }) {
+        case .character(let code): character?.pointee = wchar_t(code)
+        case .edit(let edit):
+            pendingEdit = edit
+            character?.pointee = wchar_t(Self.editTrigger.value)
+        case .interrupted: return -1
+        case .end: return 0
+        }
         return 1
     }
 
-    private func nextByte() -> ArrivingBytes.Reading {
+    private func nextByte(of bytes: ArrivingBytes) -> ArrivingBytes.Reading {
         while true {
             let reading = bytes.next()
             guard reading == .interrupted, let signals, !signals.wasInterrupted else { return reading }
             if signals.takeResumed() {
+                TerminalModes.setBracketedPaste(true)
                 redraw(above: 0)
             } else if signals.takeResized() {
                 redraw(above: rowsAboveCursor)
@@ -168,7 +166,7 @@ extension LineEditor {
         }
     }
 
-    /// Draws prompt and line again in the present width, and edits on.
+    /// Draws prompt and line again at the current width.
     private func redraw(above rows: Int) {
         el_resize(editor)
         _ = shardlab_el_prepare(editor)

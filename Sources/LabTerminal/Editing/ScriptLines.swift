@@ -27,7 +27,7 @@ final class ScriptLines: LineSource {
     }
 
     /// `-` is standard input. A pipe, such as `<(...)`, is read as it arrives.
-    convenience init(path: String) throws(Problem) {
+    convenience init(path: String) throws(TerminalError) {
         if path == "-" {
             self.init()
             return
@@ -35,7 +35,7 @@ final class ScriptLines: LineSource {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0, let facts = FileFacts(descriptor: file), facts.kind != .folder else {
             if file >= 0 { close(file) }
-            throw Problem("\(path) cannot be read. Give a script's path, or - for standard input.")
+            throw TerminalError("Cannot read \(path). Pass the path of a script, or - for standard input.")
         }
         let bytes = ArrivingBytes(file)
         guard facts.kind == .file else {
@@ -45,7 +45,7 @@ final class ScriptLines: LineSource {
         }
         defer { close(file) }
         guard let text = String(validating: bytes.rest(), as: UTF8.self) else {
-            throw Problem("\(path) is not UTF-8. Save it as UTF-8.")
+            throw TerminalError("\(path) is not valid UTF-8.")
         }
         self.init(text: text)
     }
@@ -66,7 +66,7 @@ final class ScriptLines: LineSource {
             guard let line = try bytes.line() else { return nil }
             number += 1
             guard let text = String(validating: line, as: UTF8.self) else {
-                throw Problem("\(name) is not UTF-8 in line \(number). Write it as UTF-8; what came before is kept.")
+                throw TerminalError("\(name) is not valid UTF-8 on line \(number). The lines before it were run.")
             }
             return text
         }

@@ -25,6 +25,8 @@ enum UpcomingLine {
     }
 
     init(_ bytes: ArraySlice<UInt8>) {
-        self.init(String(decoding: bytes.prefix(4_096), as: UTF8.self).split { $0.isNewline })
+        let text = String(decoding: bytes.prefix(4_096), as: UTF8.self)
+        let unmarked = text.replacing("\u{1B}[200~", with: "").replacing("\u{1B}[201~", with: "")
+        self.init(unmarked.split { $0.isNewline })
     }
 }

@@ -54,7 +54,8 @@ struct EffectText {
         case .points(let points): plan.mode.counts ? [Self.sentence(points)] : []
         case .hint(let number, let count, let text, let cost): hint(number, count, text, cost)
         case .solution(let solutions): solutions.flatMap(solution)
-        case .filled(let blank, _, let file): ["Blank \(blank) is filled.\(file.map { " \($0) is in place." } ?? "")"]
+        case .filled(let blank, _, let file):
+            ["Blank \(blank) is filled.\(file.map { " \($0) has been saved." } ?? "")"]
         case .revealed(let blank, let answer, let cost):
             ["Blank \(blank): \(TerminalText.cleanLine(answer))\(Self.price(cost))"]
         case .answered(_, let right, let why): answered(right, why)
@@ -92,23 +93,23 @@ struct EffectText {
     private func answered(_ right: Bool?, _ why: [String]) -> [String] {
         let verdict =
             switch right {
-            case true?: surface.paint("Right.", .boldGreen)
-            case false?: surface.paint("Not right.", .boldRed)
-            case nil: "Noted: the next :check will show."
+            case true?: surface.paint("Correct.", .boldGreen)
+            case false?: surface.paint("Incorrect.", .boldRed)
+            case nil: "Prediction recorded. The next :check will grade it."
             }
         return [verdict] + why.flatMap { prose.lines($0) }
     }
 
     private func broken(_ title: String, _ reasons: [Reason]) -> [String] {
         let verdict = Verdict(.keep, title, .fails, points: 0, of: 0, reasons: reasons)
-        return [surface.paint("No longer kept:", .boldRed)] + VerdictText(surface: surface).lines([verdict])
-            + ["    :undo takes the last input back."]
+        return [surface.paint("This no longer holds:", .boldRed)] + VerdictText(surface: surface).lines([verdict])
+            + ["    Type :undo to revert the last input."]
     }
 
     private func passed(_ step: Int, _ words: [String]) -> [String] {
         let isLast = step == plan.steps.count || plan.mode == .demo
         return [surface.paint("Step passed.", .boldGreen)] + words.flatMap { prose.lines($0) }
-            + (isLast ? [] : [":next continues."])
+            + (isLast ? [] : ["Type :next to continue."])
     }
 
     private func finished(_ points: Int, _ of: Int) -> [String] {

@@ -5,7 +5,7 @@ import LabViews
 struct VerdictText {
     let surface: Surface
 
-    private static let widestTitle = 36
+    private static let maxTitleWidth = 36
 
     func lines(_ verdicts: [Verdict]) -> [String] {
         surface.isPlain ? spoken(verdicts) : drawn(verdicts)
@@ -14,7 +14,7 @@ struct VerdictText {
     private func drawn(_ verdicts: [Verdict]) -> [String] {
         let held = verdicts.filter(\.holds).map { surface.paint("[x]", .boldGreen) + " " + title($0) }
         let open = verdicts.filter { !$0.holds }
-        let width = min(open.map { TextWidth.of(title($0)) }.max() ?? 0, Self.widestTitle)
+        let width = min(open.map { TextWidth.of(title($0)) }.max() ?? 0, Self.maxTitleWidth)
         let first = held.isEmpty ? [] : GoalLine.flow(held, head: "", gap: "   ", surface)
         return first + open.flatMap { failed($0, titleWidth: width) }
     }
@@ -75,7 +75,7 @@ struct VerdictText {
     private func title(_ verdict: Verdict) -> String {
         let title = TerminalText.cleanLine(verdict.title)
         if verdict.part == .quiz {
-            return surface.isPlain ? "question: \(title)" : "question: \(title)".cutAtWord(to: Self.widestTitle)
+            return surface.isPlain ? "question: \(title)" : "question: \(title)".cutAtWord(to: Self.maxTitleWidth)
         }
         return verdict.part == .goal && verdict.of > 0 ? "\(title) (\(verdict.points) of \(verdict.of))" : title
     }

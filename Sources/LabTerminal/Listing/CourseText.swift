@@ -33,7 +33,7 @@ package struct CourseText {
             lines.append("  \(index + 1). \(entry.lab.name)\(about)\(needs)")
         }
         if !course.resources.isEmpty {
-            lines += ["", "To read:"]
+            lines += ["", "Further reading:"]
             lines += course.resources.flatMap { ["  \($0.title): \($0.url)", "    \($0.reason)"] }
         }
         if !course.questions.isEmpty {
@@ -42,7 +42,7 @@ package struct CourseText {
                 lines += ["  \(index + 1). \(question.ask)", "     \(question.answer)"]
             }
         }
-        return lines + ["", "Begin with: shardlab run --course \(course.id)"]
+        return lines + ["", "Start with: shardlab run --course \(course.id)"]
     }
 
     private var prose: [String] {

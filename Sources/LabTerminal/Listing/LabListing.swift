@@ -17,7 +17,7 @@ package struct LabListing {
 
     package func lines(on surface: Surface) -> [String] {
         let labs = sections.flatMap(\.labs)
-        guard let first = labs.first else { return ["There are no labs here."] }
+        guard let first = labs.first else { return ["No labs found."] }
         var rows = rows(labs, on: surface)[...]
         var lines = surface.isPlain ? [] : [surface.paint(rows.removeFirst(), .dim)]
         for (course, own) in sections {
@@ -25,9 +25,9 @@ package struct LabListing {
             lines += rows.prefix(own.count)
             rows = rows.dropFirst(own.count)
         }
-        let modes = hasOneSetOfModes ? "Modes of all labs: \(Self.modes(of: first)). " : ""
-        return lines + [""] + surface.sentence(modes + "shardlab run --help explains the modes.")
-            + ["Begin with: shardlab run \(first.id)"]
+        let modes = hasOneSetOfModes ? "All labs offer these modes: \(Self.modes(of: first)). " : ""
+        return lines + [""] + surface.sentence(modes + "See shardlab run --help for details on the modes.")
+            + ["Start with: shardlab run \(first.id)"]
     }
 
     private static func heading(_ course: Course?) -> String {

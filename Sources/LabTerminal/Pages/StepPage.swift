@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabShell
 import LabViews
+import Wording
 
 /// A step as the learner reads it: prose, numbered commands, files, questions, goals.
 struct StepPage {
@@ -27,7 +28,7 @@ struct StepPage {
 
     private var heading: [String] {
         let title = TerminalText.cleanLine(plan.replaced(step.title))
-        let points = step.points == 1 ? "1 point" : "\(step.points) points"
+        let points = counted(step.points, "point")
         let facts = step.points == 0 ? "reading" : points
         let length = step.minutes > 0 ? ", about \(step.minutes) min" : ""
         return surface.sentence(

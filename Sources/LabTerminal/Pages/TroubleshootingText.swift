@@ -19,7 +19,7 @@ struct TroubleshootingText {
         guard !texts.isEmpty else { return [] }
         let troubles = plan.enhancements.flatMap(\.troubleshooting)
         let met = troubles.first { trouble in texts.contains { $0.contains(Self.core(of: trouble)) } }
-        return met.map { [surface.paint("This is known:", .yellow)] + Self.lines($0, surface: surface) } ?? []
+        return met.map { [surface.paint("Troubleshooting:", .yellow)] + Self.lines($0, surface: surface) } ?? []
     }
 
     /// A symptom as it appears in an error, without a final full stop.

@@ -33,10 +33,10 @@ package struct AttemptOpening {
         } catch {
             guard case .offersReplay(let offer) = error else { throw problem(error) }
             guard canAsk else {
-                throw Problem("\(error.description) Add --replay to the call to go on.")
+                throw TerminalError("\(error.description) Add --replay to continue.")
             }
             guard try accepts(offer) else {
-                try Console.print("Nothing has changed. The same call offers it again.")
+                try Console.print("Nothing was changed. Run the same command to be asked again.")
                 return nil
             }
         }
@@ -47,20 +47,20 @@ package struct AttemptOpening {
         }
     }
 
-    private func problem(_ error: AttemptError) -> Problem {
-        Problem(error.description, kind: error.isInternalError ? .bug : .invalidInput)
+    private func problem(_ error: AttemptError) -> TerminalError {
+        TerminalError(error.description, kind: error.isInternalError ? .bug : .invalidInput)
     }
 
     private func open(replaying: Bool) throws(AttemptError) -> Attempt {
         try Attempt(
-            edition, texts: texts, identity: identity, mode: mode, store: store, clock: KeptSession.now(),
+            edition, texts: texts, identity: identity, mode: mode, store: store, clock: PersistedSession.now(),
             replaying: replaying)
     }
 
     private func accepts(_ offer: ReplayOffer) throws -> Bool {
         try Console.print(TerminalText.clean(offer.description))
         while true {
-            try Console.write("Replay it and go on? [y/n] ")
+            try Console.write("Replay it and continue? [y/n] ")
             switch readLine(strippingNewline: true)?.lowercased() {
             case "y", "yes": return true
             case "n", "no", nil: return false

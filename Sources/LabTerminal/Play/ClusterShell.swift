@@ -1,6 +1,5 @@
 package import LabEngine
 import LabFormat
-package import SystemIO
 
 /// A session without a lab: a cluster to try commands on.
 package enum ClusterShell {
@@ -13,7 +12,7 @@ package enum ClusterShell {
     ]
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.
-    package static func session(sandbox: String, seed: UInt64) throws(Problem) -> Session {
+    package static func session(sandbox: String, seed: UInt64) throws(TerminalError) -> Session {
         let text = """
             ---
             title: A cluster
@@ -32,14 +31,14 @@ package enum ClusterShell {
             """
         let parsed = parseLab(text: text, path: path)
         guard let lab = parsed.lab, parsed.isPlayable else {
-            throw Problem(parsed.diagnostics.first?.sentences ?? "There is no such cluster.")
+            throw TerminalError(parsed.diagnostics.first?.sentences ?? "Cannot create this cluster.")
         }
         do throws(SessionError) {
             return try Session(
                 lab, identity: SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed))
         } catch {
-            guard case .sandbox(_, let message) = error else { throw Problem(error.description) }
-            throw Problem(message)
+            guard case .sandbox(_, let message) = error else { throw TerminalError(error.description) }
+            throw TerminalError(message)
         }
     }
 
@@ -72,7 +71,9 @@ package struct ClusterDisplay: Display {
 
     package func welcome(_ session: Session) throws {
         try base.tell(
-            ["An empty cluster to try commands on. help shows them, :help what else there is. Nothing is kept."],
+            [
+                "This is an empty cluster. Type help for shell commands, or :help for session commands. Nothing is saved."
+            ],
             word: "welcome")
     }
 

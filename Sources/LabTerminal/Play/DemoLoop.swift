@@ -1,11 +1,11 @@
 import Foundation
 import LabEngine
 import LabViews
-package import SystemIO
+package import Progress
 
 /// Plays each step's first solution, checks it and continues, pausing before each command for the viewer.
 package struct DemoLoop {
-    private(set) var kept: KeptSession
+    private(set) var persisted: PersistedSession
     package let display: any Display
     /// Seconds before each command; none without a terminal.
     let pause: Double
@@ -13,38 +13,38 @@ package struct DemoLoop {
 
     private var outcome = ScriptOutcome()
 
-    package init(_ kept: KeptSession, display: any Display, pause: Double, showsProgress: Bool) {
-        self.kept = kept
+    package init(_ persisted: PersistedSession, display: any Display, pause: Double, showsProgress: Bool) {
+        self.persisted = persisted
         self.display = display
         self.pause = pause
         self.showsProgress = showsProgress
     }
 
-    package mutating func run() throws -> ExitStatus {
-        try display.welcome(kept.session)
+    package mutating func run() throws -> PlayResult {
+        try display.welcome(persisted.session)
         while true {
-            try display.page(kept.session, held: [])
-            for move in kept.session.demonstration {
-                if let input = kept.session.input(for: move) { try play(input) }
+            try display.page(persisted.session, held: [])
+            for move in persisted.session.demonstration {
+                if let input = persisted.session.input(for: move) { try play(input) }
             }
             try play(.check)
-            guard kept.session.hasPassed(step: kept.session.stepNumber) else { break }
-            let step = kept.session.stepNumber
-            if step == kept.session.plan.steps.count { break }
+            guard persisted.session.hasPassed(step: persisted.session.stepNumber) else { break }
+            let step = persisted.session.stepNumber
+            if step == persisted.session.plan.steps.count { break }
             try play(.next)
-            guard kept.session.stepNumber > step else { break }
+            guard persisted.session.stepNumber > step else { break }
         }
-        try display.farewell(kept.session)
-        return kept.session.isFinished ? .success : outcome.status == .success ? .failed : outcome.status
+        try display.farewell(persisted.session)
+        return persisted.session.isFinished ? .success : outcome.result == .success ? .failedCheck : outcome.result
     }
 
     private mutating func play(_ input: Input) throws {
-        let prompt = Prompt.text(kept.session)
-        try display.echo(input.line(isOnlyQuestion: kept.session.step.quizzes.count == 1), prompt: prompt)
+        let prompt = Prompt.text(persisted.session)
+        try display.echo(input.line(isOnlyQuestion: persisted.session.step.quizzes.count == 1), prompt: prompt)
         if pause > 0 { Thread.sleep(forTimeInterval: pause) }
-        let step = kept.session.stepNumber
-        let effects = try ProgressLine.during("working", isShown: showsProgress) { try kept.handle(input) }
+        let step = persisted.session.stepNumber
+        let effects = try persisted.handle(input, showsProgress: showsProgress)
         outcome.note(effects, step: step)
-        try display.show(effects, in: kept.session, promptWidth: TextWidth.of(prompt))
+        try display.show(effects, in: persisted.session, promptWidth: TextWidth.of(prompt))
     }
 }

@@ -10,7 +10,7 @@ struct JSONDisplay: Display {
         let text: String
     }
 
-    private struct Standing: Encodable {
+    private struct Summary: Encodable {
         let type: String
         let lab: String
         let mode: String
@@ -43,7 +43,7 @@ struct JSONDisplay: Display {
         let text: String
     }
 
-    func welcome(_ session: Session) throws { try print(Standing("welcome", session)) }
+    func welcome(_ session: Session) throws { try print(Summary("welcome", session)) }
 
     func page(_ session: Session, held: Set<String>) throws {
         let step = session.step
@@ -71,7 +71,7 @@ struct JSONDisplay: Display {
 
     func problem(_ message: String) throws { try print(Text(type: "problem", text: message)) }
 
-    func farewell(_ session: Session) throws { try print(Standing("end", session)) }
+    func farewell(_ session: Session) throws { try print(Summary("end", session)) }
 
     /// Control characters are escaped as JSON allows: safe for a terminal, unchanged for a parser.
     private func print(_ object: some Encodable) throws {

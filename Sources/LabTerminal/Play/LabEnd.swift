@@ -19,7 +19,7 @@ struct LabEnd {
     func lines(on surface: Surface) -> [String] {
         if call.step != nil { return [] }
         let isPractice = session.identity.isPractice
-        return (isPractice ? [] : surface.invitation(lead: "Hand it in with:", call.submission)) + next(on: surface)
+        return (isPractice ? [] : surface.invitation(lead: "Submit it with:", call.submission)) + next(on: surface)
     }
 
     /// The lab that follows in the course; after its last one, the first lab of the next course.
@@ -35,7 +35,7 @@ struct LabEnd {
         guard let following = later, let lab = following.labs.first else { return surface.sentence(end) }
         next.lab = lab.lab.name
         if next.course == course.id { next.course = following.id }
-        return surface.invitation(end, lead: "The course \(following.id) begins with:", next.text)
+        return surface.invitation(end, lead: "Start the course \(following.id) with:", next.text)
     }
 
     /// The course that the lab is played in, or else the first that has it; and the course after that.

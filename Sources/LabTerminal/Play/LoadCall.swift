@@ -2,8 +2,8 @@ import ShellSyntax
 
 /// `load("setup.js")`: the lines of a script become inputs, as if they were typed.
 enum LoadCall {
-    /// The most scripts that load each other.
-    static let deepest = 10
+    /// How deeply scripts may load each other.
+    static let maxDepth = 10
 
     /// The script's path, if the call stands alone; `load` is a namespace otherwise.
     static func path(in line: String) -> String? {

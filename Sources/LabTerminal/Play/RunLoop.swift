@@ -3,18 +3,19 @@ import LabFormat
 import LabLibrary
 import LabShell
 import LabViews
+import Progress
 import SimKernel
 import SystemIO
 
 /// The loop of a session at a terminal or in a script: reads a line, handles it, shows its effects.
 struct RunLoop {
-    private(set) var kept: KeptSession
+    private(set) var persisted: PersistedSession
     let library: LabSearchPath
     let display: any Display
     let reader: InputReader
     /// The terminal as it is now: its window may change.
     let surface: () -> Surface
-    /// A script's lines are shown with their output, and its outcome is the exit code.
+    /// A script's lines are shown with their output, and its failures decide the result.
     let isScript: Bool
     /// Whether a progress line may be drawn on the terminal.
     let showsProgress: Bool
@@ -28,12 +29,12 @@ struct RunLoop {
     private var outcome = ScriptOutcome()
 
     init(
-        _ kept: KeptSession, library: LabSearchPath, display: any Display, reader: InputReader,
+        _ persisted: PersistedSession, library: LabSearchPath, display: any Display, reader: InputReader,
         surface: @escaping () -> Surface,
         isScript: Bool,
         showsProgress: Bool, candidates: CompletionSource, notice: [String] = []
     ) {
-        self.kept = kept
+        self.persisted = persisted
         self.library = library
         self.display = display
         self.reader = reader
@@ -42,50 +43,50 @@ struct RunLoop {
         self.showsProgress = showsProgress
         self.candidates = candidates
         self.notice = notice
-        held = HeldParts.titles(in: kept.session)
+        held = HeldParts.titles(in: persisted.session)
     }
 
     /// Runs until the learner leaves or the script ends.
-    mutating func run() throws -> ExitStatus {
-        try display.welcome(kept.session)
+    mutating func run() throws -> PlayResult {
+        try display.welcome(persisted.session)
         if !notice.isEmpty { try display.tell(notice, word: "notice") }
-        try display.page(kept.session, held: held)
+        try display.page(persisted.session, held: held)
         while true {
-            let prompt = Prompt.text(kept.session)
-            candidates.session = kept.session
+            let prompt = Prompt.text(persisted.session)
+            candidates.session = persisted.session
             switch try next(from: reader, prompt: prompt) {
             case .interrupted: continue
-            case .end: return try leave(atEnd: true)
+            case .end: return try finish(atEnd: true)
             case .text(let line, let isAsTyped):
                 StopRequest.reset()
                 if isScript, !line.allSatisfy(\.isWhitespace) { try display.echo(line, prompt: prompt) }
-                guard try take(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil) else {
-                    return try leave(atEnd: false)
+                guard try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil) else {
+                    return try finish(atEnd: false)
                 }
             }
         }
     }
 
     private func next(from reader: InputReader, prompt: String) throws -> WholeInput {
-        let variables = kept.session.state.shell.variableNames
+        let variables = persisted.session.state.shell.variableNames
         return try reader.next(prompt: prompt, isVariable: variables.contains)
     }
 
-    private func leave(atEnd: Bool) throws -> ExitStatus {
+    private func finish(atEnd: Bool) throws -> PlayResult {
         if atEnd && !isScript { try display.tell([""], word: "end") }
-        try display.farewell(kept.session)
-        return isScript ? outcome.status : .success
+        try display.farewell(persisted.session)
+        return isScript ? outcome.result : .success
     }
 
     /// Handles a line; `promptWidth` is the width before it if it is the last on the screen. False when it asks to leave.
-    private mutating func take(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
-        let session = kept.session
+    private mutating func handle(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
+        let session = persisted.session
         let typed = TypedLine(line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz)
         switch typed {
         case .empty: break
         case _ where !session.hasLab && typed.needsLab:
             outcome.noteProblem()
-            try display.problem("That belongs to a lab, and this is only a cluster. Type :help.")
+            try display.problem("This command is only available in a lab. Type :help for a list.")
         case .problem(let message):
             outcome.noteProblem()
             try display.problem(message)
@@ -93,24 +94,24 @@ struct RunLoop {
         case .view("clear", _): if showsProgress { try Console.write("\u{1B}[H\u{1B}[2J") }
         case .view("text", ""): try display.page(session, held: held)
         case .view("wrong", let title): try play(wrongAnswer: title)
-        case .view(let word, let argument): try look(word, argument)
+        case .view(let word, let argument): try showView(word, argument)
         case .input(.command(let text)):
             if let path = LoadCall.path(in: text) { return try play(script: path, depth: depth) }
-            try act(.command(text), promptWidth: promptWidth)
-        case .input(let input): try act(input, promptWidth: promptWidth)
+            try perform(.command(text), promptWidth: promptWidth)
+        case .input(let input): try perform(input, promptWidth: promptWidth)
         }
         return true
     }
 
     /// Handles a script's inputs as if they were typed, up to the first that fails. False when one asks to leave.
     private mutating func play(script path: String, depth: Int) throws -> Bool {
-        guard depth < LoadCall.deepest else {
+        guard depth < LoadCall.maxDepth else {
             outcome.noteProblem()
-            try display.problem("More than \(LoadCall.deepest) scripts load each other. Does one load itself?")
+            try display.problem("Scripts are nested more than \(LoadCall.maxDepth) levels deep. Does one load itself?")
             return true
         }
         let reader: InputReader
-        do throws(Problem) {
+        do throws(TerminalError) {
             reader = InputReader(try ScriptLines(path: path))
         } catch {
             outcome.noteProblem()
@@ -118,14 +119,14 @@ struct RunLoop {
             return true
         }
         while true {
-            let prompt = Prompt.text(kept.session)
+            let prompt = Prompt.text(persisted.session)
             guard case .text(let line, _) = try next(from: reader, prompt: prompt) else { return true }
             if line.allSatisfy(\.isWhitespace) { continue }
             try display.echo(line, prompt: prompt)
             let failures = outcome.failures
-            guard try take(line, promptWidth: TextWidth.of(prompt), depth: depth + 1) else { return false }
+            guard try handle(line, promptWidth: TextWidth.of(prompt), depth: depth + 1) else { return false }
             if outcome.failures > failures {
-                try display.problem("\(path) ends here, at its first error.")
+                try display.problem("\(path) stopped at its first error.")
                 return true
             }
         }
@@ -133,29 +134,29 @@ struct RunLoop {
 
     /// Plays a wrong answer of the step as if it were typed, and checks it.
     private mutating func play(wrongAnswer title: String) throws {
-        switch WrongAnswer.moves(title, in: kept.session) {
+        switch WrongAnswer.moves(title, in: persisted.session) {
         case .failure(let problem):
             outcome.noteProblem()
             try display.problem(problem.message)
         case .success(let moves):
             for move in moves {
-                if let input = kept.session.input(for: move) { try echoed(input) }
+                if let input = persisted.session.input(for: move) { try echoed(input) }
             }
             try echoed(.check)
         }
     }
 
     private mutating func echoed(_ input: Input) throws {
-        let prompt = Prompt.text(kept.session)
-        try display.echo(input.line(isOnlyQuestion: kept.session.step.quizzes.count == 1), prompt: prompt)
-        try act(input, promptWidth: TextWidth.of(prompt))
+        let prompt = Prompt.text(persisted.session)
+        try display.echo(input.line(isOnlyQuestion: persisted.session.step.quizzes.count == 1), prompt: prompt)
+        try perform(input, promptWidth: TextWidth.of(prompt))
     }
 
-    private mutating func act(_ input: Input, promptWidth: Int?) throws {
-        let step = kept.session.stepNumber
-        let effects = try ProgressLine.during("working", isShown: showsProgress) { try kept.handle(input) }
+    private mutating func perform(_ input: Input, promptWidth: Int?) throws {
+        let step = persisted.session.stepNumber
+        let effects = try persisted.handle(input, showsProgress: showsProgress)
         outcome.note(effects, step: step)
-        try display.show(effects, in: kept.session, promptWidth: promptWidth)
+        try display.show(effects, in: persisted.session, promptWidth: promptWidth)
         if case .runShown = input {
             let command = effects.lazy.compactMap { if case .echo(let text) = $0 { text } else { nil } }.first
             reader.remember(command ?? input.line())
@@ -163,15 +164,15 @@ struct RunLoop {
         for effect in effects {
             if case .verdicts(let verdicts) = effect { held = HeldParts.titles(of: verdicts) }
         }
-        if kept.session.stepNumber != step {
+        if persisted.session.stepNumber != step {
             held = []
             try display.tell([""], word: "blank")
-            try display.page(kept.session, held: held)
+            try display.page(persisted.session, held: held)
         }
     }
 
-    private mutating func look(_ word: String, _ argument: String) throws {
-        let view = SessionView(session: kept.session, library: library, surface: surface())
+    private mutating func showView(_ word: String, _ argument: String) throws {
+        let view = SessionView(session: persisted.session, library: library, surface: surface())
         switch view.lines(word, argument) {
         case .success(let lines): try display.tell(lines, word: word)
         case .failure(let problem):

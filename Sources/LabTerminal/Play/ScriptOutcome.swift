@@ -1,7 +1,7 @@
 import LabEngine
 import SystemIO
 
-/// The result of a script's or a demonstration's inputs, for the exit code.
+/// The result of a script's or a demonstration's inputs.
 struct ScriptOutcome {
     /// Whether the last check of each step, by its number, found all true.
     private var checks: [Int: Bool] = [:]
@@ -25,8 +25,8 @@ struct ScriptOutcome {
         failures += 1
     }
 
-    var status: ExitStatus {
-        if checks.values.contains(false) { return .failed }
-        return failures > 0 ? .usageError : .success
+    var result: PlayResult {
+        if checks.values.contains(false) { return .failedCheck }
+        return failures > 0 ? .failedInput : .success
     }
 }

@@ -1,7 +1,7 @@
 import Foundation
 package import LabLibrary
 package import LabViews
-package import SystemIO
+package import Progress
 
 /// Plays a session with a learner at a terminal, or with the lines of a script.
 package struct SessionPlayer {
@@ -10,17 +10,14 @@ package struct SessionPlayer {
     package let script: String?
     let isJSON: Bool
     let isPlain: Bool
-    /// Where typed lines are kept for later sessions; nil if they are not.
-    let historyPath: String?
+    package let facts = TerminalFacts.now()
 
-    package init(library: LabSearchPath, script: String?, isJSON: Bool, isPlain: Bool, historyPath: String?) {
+    package init(library: LabSearchPath, script: String?, isJSON: Bool, isPlain: Bool) {
         self.library = library
         self.script = script
         self.isJSON = isJSON
         self.isPlain = isPlain
-        self.historyPath = historyPath
     }
-    package let facts = TerminalFacts.now()
 
     /// Whether somebody types at a terminal.
     package var isTyped: Bool { script == nil && facts.isInputTerminal && facts.isOutputTerminal && !isJSON }
@@ -35,14 +32,15 @@ package struct SessionPlayer {
         isJSON ? JSONDisplay() : TextDisplay(currentSurface: surface, call: call, library: library)
     }
 
-    /// - Parameter comeBack: the call that continues the session, for a learner who stops the program.
+    /// - Parameter resumeCommand: the command that resumes the session, for a learner who stops the program.
     package func play(
-        _ session: KeptSession, _ display: any Display, comeBack: String, notice: [String] = []
-    ) throws -> ExitStatus {
-        if isTyped { StopSignal.watch(comeBack: comeBack) }
+        _ session: PersistedSession, _ display: any Display, resumeCommand: String, notice: [String] = [],
+        history: CommandHistory? = nil
+    ) throws -> PlayResult {
+        if isTyped { StopSignal.watch(resumeCommand: resumeCommand) }
         let candidates = CompletionSource()
         let source: any LineSource =
-            isTyped ? editor(candidates) : try script.map(ScriptLines.init(path:)) ?? ScriptLines()
+            isTyped ? editor(candidates, history) : try script.map(ScriptLines.init(path:)) ?? ScriptLines()
         var loop = RunLoop(
             session, library: library, display: display, reader: InputReader(source), surface: surface,
             isScript: !isTyped,
@@ -50,8 +48,9 @@ package struct SessionPlayer {
         return try loop.run()
     }
 
-    private func editor(_ candidates: CompletionSource) -> any LineSource {
+    private func editor(_ candidates: CompletionSource, _ history: CommandHistory?) -> any LineSource {
         if isPlain { return PlainPrompt() }
-        return LineEditor(historyPath: historyPath, surface: surface, complete: candidates.words) ?? PlainPrompt()
+        return LineEditor(history: history, bracketedPaste: showsProgress, surface: surface, complete: candidates.words)
+            ?? PlainPrompt()
     }
 }

@@ -3,18 +3,18 @@ import LabShell
 import Synchronization
 
 /// Control-C while no line is read: the first stops the running command, the next one ends the program and says how to
-/// come back.
+/// resume.
 enum StopSignal {
     /// The address of the text that the signal handler writes: it may not allocate.
     private static let farewell = Atomic<Int>(0)
 
     /// Once in a process.
-    static func watch(comeBack: String) {
-        let text = strdup("\nThe running command is not kept. Come back with: \(comeBack)\n")
+    static func watch(resumeCommand: String) {
+        let text = strdup("\nThe running command was not saved. Resume with: \(resumeCommand)\n")
         farewell.store(Int(bitPattern: text), ordering: .relaxed)
         signal(SIGINT) { number in
             if StopRequest.make() { return }
-            TypeAhead.show()
+            TerminalModes.restore()
             if let text = UnsafePointer<CChar>(bitPattern: StopSignal.farewell.load(ordering: .relaxed)) {
                 _ = write(STDERR_FILENO, text, strlen(text))
             }

@@ -17,10 +17,10 @@ struct TextDisplay: Display {
 
     func welcome(_ session: Session) throws {
         let title = TerminalText.cleanLine(session.plan.replaced(session.plan.lab.title))
-        let standing = call.step == nil ? Self.standing(session) : "Practice: it is not graded."
-        try print(surface.sentence(surface.paintWords(title, .boldCyan)) + surface.sentence(standing))
+        let summary = call.step == nil ? Self.summary(session) : "Practice (not graded)."
+        try print(surface.sentence(surface.paintWords(title, .boldCyan)) + surface.sentence(summary))
         if session.isFinished, session.plan.mode.counts, !session.identity.isPractice {
-            let again = surface.invitation("To begin the lab again, with other values:", "\(call.text) --again")
+            let again = surface.invitation("To start over with different values:", "\(call.text) --again")
             try print(LabEnd(session: session, library: library, call: call).lines(on: surface) + again)
         }
         if session.journal.lines.isEmpty {
@@ -29,11 +29,11 @@ struct TextDisplay: Display {
         }
     }
 
-    static func standing(_ session: Session) -> String {
-        let steps = session.plan.steps.count == 1 ? "1 step" : "\(session.plan.steps.count) steps"
-        guard session.plan.mode.counts else { return "A demonstration of \(steps): it is not graded." }
+    static func summary(_ session: Session) -> String {
+        let steps = counted(session.plan.steps.count, "step")
+        guard session.plan.mode.counts else { return "Demonstration of \(steps) (not graded)." }
         let mode = session.plan.mode == .lab ? "" : "In \(session.plan.mode.rawValue) mode. "
-        let practice = session.identity.isPractice ? "Practice with a chosen seed: it is not graded. " : ""
+        let practice = session.identity.isPractice ? "Practice with a chosen seed (not graded). " : ""
         let points = "\(session.points) of \(counted(session.plan.points, "point"))."
         if session.isFinished { return mode + practice + "Done: \(points)" }
         if session.journal.lines.isEmpty {
@@ -41,7 +41,7 @@ struct TextDisplay: Display {
                 + "\(steps), \(counted(session.plan.points, "point")), about \(session.plan.lab.minutes) min."
         }
         if session.passedSteps == 0 { return mode + practice + "Resumed in step \(session.stepNumber): \(points)" }
-        let next = session.hasPassed(step: session.stepNumber) ? " :next continues." : ""
+        let next = session.hasPassed(step: session.stepNumber) ? " Type :next to continue." : ""
         return mode + practice + "Resumed after step \(session.passedSteps): \(points)\(next)"
     }
 
@@ -78,27 +78,28 @@ struct TextDisplay: Display {
     }
 
     func farewell(_ session: Session) throws {
-        if call.step != nil { return try print(["This was practice: nothing of it is kept."]) }
+        if call.step != nil { return try print(["This was practice, so nothing was saved."]) }
         let points = "\(session.points) of \(counted(session.plan.points, "point"))"
         guard session.plan.mode.counts else {
             let end =
                 session.isFinished
-                ? "The demonstration is over: all its checks held."
-                : "The demonstration ends here: a check does not hold."
-            return try print(surface.invitation(end, lead: "Play it yourself:", "shardlab run \(session.plan.lab.id)"))
+                ? "The demonstration has finished. All checks passed."
+                : "The demonstration stopped because a check failed."
+            return try print(surface.invitation(end, lead: "Try it yourself:", "shardlab run \(session.plan.lab.id)"))
         }
         if session.isFinished {
             let end = LabEnd(session: session, library: library, call: call)
             if !end.isNew { try print(end.lines(on: surface)) }
-            try print(surface.invitation("Done with \(points).", lead: "Look back with:", call.text))
+            try print(surface.invitation("Done with \(points).", lead: "Review it with:", call.text))
         } else {
             if session.isDoneUnchecked {
                 try print(
                     surface.sentence(
-                        "Step \(session.stepNumber) is done but not checked, so it does not count yet. Type :check."))
+                        "Step \(session.stepNumber) is complete but has not been checked. Resume and type :check to get its points."
+                    ))
             }
             let place = "You are in step \(session.stepNumber) of \(session.plan.steps.count), \(points)."
-            try print(surface.invitation(place, lead: "Come back with:", call.text))
+            try print(surface.invitation(place, lead: "Resume with:", call.text))
         }
     }
 

@@ -1,33 +1,44 @@
 package import LabEngine
 package import LabFormat
-package import SystemIO
+package import Progress
 
-/// A session of which nothing is stored: a demonstration, or practice that begins at a later step.
+/// A session that is not stored: a demonstration, or practice that begins at a later step.
 package enum UnstoredSession {
+    /// The identity of practice from a step, whose solutions are free and so must not fit graded work.
+    ///
+    /// `shardlab test` tells authors to reproduce a failure with `--learner NAME --step N`. So a learner who is named
+    /// explicitly and is unknown to the store keeps the values of that name.
+    package static func practice(
+        _ identity: SessionIdentity, isNamed: Bool, in store: ProgressStore
+    ) throws(ProgressError) -> SessionIdentity {
+        var practice = identity
+        practice.practiceSeed = identity.seed
+        let isKnown = try store.learners().contains { $0.id == identity.learner }
+        if identity.isPractice { return try store.separatedFromGradedWork(identity) }
+        return isNamed && !isKnown ? practice : identity.unrelatedPractice
+    }
+
     package static func opened(
         _ edition: LabEdition, _ identity: SessionIdentity, mode: Mode, step: Int?
-    ) throws(Problem) -> KeptSession {
-        var identity = identity
-        // Practice with the learner's own values.
-        if step != nil { identity.practiceSeed = identity.seed }
+    ) throws(TerminalError) -> PersistedSession {
         do throws(SessionError) {
             var session = try Session(
                 edition.lab, enhancements: edition.enhancements, identity: identity, mode: mode)
-            guard let step else { return KeptSession(session) }
+            guard let step else { return PersistedSession(session) }
             let count = session.plan.steps.count
             guard (1...count).contains(step) else {
                 throw SessionError.noStep(lab: edition.lab.id, step: step, of: count)
             }
             try session.solveSteps(before: step)
-            return KeptSession(session)
+            return PersistedSession(session)
         } catch {
-            throw Problem(error.description)
+            throw TerminalError(error.description)
         }
     }
 
-    /// What a learner should know who begins at a later step.
+    /// Shown before practice that starts at a chosen step.
     package static func notice(step: Int) -> [String] {
         let solved = step == 1 ? "" : step == 2 ? "Step 1 is solved. " : "Steps 1 to \(step - 1) are solved. "
-        return ["You practise from step \(step) on. \(solved)Nothing of this is kept or counts."]
+        return ["Practice starts at step \(step). \(solved)Nothing is saved or graded."]
     }
 }

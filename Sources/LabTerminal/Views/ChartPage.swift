@@ -11,21 +11,21 @@ struct ChartPage {
     private var charts: SandboxCharts { SandboxCharts(session.state.sandbox) }
 
     /// Without a name, lists the charts of the lab so far; with `table` after the name, shows the values.
-    func lines(_ argument: String) -> Result<[String], Problem> {
+    func lines(_ argument: String) -> Result<[String], TerminalError> {
         guard !argument.isEmpty else { return .success(listing()) }
         if argument == "all", data(named: argument) == nil { return .success(charts.metrics.map { "  \($0)" }) }
         let isTable = argument.hasSuffix(" table")
         let name = isTable ? String(argument.dropLast(" table".count)) : argument
         guard let data = data(named: name) else {
-            return .failure(Problem("There is no chart \"\(name)\". :chart lists them."))
+            return .failure(TerminalError("There is no chart \"\(name)\". Type :chart for a list."))
         }
         if data.isEmpty || !isTable { return .success(ChartText.lines(data, on: surface, height: 12)) }
         return .success([surface.paint(data.title, .bold)] + ChartText.table(data, on: surface))
     }
 
-    func drawing(_ name: String) -> Result<String, Problem> {
+    func drawing(_ name: String) -> Result<String, TerminalError> {
         guard let data = data(named: name) else {
-            return .failure(Problem("There is no chart \"\(name)\". :chart lists them."))
+            return .failure(TerminalError("There is no chart \"\(name)\". Type :chart for a list."))
         }
         return .success(ChartSVG.document(data))
     }
@@ -35,14 +35,14 @@ struct ChartPage {
         let metrics = charts.metrics
         let groups = [
             ("Charts of the lab:", session.chartBlocks.map { session.plan.replaced($0.title) }),
-            ("Yours:", charts.built),
+            ("Your charts:", charts.built),
             ("Metrics that have changed:", metrics.filter { charts.metric($0, title: $0).hasChanged }),
         ]
         let lists = groups.filter { !$0.1.isEmpty }.flatMap { title, names in
             [surface.paint(title, .bold)] + names.map { "  \(TerminalText.cleanLine($0))" }
         }
         return (lists.isEmpty ? ["Nothing has changed yet."] : lists)
-            + surface.sentence(":chart NAME shows one. :chart all lists all \(metrics.count) metrics.")
+            + surface.sentence("Type :chart NAME to show one, or :chart all to list all \(metrics.count) metrics.")
     }
 
     private func data(named name: String) -> ChartData? {

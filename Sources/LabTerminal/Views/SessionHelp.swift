@@ -8,25 +8,25 @@ struct SessionHelp {
     let surface: Surface
 
     private static let words: [(call: String, what: String)] = [
-        (":1", "run the first shown command; :2 the second ..."),
-        (":check", "see what holds; the step passes when all of it does"),
-        (":next", "enter the next step, once this one has passed"),
-        (":hint", "the next hint, at a cost"),
-        (":fill N VALUE", "put a text into blank N"),
-        (":reveal N", "fill in the answer of blank N, at a cost"),
-        (":answer N", "answer the question; :answer 2 1,3 where there are several"),
-        (":solution", "see a solution: it halves the step's points; :solution run also does it"),
-        (":undo [N]", "take the last changes back: data and time, not points"),
-        (":text [NAME]", "read the step again; :text 1 step 1, :text intro the introduction, or what NAME says more"),
-        (":status", "points, steps, time"),
-        (":chart NAME", "a chart; :chart NAME table shows its figures; :chart lists them"),
-        (":topology", "the cluster: shards, ranges, moves"),
-        (":replication", "the replica sets: members, states, who lags"),
-        (":timeline [SPAN]", "elections, faults and migrations; :timeline 10m shows the last ten minutes"),
-        (":explain READ", "the plan of a read such as db.items.find({ _id: 1 })"),
-        (":svg FILE VIEW", "write a view into a file: :svg week.svg timeline 1h"),
-        (":help [NAME]", "this, or help on a term such as shard key, or a name of the shell such as load.start"),
-        (":quit", "leave, as exit does; everything is kept"),
+        (":1", "run the step's first command (:2 the second, and so on)"),
+        (":check", "run the checks; the step passes when all of them do"),
+        (":next", "go to the next step once this one has passed"),
+        (":hint", "show the next hint (costs points)"),
+        (":fill N VALUE", "fill in blank N"),
+        (":reveal N", "fill in the answer to blank N (costs points)"),
+        (":answer N", "answer the question; :answer 2 1,3 picks options 1 and 3 of question 2"),
+        (":solution", "show a solution (halves the step's points); :solution run also runs it"),
+        (":undo [N]", "undo the last N changes to data and time; points are not restored"),
+        (":text [NAME]", "show this step again, or step 1, intro or the further reading NAME"),
+        (":status", "show points, steps and time"),
+        (":chart NAME", "show a chart; add table for its values, or omit NAME for a list"),
+        (":topology", "show shards, ranges and migrations"),
+        (":replication", "show replica set members, their states and lag"),
+        (":timeline [SPAN]", "show elections, faults and migrations; :timeline 10m for the last ten minutes"),
+        (":explain QUERY", "show the plan of a query such as db.items.find({ _id: 1 })"),
+        (":svg FILE VIEW", "save a view to a file: :svg week.svg timeline 1h"),
+        (":help [NAME]", "show this list, or explain a term (shard key) or a method (load.start)"),
+        (":quit", "exit; your work is saved"),
     ]
 
     /// Without a lab, only what concerns the cluster.
@@ -34,13 +34,13 @@ struct SessionHelp {
         let hasLab = session.hasLab
         let words = Self.words
             .filter { hasLab || !ClusterShell.labWords.contains($0.call.prefix { $0 != " " }.dropFirst()) }
-            .map { hasLab ? $0 : (call: $0.call, what: $0.what.replacing("; everything is kept", with: "")) }
+            .map { hasLab ? $0 : (call: $0.call, what: $0.what.replacing("; your work is saved", with: "")) }
         let width = words.map(\.call.count).max() ?? 0
         let rows = words.map { "\($0.call.padded(to: width))  \($0.what)" }
         return HelpLines.broken(rows, on: surface)
             + [
-                "Everything else is a command for the shell: help lists its namespaces.",
-                "Ctrl-C stops a running command, and drops an input that is still open.",
+                "Anything else is run in the shell. Type help to list its namespaces.",
+                "Ctrl-C interrupts a running command or discards an incomplete input.",
             ].flatMap { surface.sentence($0) } + (hasLab ? lab : [])
     }
 
@@ -51,8 +51,8 @@ struct SessionHelp {
             "--mode \($0.rawValue) \($0.summary)"
         }
         let other = modes.isEmpty ? "" : "Other modes: \(modes.joined(separator: "; "))."
-        return (terms.isEmpty ? [] : surface.sentence("Terms of this lab, for :help: \(terms)."))
-            + surface.invitation("To begin the lab again, with other values:", "shardlab run \(id) --again")
+        return (terms.isEmpty ? [] : surface.sentence("Terms that :help explains: \(terms)."))
+            + surface.invitation("To start over with different values:", "shardlab run \(id) --again")
             + (other.isEmpty ? [] : surface.sentence(other))
     }
 }

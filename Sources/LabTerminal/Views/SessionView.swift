@@ -3,7 +3,7 @@ import LabFormat
 package import LabLibrary
 package import LabViews
 import SimKernel
-package import SystemIO
+import SystemIO
 
 /// Answers words that only show something; they are not inputs and change nothing.
 package struct SessionView {
@@ -17,7 +17,7 @@ package struct SessionView {
         self.surface = surface
     }
 
-    package func lines(_ word: String, _ argument: String) -> Result<[String], Problem> {
+    package func lines(_ word: String, _ argument: String) -> Result<[String], TerminalError> {
         switch word {
         case "text": more(argument)
         case "status": .success(StatusPage(session: session, surface: surface).lines())
@@ -28,12 +28,12 @@ package struct SessionView {
         case "explain": ExplainPage(session: session, surface: surface).lines(argument)
         case "svg": PictureFile(session: session, surface: surface).lines(argument)
         case "help": help(argument)
-        default: .failure(Problem("There is no \":\(word)\". Type :help."))
+        default: .failure(TerminalError("Unknown command \":\(word)\". Type :help for a list."))
         }
     }
 
     /// A term of the lab, a name of the shell, or both; else a term of another lab.
-    private func help(_ name: String) -> Result<[String], Problem> {
+    private func help(_ name: String) -> Result<[String], TerminalError> {
         let terms = TermHelp(session: session, library: library, surface: surface)
         guard !name.isEmpty else { return .success(SessionHelp(session: session, surface: surface).lines()) }
         let own = terms.own(name)
@@ -43,17 +43,18 @@ package struct SessionView {
         case .failure(let problem):
             if let found = own ?? terms.any(name) { return .success(found) }
             let all = TermHelp.terms(of: session)
-            let known = all.isEmpty ? "" : " Terms of this lab: \(all.joined(separator: ", "))."
-            return .failure(Problem(problem.message + known))
+            let known = all.isEmpty ? "" : " Terms in this lab: \(all.joined(separator: ", "))."
+            return .failure(TerminalError(problem.message + known))
         }
     }
 
     /// An earlier step by its number, the introduction, or a text that a step names.
-    private func more(_ argument: String) -> Result<[String], Problem> {
+    private func more(_ argument: String) -> Result<[String], TerminalError> {
         if argument == "intro" { return .success(IntroPage(plan: session.plan, surface: surface).lines()) }
         if let number = Int(argument), let step = session.plan.steps.first(where: { $0.number == number }) {
             guard number <= session.stepNumber else {
-                return .failure(Problem("Step \(number) comes later. This is step \(session.stepNumber)."))
+                return .failure(
+                    TerminalError("You have not reached step \(number) yet. This is step \(session.stepNumber)."))
             }
             return .success(ReachedStep(session: session, step: step, surface: surface).lines())
         }
@@ -67,8 +68,8 @@ package struct SessionView {
         }
         let known = enhancements.map(\.id).joined(separator: ", ")
         return .failure(
-            Problem(
-                "There is no text \"\(argument)\". Type :text, :text intro, :text and the number of a step"
-                    + (known.isEmpty ? "." : ", or :text and one of: \(known).")))
+            TerminalError(
+                "There is no text \"\(argument)\". Type :text, :text intro, :text N for step N"
+                    + (known.isEmpty ? "." : ", or :text followed by one of: \(known).")))
     }
 }

@@ -14,7 +14,7 @@ struct StatusPage {
         let inputs = session.journal.lines.count { if case .replay = $0.input { false } else { true } }
         return (surface.isPlain ? spoken() : table()) + [
             "\(session.points) of \(counted(session.plan.points, "point")); virtual time \(time); "
-                + (inputs == 1 ? "1 input kept." : "\(inputs) inputs kept.")
+                + "\(counted(inputs, "input")) so far."
         ]
     }
 
@@ -38,7 +38,7 @@ struct StatusPage {
         session.plan.steps.map { step in
             let points = session.points(ofStep: step.number)
             let isCurrent = step.number == session.stepNumber
-            let state = session.hasPassed(step: step.number) ? "passed" : isCurrent ? "the current one" : "to come"
+            let state = session.hasPassed(step: step.number) ? "passed" : isCurrent ? "in progress" : "not started"
             let title = TerminalText.cleanLine(session.plan.replaced(step.title))
             return "Step \(step.number) is \(state), \(points.points) of \(counted(points.of, "point")), "
                 + "about \(step.minutes) min: \(title)"

@@ -12,15 +12,15 @@ struct TimelinePage {
     let session: Session
     let surface: Surface
 
-    func lines(_ argument: String) -> Result<[String], Problem> {
+    func lines(_ argument: String) -> Result<[String], TerminalError> {
         picture(argument).map { TimelineText.lines($0, on: surface) }
     }
 
-    func drawing(_ argument: String) -> Result<String, Problem> {
+    func drawing(_ argument: String) -> Result<String, TerminalError> {
         picture(argument).map { TimelineSVG.document($0) }
     }
 
-    private func picture(_ argument: String) -> Result<TimelinePicture, Problem> {
+    private func picture(_ argument: String) -> Result<TimelinePicture, TerminalError> {
         var last: Double?
         var namespace: String?
         for word in argument.split(separator: " ").map(String.init) {
@@ -30,9 +30,9 @@ struct TimelinePage {
                 namespace = word
             } else {
                 return .failure(
-                    Problem(
-                        "\":timeline\" does not know \"\(word)\". "
-                            + "Write :timeline, :timeline 10m, or :timeline 10m DATABASE.COLLECTION."))
+                    TerminalError(
+                        "Unknown argument \"\(word)\". "
+                            + "Usage: :timeline [SPAN] [DATABASE.COLLECTION], such as :timeline 10m."))
             }
         }
         return .success(TimelinePicture(session.state.sandbox, last: last, namespace: namespace))

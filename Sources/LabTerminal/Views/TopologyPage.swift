@@ -15,7 +15,7 @@ struct TopologyPage {
         var lines = ClusterText.lines(ClusterPicture(sandbox.cluster), on: surface)
         let moves = MigrationPicture.all(in: sandbox.cluster)
         if !moves.isEmpty {
-            lines += ["", surface.paint("Latest moves", .bold)]
+            lines += ["", surface.paint("Recent migrations", .bold)]
             lines += MigrationText.lines(moves, on: surface, now: sandbox.now.inSeconds, most: 12)
         }
         return lines

@@ -46,7 +46,7 @@ struct LinkLearner: ParsableCommand {
     func run() throws {
         let store = try data.storeToRead()
         let token = try Problem.wrapping { () throws(ProgressError) in
-            try store.token(of: store.existing(learner), clock: KeptSession.now())
+            try store.token(of: store.existing(learner), clock: PersistedSession.now())
         }
         try Console.print(PersonalLink.text(token, at: address))
     }

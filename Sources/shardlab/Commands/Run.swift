@@ -7,40 +7,41 @@ import LabTerminal
 import LabViews
 import Progress
 import SystemIO
+import Wording
 
 /// Plays a lab, step by step.
 struct Run: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Play a lab, step by step.",
         discussion: """
-            At a terminal you type commands of the shell, and the session's own words behind a colon: :help lists them. \
-            What you did is kept; the same call goes on where you stopped.
+            Type shell commands, or session commands that start with a colon (:help lists them). \
+            Your work is saved; run the same command again to resume.
             """)
 
     @Argument(
-        help: "topic/name, or the path of a lab's file; left out, the next lab of --course.", completion: .labs)
+        help: "topic/name or the path of a lab file. Defaults to the next lab of --course.", completion: .labs)
     var lab: String?
 
     @OptionGroup var learner: LearnerOption
 
-    @Option(help: "The course that the lab is played in: its order is kept.")
+    @Option(help: "Play the lab as part of this course, which enforces its prerequisites.")
     var course = ""
 
     private static let modes = Mode.allCases.map { "\($0.rawValue) \($0.summary)" }.joined(separator: "; ")
 
-    @Option(help: "How the lab is played: \(modes).")
+    @Option(help: "How to play the lab: \(modes).")
     var mode: Mode = .lab
 
-    @Option(help: "Practise with this seed: it is not graded.")
+    @Option(help: "Practise with this seed (not graded).")
     var seed: UInt64?
 
-    @Option(help: "Practise from this step on: those before it are solved, and nothing is kept.")
+    @Option(help: "Practise from this step. Earlier steps are solved for you, and nothing is saved.")
     var step: Int?
 
-    @Option(help: "Read what a learner would type from a file, a line each; - is standard input.")
+    @Option(help: "Read inputs from a file, one per line. Use - for standard input.")
     var script: String?
 
-    @Flag(help: "Print one JSON object a line.")
+    @Flag(help: "Print one JSON object per line.")
     var json = false
 
     @Flag(help: "For screen readers: no drawings, no colour, no cursor movement.")
@@ -48,28 +49,36 @@ struct Run: ParsableCommand {
 
     @Flag(
         help:
-            "Go on with work that a shardlab of another behaviour recorded: it is replayed, and passed steps stay passed."
+            "Replay and continue work that another version of shardlab recorded. Passed steps stay passed."
     )
     var replay = false
 
-    @Flag(help: "Begin the lab again, with other values. The work so far is kept.")
+    @Flag(help: "Start a new attempt with different values. Earlier attempts are kept.")
     var again = false
+
+    @Option(help: "Return to the earlier attempt with this number.")
+    var attempt: Int?
 
     @OptionGroup var data: DataFolder
 
     func validate() throws {
-        if let step, step < 1 { throw ValidationError("--step must be the number of a step, from 1.") }
+        if let step, step < 1 { throw ValidationError("--step must be 1 or greater.") }
     }
 
     func run() throws {
-        if mode == .demo, again { throw Problem("Nothing of a demonstration is kept. Leave --again out.") }
-        if step != nil, again { throw Problem("Nothing of practice with --step is kept. Leave --again out.") }
-        if mode == .demo, script != nil { throw Problem("A demonstration plays by itself. Leave --script out.") }
+        if mode == .demo, again { throw Problem("--again cannot be used with --mode demo, which saves nothing.") }
+        if step != nil, again { throw Problem("--again cannot be used with --step, which saves nothing.") }
+        if attempt != nil, again || !isStored {
+            throw Problem("--attempt cannot be used with --again, --step or --mode demo.")
+        }
+        if mode == .demo, script != nil {
+            throw Problem("--script cannot be used with --mode demo, which takes no input.")
+        }
         let player = SessionPlayer(
-            library: .current, script: script, isJSON: json, isPlain: plain,
-            historyPath: isStored ? data.url.appending(path: "history").path : nil)
-        let store = isStored ? try data.store() : nil
-        let learner = try learner(store, canAsk: player.isTyped)
+            library: .current, script: script, isJSON: json, isPlain: plain)
+        // What is not stored only reads the store, and works without it.
+        let store = try isStored ? data.store() : (try? data.existingStore()) ?? ProgressStore()
+        let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
         let guide = try LabSearchPath.current.course(played: course).map { found throws in
             try CourseGuide(
                 found, learner: learner, library: .current, store: data.existingStore(), dataPath: data.path)
@@ -79,48 +88,42 @@ struct Run: ParsableCommand {
         let edition = try PlayableLab.edition(texts)
         try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try guide?.checkEdition(edition, path: texts.path)
-        var identity = SessionIdentity(course: course, lab: edition.lab.id, learner: learner, practiceSeed: seed)
-        if let store {
-            identity = try Problem.wrapping { [identity] () throws(ProgressError) in
-                try store.identity(opening: identity, mode: mode, again: again)
-            }
-        }
+        let requested = SessionIdentity(course: course, lab: edition.lab.id, learner: learner, practiceSeed: seed)
+        let identity = try openedIdentity(requested, store)
         let call = RunCall(
             lab: lab, learner: learner, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
             dataPath: data.path)
-        guard let store else { return try end(playUnstored(edition, identity, player, call)) }
+        guard isStored else { return try playUnstored(edition, identity, player, call).check() }
         let opening = AttemptOpening(
             edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)
         guard let attempt = try opening.attempt(replaying: replay) else { return }
-        let notice = (guide?.introduction(to: edition.lab.id) ?? []) + attempt.notices
-        let status = try player.play(
-            KeptSession(attempt), player.display(call), comeBack: call.text, notice: notice)
+        var notice = (guide?.introduction(to: edition.lab.id) ?? []) + attempt.notices
+        if identity.practiceSeed != seed {
+            notice.append("This seed belongs to a graded attempt, so practice uses different values.")
+        }
+        let result = try player.play(
+            PersistedSession(attempt), player.display(call), resumeCommand: call.text, notice: notice,
+            history: store.history(of: learner))
         if let course = guide?.progress.course, !json {
             let after = try CourseGuide(
                 course, learner: learner, library: .current, store: data.existingStore(), dataPath: data.path
             ).conclusion(of: edition.lab.id)
             for line in after { try Console.print(TerminalText.cleanLine(line)) }
         }
-        try end(status)
+        try result.check()
     }
 
-    /// Nothing is kept of a demonstration, nor of a session that begins at a later step.
-    private var isStored: Bool { mode != .demo && step == nil }
-
-    private func learner(_ store: ProgressStore?, canAsk: Bool) throws -> String {
-        guard let store else { return try learner.stored(in: nil) }
-        return try learner.player(in: store, canAsk: canAsk)
-    }
+    private var isStored: Bool { PersistedSession.isStored(mode: mode, startsAtStep: step != nil) }
 
     private func playUnstored(
         _ edition: LabEdition, _ identity: SessionIdentity, _ player: SessionPlayer, _ call: RunCall
-    ) throws -> ExitStatus {
-        let session = try ProgressLine.during("solving the steps before it", isShown: player.showsProgress) {
+    ) throws -> PlayResult {
+        let session = try ProgressLine.during("solving the earlier steps", isShown: player.showsProgress) {
             try UnstoredSession.opened(edition, identity, mode: mode, step: step)
         }
         guard mode == .demo else {
             return try player.play(
-                session, player.display(call), comeBack: call.text, notice: step.map(UnstoredSession.notice) ?? [])
+                session, player.display(call), resumeCommand: call.text, notice: step.map(UnstoredSession.notice) ?? [])
         }
         let pause = player.facts.isOutputTerminal && !json ? Self.demoPause : 0
         var demo = DemoLoop(
@@ -128,18 +131,32 @@ struct Run: ParsableCommand {
         return try demo.run()
     }
 
-    private func end(_ status: ExitStatus) throws {
-        if status != .success { throw status }
+    /// The attempt that this command continues or starts.
+    private func openedIdentity(_ requested: SessionIdentity, _ store: ProgressStore) throws -> SessionIdentity {
+        do {
+            if step != nil { return try UnstoredSession.practice(requested, isNamed: learner.name != nil, in: store) }
+            if let attempt {
+                let attempts = try store.attempts(like: store.separatedFromGradedWork(requested), mode: mode)
+                guard let chosen = attempts.last(where: { $0.attempt.header.number == attempt }) else {
+                    let numbers = listed(attempts.map { "\($0.attempt.header.number)" })
+                    throw Problem("There is no attempt \(attempt) on \(requested.lab). Your attempts: \(numbers).")
+                }
+                try store.resume(chosen.attempt)
+            }
+            return try store.identity(opening: requested, mode: mode, again: again)
+        } catch let error as ProgressError {
+            throw Problem(error.description)
+        }
     }
 
-    /// The lab that the call names, or the next one of the course.
+    /// The lab that the command names, or the next one of the course.
     private func chosenLab(_ guide: CourseGuide?) throws -> String {
         if let lab { return lab }
         guard let guide else {
             throw Problem(
                 course.isEmpty
-                    ? "Name a lab, or a course with --course. shardlab list shows what there is."
-                    : "There is no course \"\(course)\" whose labs could be told. Name the lab.")
+                    ? "Specify a lab, or a course with --course. Run shardlab list to see both."
+                    : "Unknown course \"\(course)\". Specify a lab, or run shardlab list to see the courses.")
         }
         return try guide.next()
     }

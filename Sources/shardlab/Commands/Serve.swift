@@ -52,7 +52,8 @@ struct Serve: ParsableCommand {
         }
         var lines = ["Learners join at \(addresses.joined(separator: " or "))"]
         let learner = (try? store.rememberedName()) ?? nil
-        if let learner, let token = try? store.token(of: learner, clock: KeptSession.now()), let first = addresses.first
+        if let learner, let token = try? store.token(of: learner, clock: PersistedSession.now()),
+            let first = addresses.first
         {
             lines.append("Your own link, \(learner): \(PersonalLink.text(token, at: first))")
         }

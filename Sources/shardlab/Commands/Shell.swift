@@ -1,29 +1,30 @@
 import ArgumentParser
 import LabLibrary
 import LabTerminal
+import Progress
 import SystemIO
 
 /// A cluster to try commands on, without a lab.
 struct ShellCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "shell", abstract: "Try commands on an empty cluster, without a lab. Nothing is kept.")
+        commandName: "shell", abstract: "Try commands on an empty cluster, without a lab. Nothing is saved.")
 
-    @Option(help: "How many shards the cluster has.")
+    @Option(help: "The number of shards.")
     var shards = 2
 
-    @Option(help: "How many members each shard's replica set has.")
+    @Option(help: "The number of members in each shard's replica set.")
     var replicas = 3
 
     @Option(help: "The size of the servers, M10 to M60.")
     var tier = "M40"
 
-    @Option(help: "Another seed gives other latencies and elections.")
+    @Option(help: "The seed for latencies and elections.")
     var seed: UInt64 = 1
 
-    @Option(help: "Read the commands from a file, a line each; - is standard input.")
+    @Option(help: "Read commands from a file, one per line. Use - for standard input.")
     var script: String?
 
-    @Flag(help: "Print one JSON object a line.")
+    @Flag(help: "Print one JSON object per line.")
     var json = false
 
     @Flag(help: "For screen readers: no drawings, no colour, no cursor movement.")
@@ -38,9 +39,9 @@ struct ShellCommand: ParsableCommand {
     func run() throws {
         let session = try ClusterShell.session(
             sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed)
-        let player = SessionPlayer(library: .current, script: script, isJSON: json, isPlain: plain, historyPath: nil)
-        let status = try player.play(
-            KeptSession(session), ClusterDisplay(base: player.display(RunCall())), comeBack: "shardlab shell")
-        if status != .success { throw status }
+        let player = SessionPlayer(library: .current, script: script, isJSON: json, isPlain: plain)
+        let result = try player.play(
+            PersistedSession(session), ClusterDisplay(base: player.display(RunCall())), resumeCommand: "shardlab shell")
+        try result.check()
     }
 }

@@ -86,13 +86,17 @@ struct ReplayTests {
         var session = try Shop.session()
         let long = String(repeating: "x", count: Journal.inputLimitBytes + 1)
         for input in [Input.command(long), .fill(1, long), .answer(1, long)] {
-            #expect(session.type(input).refusals == [Refusal("This input is longer than 64 KiB. Split it into smaller inputs.")])
+            #expect(
+                session.type(input).refusals == [
+                    Refusal("This input is longer than 64 KiB. Split it into smaller inputs.")
+                ])
         }
         #expect(session.journal.lines.isEmpty)
         #expect(session.journal.refusal(of: .check, limitBytes: 1 << 20) == nil)
         session.type(.check)
         #expect(
-            session.journal.refusal(of: .check, limitBytes: 1 << 20) == Refusal("The journal of this attempt is full (1 MiB). You can still submit it.", remedy: .startOver))
+            session.journal.refusal(of: .check, limitBytes: 1 << 20)
+                == Refusal("The journal of this attempt is full (1 MiB). You can still submit it.", remedy: .startOver))
         #expect(session.journal.bytes == (try JSONLine.encode(session.journal.lines[0])).utf8.count + 1)
     }
 }

@@ -81,7 +81,7 @@ struct LabTestTests {
     func setup() throws {
         let found = try failures(
             Shop.text.replacing("db.list.insertOne({ _id: \"seen\" })", with: "db.list.insertOne(5)"))
-        #expect(found.contains { $0.hasPrefix("begins step 3: sample/sample: the set-up in line") })
+        #expect(found.contains { $0.hasPrefix("begins step 3: sample/sample: the setup on line") })
     }
 
     /// The shop with a line before the last command of its third step, which fails.

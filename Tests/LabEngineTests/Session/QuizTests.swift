@@ -40,7 +40,9 @@ struct QuizTests {
         #expect(session.stepNumber == 3)
         #expect(
             session.type(.runShown(1)).refusals == [
-                Refusal("Make a prediction before you change anything: How many items will there be in twos?", remedy: .answer(question: 1, isOnly: true))
+                Refusal(
+                    "Make a prediction before you change anything: How many items will there be in twos?",
+                    remedy: .answer(question: 1, isOnly: true))
             ])
         #expect(session.type(.command("db.items.countDocuments()")) == [.output("3")])
         #expect(session.type(.answer(1, "1.5")) == [.answered(quiz: 1, right: nil, why: [])])

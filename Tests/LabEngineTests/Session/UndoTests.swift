@@ -32,7 +32,10 @@ struct UndoTests {
         var session = try Shop.session()
         #expect(session.type(.undo(1)).refusals == [Refusal("Nothing to undo in this step.")])
         session.type(.command("let a = 1"))
-        #expect(session.type(.undo(2)).refusals == [Refusal("Cannot undo 2 inputs: this step has only 1 to undo.", remedy: .undo(atMost: 1))])
+        #expect(
+            session.type(.undo(2)).refusals == [
+                Refusal("Cannot undo 2 inputs: this step has only 1 to undo.", remedy: .undo(atMost: 1))
+            ])
         session.type(Shop.items + [.answer(1, "1"), .check, .next])
         #expect(session.type(.undo(1)).refusals == [Refusal("Nothing to undo in this step.")])
     }
@@ -129,7 +132,10 @@ struct UndoTests {
         session.type(.command("let x = 1"), .command("db.items.insertOne({ _id: 1 })"))
         session.type(.command(command), .undo(1))
         #expect(session.checked().first == "Items: - 0")
-        #expect(session.type(.undo(2)).refusals == [Refusal("Cannot undo 2 inputs: this step has only 1 to undo.", remedy: .undo(atMost: 1))])
+        #expect(
+            session.type(.undo(2)).refusals == [
+                Refusal("Cannot undo 2 inputs: this step has only 1 to undo.", remedy: .undo(atMost: 1))
+            ])
     }
 
     @Test(

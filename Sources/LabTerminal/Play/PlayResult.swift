@@ -1,0 +1,8 @@
+/// How a script or a demonstration ended.
+package enum PlayResult: Sendable {
+    case success
+    /// The last check of a step failed, or an answer was wrong.
+    case failedCheck
+    /// An input was invalid, was refused or ended with an error.
+    case failedInput
+}

@@ -1,0 +1,59 @@
+import Foundation
+import LabEngine
+
+/// The lines that a learner typed at a terminal, in a file that only its owner can read: one JSON string per line.
+///
+/// Each entry is appended under a lock, so runs that are open at the same time lose none of each other's entries.
+/// History is a convenience: if the file cannot be used, the run continues without it.
+package struct CommandHistory: Sendable {
+    package static let maxEntries = 2_000
+
+    let path: String
+
+    /// The latest entries, oldest first. Trims the file once it holds twice as many.
+    package func load() -> [String] {
+        withLockedFile { file in
+            let lines = (try file.readToEnd() ?? Data()).split(separator: 0x0A)
+            let latest = lines.suffix(Self.maxEntries)
+            if lines.count >= 2 * Self.maxEntries {
+                try file.truncate(atOffset: 0)
+                try file.write(contentsOf: Data(latest.joined(separator: [0x0A])))
+            }
+            let decoder = JSONDecoder()
+            return latest.compactMap { try? decoder.decode(String.self, from: $0) }
+        } ?? []
+    }
+
+    package func append(_ entry: String) {
+        guard entry.utf8.count <= Journal.inputLimitBytes else { return }
+        // The line feed comes first, so that an entry that was cut short does not damage the next one.
+        withLockedFile { try $0.write(contentsOf: Data("\n\(JSONLine.encode(entry))".utf8)) }
+    }
+
+    @discardableResult
+    private func withLockedFile<T>(_ body: (FileHandle) throws -> T) -> T? {
+        let descriptor = open(path, O_RDWR | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else { return nil }
+        defer { close(descriptor) }
+        var status = stat()
+        // In a shared folder, another account may have created the file.
+        guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_uid == geteuid(),
+            flock(descriptor, LOCK_EX) == 0
+        else { return nil }
+        return try? body(FileHandle(fileDescriptor: descriptor))
+    }
+}
+
+extension ProgressStore {
+    /// Nil for a store in memory.
+    package func history(of learner: String) -> CommandHistory? {
+        folder.map { CommandHistory(path: $0.appending(path: "history-\(SHA256Text.of(learner).prefix(32))").path) }
+    }
+
+    /// Also removes the file `history`, in which versions up to 0.2.0 mixed the lines of all learners.
+    func removeHistory(of learner: String) {
+        for path in [history(of: learner)?.path, folder?.appending(path: "history").path].compactMap(\.self) {
+            unlink(path)
+        }
+    }
+}

@@ -1,0 +1,50 @@
+import Foundation
+package import LabEngine
+package import LabFormat
+import LabShell
+
+/// A session that stores every input before it takes effect.
+package struct PersistedSession {
+    package private(set) var session: Session
+    /// Nil if nothing is stored.
+    private let attempt: Attempt?
+
+    package init(_ attempt: Attempt) {
+        session = attempt.session
+        self.attempt = attempt
+    }
+
+    /// A session that is not stored.
+    package init(_ session: Session) {
+        self.session = session
+        attempt = nil
+    }
+
+    /// Handles an input. If it is interrupted or its line cannot be stored, the session is unchanged.
+    package mutating func handle(_ input: Input) throws(ProgressError) -> [Effect] {
+        var next = session
+        let effects = next.handle(input, clock: Self.now())
+        if StopRequest.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
+        if let attempt, let pending = PendingLine(after: session, in: next, to: attempt.saved) {
+            try attempt.save(pending.line, after: pending.previous)
+        }
+        session = next
+        return effects
+    }
+
+    /// Demonstrations are not stored, and neither is practice that starts at a chosen step.
+    package static func isStored(mode: Mode, startsAtStep: Bool) -> Bool { mode != .demo && !startsAtStep }
+
+    /// Wall time in seconds since 1970.
+    package static func now() -> Int64 { Int64(Date().timeIntervalSince1970) }
+}
+
+extension PendingLine {
+    /// The line that one input added to a session; nil if the input was not recorded.
+    package init?(after before: Session, in after: Session, to attempt: SavedAttempt) {
+        guard after.journal.lines.count > before.journal.lines.count, let line = after.journal.lines.last else {
+            return nil
+        }
+        self.init(line, after: before.journal.lines.last, to: attempt)
+    }
+}
