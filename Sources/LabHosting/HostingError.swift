@@ -10,6 +10,8 @@ package enum HostingError: Error, Sendable {
     case busy
     /// The input is too long, or the journal is full.
     case refused(String)
+    /// The mode or the course does not allow it.
+    case forbidden(String)
     /// The lab does not exist or cannot be played.
     case noLab(String)
     case attempt(AttemptError)
@@ -21,7 +23,7 @@ package enum HostingError: Error, Sendable {
         case .noCopy:
             "The copy of your sandbox is gone, and your last input was not taken. Here is your own sandbox; you can copy it again."
         case .busy: "Several inputs are waiting already. Wait for their answers, then try again."
-        case .refused(let text), .noLab(let text): text
+        case .refused(let text), .forbidden(let text), .noLab(let text): text
         case .attempt(.progress(.attemptTaken(let lab, let holder))), .progress(.attemptTaken(let lab, let holder)):
             "\(lab) is open at a terminal (\(holder)). End it there with :quit, then load this page again: it continues where you stopped."
         case .attempt(let error): error.description

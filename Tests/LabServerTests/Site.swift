@@ -103,7 +103,7 @@ struct Site {
         title: The Shop
         difficulty: beginner
         minutes: 5
-        modes: [lab, demo]
+        modes: [lab, demo, challenge]
         sandbox: { shards: 2 }
         database: shop
         ---

@@ -1,4 +1,5 @@
 import LabEngine
+import LabFormat
 import LabHosting
 
 /// What a form on a lab's page asks for.
@@ -28,7 +29,9 @@ struct LabAction: Sendable {
         case "undo": try await take([TypedInput(.undo(1))], on: live)
         case "next": try await answer(TypedInput(.next))
         case "solution": try await answer(TypedInput(.solution(run: false)))
-        case "demonstrate": if let next = live.session.nextDemonstrated { try await answer(TypedInput(next)) }
+        case "demonstrate":
+            guard attempt.key.mode == .demo else { throw .forbidden("This action is only available in demo mode.") }
+            if let next = live.session.nextDemonstrated { try await answer(TypedInput(next)) }
         case "copy": _ = try await attempt.setTrial(true)
         case "leave-copy": _ = try await attempt.setTrial(false)
         case "again": _ = try await attempt.beginAgain()

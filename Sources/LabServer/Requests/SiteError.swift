@@ -19,6 +19,7 @@ struct SiteError: Error {
     private static func status(of error: HostingError) -> HTTPResponse.Status {
         switch error {
         case .stale, .noCopy: .conflict
+        case .forbidden: .forbidden
         case .busy: .tooManyRequests
         case .refused: .contentTooLarge
         case .attempt(.progress(.attemptTaken)), .progress(.attemptTaken): .conflict
