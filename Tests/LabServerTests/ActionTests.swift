@@ -1,3 +1,4 @@
+import LabEngine
 import Testing
 
 @testable import LabServer
@@ -15,5 +16,17 @@ struct ActionTests {
         let answer = try await site.post("\(Self.shop)?mode=\(mode)", ["do": "demonstrate", "n": "0"])
         #expect(answer.status == status)
         #expect(answer.version == version)
+    }
+
+    @Test(
+        "A number that is out of range is refused",
+        arguments: ["answer", "reveal", "play", "fill"], [Int.min, -1, 0, 2, .max])
+    func numbers(action: String, number: Int) async throws {
+        let site = try Site()
+        defer { site.remove() }
+        var fields = ["do": action, "number": "\(number)", "value": "1", "n": "0"]
+        if action == "fill" { fields["blank-\(number)"] = "1" }
+        #expect(try await site.post(Self.shop, fields).status == 200)
+        #expect(try site.storedLines().map(\.record.refused) == [true])
     }
 }

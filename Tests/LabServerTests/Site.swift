@@ -60,6 +60,11 @@ struct Site {
         try? FileManager.default.removeItem(at: folder)
     }
 
+    /// The stored journals of all attempts, concatenated.
+    func storedLines() throws -> [JournalLine] {
+        try host.store.summaries().flatMap { try host.store.lines(of: $0.attempt) }
+    }
+
     func get(_ path: String, headers: [String: String] = [:]) async throws -> Answer {
         try await send(.get, path, headers, RequestBody(buffer: ByteBuffer()))
     }
