@@ -172,7 +172,7 @@ package struct LabSite: Sendable {
             switch error {
             case .stale(let present), .noCopy(let present): live = present
             case .noLab, .attempt: throw SiteError(error)
-            case .busy, .refused, .forbidden, .progress:
+            case .busy, .notOnCopy, .refused, .forbidden, .progress:
                 guard let present = try? await attempt.view().live else { throw SiteError(error) }
                 live = present
             }

@@ -29,4 +29,23 @@ struct ActionTests {
         #expect(try await site.post(Self.shop, fields).status == 200)
         #expect(try site.storedLines().map(\.record.refused) == [true])
     }
+
+    @Test(
+        "Nothing on the copy reaches the attempt itself",
+        arguments: [
+            ["do": "line", "line": ":solution run"], ["do": "line", "line": ":solution"],
+            ["do": "line", "line": ":hint"], ["do": "line", "line": ":reveal 1"], ["do": "line", "line": ":check"],
+            ["do": "line", "line": ":next"], ["do": "line", "line": ":answer 1"], ["do": "check"], ["do": "hint"],
+            ["do": "next"], ["do": "solution"], ["do": "reveal"], ["do": "answer", "value": "1"],
+        ])
+    func copy(fields: [String: String]) async throws {
+        let site = try Site()
+        defer { site.remove() }
+        let version = try await site.post(Self.shop, ["do": "copy"]).version
+        let answer = try await site.post(Self.shop, fields.merging(["n": version]) { $1 })
+        #expect(answer.status == 409)
+        #expect(answer.body.contains("Only commands and undo work on a copy."))
+        #expect(answer.version == version)
+        #expect(try site.storedLines().isEmpty)
+    }
 }

@@ -89,7 +89,8 @@ struct LabAction: Sendable {
 
     /// Takes inputs on the copy, if the learner tries something there and all of them work on it.
     private func take(_ inputs: [TypedInput], on live: LiveAttempt) async throws(HostingError) {
-        if version.isOnCopy, inputs.allSatisfy(\.worksOnCopy) {
+        if version.isOnCopy {
+            guard inputs.allSatisfy(\.worksOnCopy) else { throw .notOnCopy }
             _ = try await attempt.tryOut(inputs, version: version)
         } else {
             _ = try await attempt.answer(inputs, version: version)
@@ -97,6 +98,7 @@ struct LabAction: Sendable {
     }
 
     private func answer(_ input: TypedInput) async throws(HostingError) {
+        guard !version.isOnCopy else { throw .notOnCopy }
         _ = try await attempt.answer([input], version: version)
     }
 

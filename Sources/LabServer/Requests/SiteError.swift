@@ -18,7 +18,7 @@ struct SiteError: Error {
 
     private static func status(of error: HostingError) -> HTTPResponse.Status {
         switch error {
-        case .stale, .noCopy: .conflict
+        case .stale, .noCopy, .notOnCopy: .conflict
         case .forbidden: .forbidden
         case .busy: .tooManyRequests
         case .refused: .contentTooLarge
