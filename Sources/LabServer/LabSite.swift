@@ -122,8 +122,8 @@ package struct LabSite: Sendable {
 
     private func lab(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
         let (address, attempt) = try await attempt(request, context)
-        let step = request.uri.queryParameters["step"].flatMap { Int($0) }
-        let showsGoal = request.uri.queryParameters["show"] == "goal" && LabPage.showsGoal(in: address.mode)
+        let step = request.query.number("step")
+        let showsGoal = request.query["show"] == "goal" && LabPage.showsGoal(in: address.mode)
         do throws(HostingError) {
             let view = try await attempt.view()
             let goal = showsGoal ? try await attempt.solved() : nil
@@ -193,7 +193,7 @@ package struct LabSite: Sendable {
     }
 
     private func complete(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
-        let line = request.uri.queryParameters["line"].map(String.init) ?? ""
+        let line = request.query["line"] ?? ""
         let fitting = try await read(request, context) { live in
             let session = live.trial?.session ?? live.session
             let word = LineCompletion.lastWord(of: line)
@@ -207,7 +207,7 @@ package struct LabSite: Sendable {
 
     /// An output that is too long for the page.
     private func output(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
-        let number = request.uri.queryParameters["n"].flatMap { Int($0) }
+        let number = request.query.number("n")
         let exchange = try await read(request, context) { live in
             (live.trial?.exchanges ?? live.exchanges).last { $0.number == number }
         }

@@ -1,4 +1,6 @@
 import LabEngine
+import LabHosting
+import Progress
 import Testing
 
 @testable import LabServer
@@ -47,5 +49,14 @@ struct ActionTests {
         #expect(answer.body.contains("Only commands and undo work on a copy."))
         #expect(answer.version == version)
         #expect(try site.storedLines().isEmpty)
+    }
+
+    @Test("A space in a query may be written as + or as %20")
+    func plus() async throws {
+        let site = try Site()
+        defer { site.remove() }
+        _ = try await site.post("\(Self.shop)?course=Group%20A", ["do": "line", "line": "let total = 1", "n": "0"])
+        #expect(try await site.get("\(Self.shop)/complete?course=Group+A&line=1+%2B+tot").body == #"["total"]"#)
+        #expect(try site.host.store.summaries().count == 1)
     }
 }

@@ -62,8 +62,8 @@ package struct PreviewSite: Sendable {
     }
 
     private func page(_ request: Request) async -> Response {
-        let query = request.uri.queryParameters
-        let asked = PreviewChoice { query[$0[...]].map(String.init) }
+        let query = request.query
+        let asked = PreviewChoice { query[$0] }
         let (lab, version) = feed.now
         let choice = lab.edition.map { asked.fitting($0.lab) } ?? asked
         var page = PreviewPage(file: file, lab: lab, version: version, choice: choice)
@@ -92,7 +92,7 @@ package struct PreviewSite: Sendable {
 
     /// Tells the number of what there is to see, once it is another than the one that a page has seen.
     private func version(_ request: Request) async -> Response {
-        if let seen = request.uri.queryParameters["seen"].flatMap({ Int($0) }) {
+        if let seen = request.query.number("seen") {
             let feed = feed
             try? await cancelWhenGracefulShutdown {
                 try await Deadline.within(seconds: Self.patience) { await feed.waitForChange(since: seen) }

@@ -1,6 +1,7 @@
 import Foundation
+import Hummingbird
 
-/// The fields of a form as a browser sends them.
+/// The fields of a form or a query string.
 struct FormFields: Sendable {
     private let fields: [(name: String, value: String)]
 
@@ -34,4 +35,9 @@ struct FormFields: Sendable {
     private static func decoded(_ text: Substring) -> String? {
         text.replacing("+", with: " ").removingPercentEncoding?.replacing("\r\n", with: "\n")
     }
+}
+
+extension Request {
+    /// Unlike Hummingbird's `queryParameters`, this decodes `+`, which browsers write for a space.
+    var query: FormFields { FormFields(uri.query ?? "") }
 }

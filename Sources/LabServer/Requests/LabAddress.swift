@@ -20,9 +20,9 @@ struct LabAddress: Sendable, Hashable {
     init(_ request: Request, _ context: BasicRequestContext) throws(SiteError) {
         let parts = ["topic", "name"].compactMap { context.parameters.get($0) }
         lab = parts.joined(separator: "/")
-        let query = request.uri.queryParameters
+        let query = request.query
         if let text = query["mode"] {
-            guard let mode = Mode(rawValue: String(text)) else {
+            guard let mode = Mode(rawValue: text) else {
                 throw SiteError(
                     .badRequest, "There is no mode \"\(text)\". The modes are lab, demo, challenge and expert.")
             }
@@ -34,8 +34,8 @@ struct LabAddress: Sendable, Hashable {
             }
             self.seed = seed
         }
-        start = PracticeStart(step: query["from"].map(String.init), answer: query["play"].map(String.init))
-        course = String(query["course"] ?? "")
+        start = PracticeStart(step: query["from"], answer: query["play"])
+        course = query["course"] ?? ""
         guard course.count <= Self.longestCourse else {
             throw SiteError(.badRequest, "A course has a shorter name than that.")
         }
