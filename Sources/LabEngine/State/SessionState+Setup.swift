@@ -39,7 +39,11 @@ extension SessionState {
     /// Set-up runs in a shell of its own, so that its variables are not the learner's.
     private mutating func setUp(_ blocks: [SetupBlock], of lab: String) throws(SessionError) {
         var shell = checker
-        for block in blocks { try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab) }
+        try DocumentSharing.$intern.withValue({ DocumentPool.setup.intern($0) }) {
+            Result { () throws(SessionError) in
+                for block in blocks { try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab) }
+            }
+        }.get()
         checker = shell
     }
 

@@ -32,7 +32,7 @@ extension Cluster {
                         }
                         runningStatement = RunningStatement(id: statement)
                     }
-                    batch.wrote(on: try insert(document, into: name, route, request))
+                    batch.wrote(on: try insert(DocumentSharing.shared(document), into: name, route, request))
                     batch.matched += 1
                     remember(StatementResult(matched: 1))
                 } catch {

@@ -1,0 +1,36 @@
+import BSON
+import Synchronization
+
+/// Holds one copy of each document that it is given, up to a limit.
+final class DocumentPool: Sendable {
+    /// Hashes only the first bytes, which hold the `_id`.
+    private struct Entry: Hashable {
+        let document: BSONDocument
+
+        func hash(into hasher: inout Hasher) {
+            document.bytes.prefix(128).withUnsafeBytes { hasher.combine(bytes: $0) }
+        }
+    }
+
+    private struct State {
+        var entries: Set<Entry> = []
+        var bytes = 0
+    }
+
+    /// For the labs' set-up blocks, which insert mostly the same documents for every learner.
+    static let setup = DocumentPool()
+
+    /// The pool is emptied when it holds more.
+    private static let maxBytes = 128 << 20
+
+    private let state = Mutex(State())
+
+    func intern(_ document: BSONDocument) -> BSONDocument {
+        state.withLock { state in
+            if state.bytes > Self.maxBytes { state = State() }
+            let (isNew, entry) = state.entries.insert(Entry(document: document))
+            if isNew { state.bytes += document.bytes.count }
+            return entry.document
+        }
+    }
+}
