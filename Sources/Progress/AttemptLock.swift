@@ -26,6 +26,11 @@ package final class AttemptLock: Sendable {
         Self.writeHolder(descriptor)
     }
 
+    /// Unlocks the attempt now, however long this object is still referenced.
+    package func release() {
+        flock(descriptor, LOCK_UN)
+    }
+
     /// Deletes the lock file after its attempt was deleted.
     func removeFile() {
         unlink(path)
@@ -51,7 +56,8 @@ package final class AttemptLock: Sendable {
 
     private static func writeHolder(_ descriptor: Int32) {
         let text = ownName
-        guard ftruncate(descriptor, 0) == 0 else { return }
+        // Rewriting the file makes some file systems flush it, which a server would pay for with every input.
+        guard holder(descriptor) != text, ftruncate(descriptor, 0) == 0 else { return }
         _ = text.withCString { pwrite(descriptor, $0, strlen($0), 0) }
     }
 

@@ -38,13 +38,3 @@ package struct PersistedSession {
     /// Wall time in seconds since 1970.
     package static func now() -> Int64 { Int64(Date().timeIntervalSince1970) }
 }
-
-extension PendingLine {
-    /// The line that one input added to a session; nil if the input was not recorded.
-    package init?(after before: Session, in after: Session, to attempt: SavedAttempt) {
-        guard after.journal.lines.count > before.journal.lines.count, let line = after.journal.lines.last else {
-            return nil
-        }
-        self.init(line, after: before.journal.lines.last, to: attempt)
-    }
-}

@@ -123,7 +123,7 @@ extension ProgressStore {
     }
 
     static func attempt(id: Int64, _ db: Database) throws -> SavedAttempt? {
-        try Row.fetchOne(db, sql: "SELECT * FROM attempt WHERE id = ?", arguments: [id]).map(attempt)
+        try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM attempt WHERE id = ?"), arguments: [id]).map(attempt)
     }
 
     private static func attempt(_ row: Row) throws -> SavedAttempt {

@@ -6,11 +6,22 @@ package struct PendingLine: Sendable {
     let line: JournalLine
     let previous: JournalLine?
     let attempt: SavedAttempt
+    /// The two lines as JSON, if they have already been encoded.
+    fileprivate var json: (line: String?, previous: String?)
 
     package init(_ line: JournalLine, after previous: JournalLine?, to attempt: SavedAttempt) {
         self.line = line
         self.previous = previous
         self.attempt = attempt
+    }
+
+    /// The line that one input added to a session; nil if the input was not recorded.
+    package init?(after before: Session, in after: Session, to attempt: SavedAttempt) {
+        guard after.journal.lines.count > before.journal.lines.count, let line = after.journal.lines.last else {
+            return nil
+        }
+        self.init(line, after: before.journal.lines.last, to: attempt)
+        json = (after.journal.lastLineJSON, before.journal.lastLineJSON)
     }
 }
 
@@ -31,20 +42,22 @@ extension ProgressStore {
         try write(savesInput: true) { db in
             try lines.map { pending in
                 guard try Self.fits(pending, db) else { return .changedElsewhere(lab: pending.attempt.header.lab) }
-                try db.execute(
-                    sql: "INSERT INTO line (attempt, n, json) VALUES (?, ?, ?)",
-                    arguments: [pending.attempt.id, pending.line.n, try JSONLine.encode(pending.line)])
+                let json = try pending.json.line ?? JSONLine.encode(pending.line)
+                try db.cachedStatement(sql: "INSERT INTO line (attempt, n, json) VALUES (?, ?, ?)")
+                    .execute(arguments: [pending.attempt.id, pending.line.n, json])
                 return nil
             }
         }
     }
 
     private static func fits(_ pending: PendingLine, _ db: Database) throws -> Bool {
-        let last = try String.fetchOne(
-            db, sql: "SELECT json FROM line WHERE attempt = ? ORDER BY n DESC LIMIT 1", arguments: [pending.attempt.id]
-        ).map { try JSONLine.decode(JournalLine.self, from: $0) }
-        return try attempt(id: pending.attempt.id, db) == pending.attempt && isSame(last, pending.previous)
-            && pending.line.n == (pending.previous?.n ?? 0) + 1
+        guard pending.line.n == (pending.previous?.n ?? 0) + 1,
+            try attempt(id: pending.attempt.id, db) == pending.attempt
+        else { return false }
+        let query = try db.cachedStatement(sql: "SELECT json FROM line WHERE attempt = ? ORDER BY n DESC LIMIT 1")
+        let last = try String.fetchOne(query, arguments: [pending.attempt.id])
+        if last != nil, last == pending.json.previous { return true }
+        return isSame(try last.map { try JSONLine.decode(JournalLine.self, from: $0) }, pending.previous)
     }
 
     /// Whether both lines record the same input of the same session. Titles of verdicts may differ, since a replay has

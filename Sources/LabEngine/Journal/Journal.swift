@@ -11,6 +11,8 @@ package struct Journal: Sendable, Hashable {
     package private(set) var lines: [JournalLine] = []
     /// Bytes of the lines as JSON, a line feed each.
     package private(set) var bytes = 0
+    /// The last line as JSON, so that storing it need not encode it again.
+    package private(set) var lastLineJSON: String?
 
     package init(header: JournalHeader) {
         self.header = header
@@ -24,7 +26,8 @@ package struct Journal: Sendable, Hashable {
     /// Adds a line as it was recorded.
     mutating func append(_ line: JournalLine) {
         lines.append(line)
-        bytes += ((try? JSONLine.encode(line))?.utf8.count ?? 0) + 1
+        lastLineJSON = try? JSONLine.encode(line)
+        bytes += (lastLineJSON?.utf8.count ?? 0) + 1
     }
 }
 
