@@ -28,6 +28,6 @@ package struct Benchmark: Sendable {
         .replaySetup, .replayExecute, .verify, .insert, .insertMajority, .find, .findMajority, .findScale, .fork,
         .balancerRound,
         .elasticDay, .swarm, .elasticSwarm,
-        .lint, .serve,
+        .lint, .serve(),
     ]
 }

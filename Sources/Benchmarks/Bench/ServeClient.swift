@@ -33,26 +33,34 @@ final class ServeClient {
                 connect(descriptor, $0, socklen_t(MemoryLayout<sockaddr_in>.size))
             }
         }
-        guard status == 0 else { throw BenchError("The server of the bench takes no connection.", kind: .bug) }
+        guard status == 0 else { throw BenchError("Cannot connect to the benchmarked server.", kind: .bug) }
         var isOn: Int32 = 1
         setsockopt(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, &isOn, socklen_t(MemoryLayout<Int32>.size))
     }
 
     deinit { close(descriptor) }
 
-    /// Joins, or comes back with the cookie of an earlier client.
+    /// Returns the token of the learner's personal link.
     func join(_ name: String) throws(BenchError) -> String {
         let answer = try post("/name", [("name", name)])
         guard let cookie = answer.head.firstMatch(of: /[Ss]et-[Cc]ookie: [^=]+=([^;]+)/) else {
-            throw BenchError("The server of the bench lets nobody join.", kind: .bug)
+            throw BenchError("Cannot join the benchmarked server.", kind: .bug)
         }
-        comeBack(String(cookie.1))
+        signIn(String(cookie.1))
         return String(cookie.1)
     }
 
-    func comeBack(_ secret: String) { cookie = "shardlab-\(port)=\(secret)" }
+    func signIn(_ token: String) { cookie = "shardlab-\(port)=\(token)" }
 
     func get(_ path: String) throws(BenchError) -> Answer { try send("GET \(path)", "") }
+
+    /// Types a line into the shell of a lab's page, which shows `version`.
+    func type(_ line: String, on path: String, version: Int) throws(BenchError) {
+        let status = try post(path, [("do", "line"), ("n", "\(version)"), ("line", line)]).status
+        guard status == 200 else {
+            throw BenchError("The benchmarked server answered \(path) with \(status).", kind: .bug)
+        }
+    }
 
     /// Sends a form as the pages' script does.
     func post(_ path: String, _ fields: [(String, String)]) throws(BenchError) -> Answer {
@@ -100,6 +108,6 @@ final class ServeClient {
     }
 
     private static var broken: BenchError {
-        BenchError("The server of the bench closes a connection.", kind: .bug)
+        BenchError("The benchmarked server closed the connection.", kind: .bug)
     }
 }

@@ -3,6 +3,7 @@ import Benchmarks
 import CloudPlatform
 import ClusterSwarm
 import ElasticSwarm
+import Foundation
 import LabTerminal
 import LabViews
 import ShardCluster
@@ -43,7 +44,11 @@ struct Bench: ParsableCommand {
     @Flag(help: "With --seeds: go on behind a seed that fails.")
     var goOn = false
 
+    @Option(help: "With serve: measure this shardlab executable instead, such as an earlier version.")
+    var server: String?
+
     func validate() throws {
+        if server != nil, names != ["serve"] { throw ValidationError("--server can only be used with serve.") }
         guard let from else { return }
         guard let seeds else {
             throw ValidationError("--from belongs to --seeds. Call: shardlab bench swarm --seeds 1000 --from 5001")
@@ -55,7 +60,8 @@ struct Bench: ParsableCommand {
 
     func run() throws {
         if seed != nil || seeds != nil { return try runSwarm() }
-        let chosen = try names.isEmpty ? Benchmark.all : names.map(Self.benchmark)
+        var chosen = try names.isEmpty ? Benchmark.all : names.map(Self.benchmark)
+        if let server { chosen = [.serve(program: URL(filePath: server).absoluteURL)] }
         let results = try chosen.flatMap { try $0.run(.current) }
         if json {
             try Console.print(try JSONText.pretty(results))

@@ -1,0 +1,54 @@
+import Foundation
+import LabLibrary
+
+/// What a server spends on an input and on an open attempt, read from `/proc`.
+enum ServeCost {
+    /// Learners per lab.
+    private static let learners = 4
+
+    /// CPU seconds per ordinary input, including the page that answers it. Inputs are sent one at a time.
+    static func secondsPerInput(program: URL, data: URL) throws -> (seconds: Double, inputs: Int) {
+        let classroom = try Classroom(learners: learners * LabsFolder.bundled.ids().count, lines: Classroom.ordinary)
+        let server = try ServeProcess(program: program, data: data)
+        defer { server.stop() }
+        let client = try ServeClient(port: server.port)
+        let tokens = try classroom.learners.map { learner in
+            let token = try client.join(learner.name)
+            _ = try client.get("/labs/\(learner.lab)")
+            return token
+        }
+        let start = server.cpuSeconds
+        var inputs = 0
+        for (learner, token) in zip(classroom.learners, tokens) {
+            client.signIn(token)
+            for (number, line) in learner.lines.enumerated() {
+                try client.type(line, on: "/labs/\(learner.lab)", version: number)
+                inputs += 1
+            }
+        }
+        return ((server.cpuSeconds - start) / Double(inputs), inputs)
+    }
+
+    /// Opens practice attempts on all labs in turn, each with one input.
+    ///
+    /// - Returns: the server's resident memory afterwards, and its growth since the start divided by the attempts.
+    static func memory(program: URL, attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int) {
+        // This work need not reach a disk.
+        let memory = URL(filePath: "/dev/shm")
+        let parent =
+            FileManager.default.isWritableFile(atPath: memory.path) ? memory : FileManager.default.temporaryDirectory
+        let folder = parent.appending(path: "shardlab-bench-\(getpid())-open")
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let server = try ServeProcess(program: program, data: folder)
+        defer { server.stop() }
+        let labs = LabsFolder.bundled.ids()
+        let client = try ServeClient(port: server.port)
+        let start = server.residentBytes
+        for attempt in 0..<attempts {
+            if attempt % labs.count == 0 { _ = try client.join("learner \(attempt)") }
+            try client.type("1 + 1", on: "/labs/\(labs[attempt % labs.count])?seed=\(attempt)", version: 0)
+        }
+        let total = server.residentBytes
+        return (total, (total - start) / attempts)
+    }
+}
