@@ -1,36 +1,36 @@
 package import Progress
 
-/// Why an input was not taken, or an attempt cannot be shown. Nothing has changed then.
+/// Why an input was rejected, or an attempt cannot be shown. In either case nothing has changed.
 package enum HostingError: Error, Sendable {
-    /// The page from which it came is older than the attempt, which is given as it is now.
+    /// The input came from an outdated page. The value is the current state.
     case stale(LiveAttempt)
-    /// The copy of the sandbox is gone that the page shows.
+    /// The page shows a copy of the sandbox that no longer exists.
     case noCopy(LiveAttempt)
-    /// The input would count, and so cannot be used on the copy of the sandbox.
+    /// The input would count, so it cannot be used on a copy of the sandbox.
     case notOnCopy
-    /// Too many inputs wait for this attempt.
+    /// Too many inputs are waiting for this attempt.
     case busy
     /// The input is too long, or the journal is full.
     case refused(String)
     /// The mode or the course does not allow it.
     case forbidden(String)
-    /// The lab does not exist or cannot be played.
-    case noLab(String)
-    case attempt(AttemptError)
+    /// The lab or attempt does not exist.
+    case notFound(String)
+    /// The lab's or the course's file has errors, which the value describes.
+    case invalidFile(String)
+    /// Never `.progress`, which has its own case.
+    indirect case attempt(AttemptError)
     case progress(ProgressError)
 
-    package var text: String {
-        switch self {
-        case .stale: "This lab has moved on in another window. Here it is as it is now; your last input was not taken."
-        case .noCopy:
-            "The copy of your sandbox is gone, and your last input was not taken. Here is your own sandbox; you can copy it again."
-        case .notOnCopy: "Only commands and undo work on a copy. Go back to your sandbox first."
-        case .busy: "Several inputs are waiting already. Wait for their answers, then try again."
-        case .refused(let text), .forbidden(let text), .noLab(let text): text
-        case .attempt(.progress(.attemptTaken(let lab, let holder))), .progress(.attemptTaken(let lab, let holder)):
-            "\(lab) is open at a terminal (\(holder)). End it there with :quit, then load this page again: it continues where you stopped."
-        case .attempt(let error): error.description
-        case .progress(let error): error.description
+    init(_ error: AttemptError) {
+        if case .progress(let error) = error { self = .progress(error) } else { self = .attempt(error) }
+    }
+
+    package static func wrapping<T>(_ body: () throws(ProgressError) -> T) throws(HostingError) -> T {
+        do {
+            return try body()
+        } catch {
+            throw .progress(error)
         }
     }
 }

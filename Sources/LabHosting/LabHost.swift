@@ -1,96 +1,103 @@
 package import Progress
 import Synchronization
 
-/// What hosted attempts share.
-struct HostServices: Sendable {
-    let store: ProgressStore
-    let writer: LineWriter
-    let labs: LabSupply
-    /// For inputs and replays, which can take seconds.
-    let inputs: FairPool
-    /// For what is short: drawing pages and looking things up.
-    let pages: FairPool
-}
-
 /// The attempts that learners have open on a server.
 ///
-/// An attempt takes one input at a time, on a thread of a pool. If all together hold too much memory, those that nobody has
-/// used for longest are dropped, and replayed when their learner comes back.
+/// When they hold too much memory, the least recently used ones are evicted. They are replayed on their next request.
 package final class LabHost: Sendable {
-    fileprivate struct State {
-        var attempts: [AttemptKey: HostedAttempt] = [:]
-        /// With so many attempts, those that hold nothing are forgotten.
-        var mostAttempts = 1_000
-        var heldBytes = 0
-        /// Whether attempts are being dropped.
-        var isFreeing = false
+    package enum Source: Sendable {
+        case library(LabProvider)
+        /// Starts or continues practice on a lab that is being edited, given its last state.
+        case preview(@Sendable (AttemptKey, LiveAttempt?) throws(HostingError) -> LiveAttempt)
     }
 
-    package var store: ProgressStore { services.store }
-    /// Threads for short work, such as drawing a page. Inputs have others.
-    package var pool: FairPool { services.pages }
-    private let services: HostServices
+    fileprivate struct State {
+        var slots: [AttemptKey: AttemptSlot] = [:]
+        /// Empty slots are removed when there are this many slots.
+        var sweepThreshold = 1_000
+        var heldBytes = 0
+        var isEvicting = false
+    }
+
+    package let store: ProgressStore
+    package let source: Source
+    /// For short jobs, such as rendering a page or looking something up.
+    package let pages = FairPool()
+    /// For inputs and replays, which can take seconds.
+    let inputs: FairPool
+    let writer: LineWriter
+    /// Whether opening a lab may add its learner to the store. If not, a deleted learner stays deleted.
+    let addsLearners: Bool
     private let memoryBytes: Int
     private let state = Mutex(State())
 
-    /// - Parameters:
-    ///   - inputs: the threads that handle inputs.
-    ///   - memoryBytes: what the open attempts may hold; by default half of the memory that this process may use.
+    /// - Parameter memoryBytes: what the open attempts may hold; by default half of what this process may use.
     package init(
-        store: ProgressStore, labs: LabSupply, inputs: FairPool = FairPool(), memoryBytes: Int? = nil
+        store: ProgressStore, source: Source, addsLearners: Bool = true, inputs: FairPool = FairPool(),
+        memoryBytes: Int? = nil
     ) {
-        services = HostServices(
-            store: store, writer: LineWriter(store: store), labs: labs, inputs: inputs, pages: FairPool())
+        self.store = store
+        self.source = source
+        self.addsLearners = addsLearners
+        self.inputs = inputs
+        writer = LineWriter(store: store)
         self.memoryBytes = memoryBytes ?? MachineMemory.bytes / 2
     }
 
     package func attempt(_ key: AttemptKey) -> HostedAttempt {
+        // A lab has one current attempt, whichever course it is opened from.
+        var slotKey = key
+        slotKey.course = ""
+        let slot = state.withLock { state in
+            if let known = state.slots[slotKey] { return known }
+            if state.slots.count >= state.sweepThreshold { state.removeEmptySlots() }
+            let slot = AttemptSlot(keepsJournal: !key.isStored && key.start == nil)
+            state.slots[slotKey] = slot
+            return slot
+        }
+        return HostedAttempt(key: key, slot: slot, host: self)
+    }
+
+    /// The number of slots, how many of them hold something, and their estimated bytes.
+    var usage: (slots: Int, attempts: Int, bytes: Int) {
         state.withLock { state in
-            if let known = state.attempts[key] { return known }
-            if state.attempts.count >= state.mostAttempts { state.forgetEmpty() }
-            let attempt = HostedAttempt(key, host: services) { [weak self] in await self?.note(grownBy: $0) }
-            state.attempts[key] = attempt
-            return attempt
+            (state.slots.count, state.slots.values.count { $0.heldBytes > 0 }, state.heldBytes)
         }
     }
 
-    /// How many attempts are known and in memory, and how many bytes they hold.
-    package var use: (known: Int, attempts: Int, bytes: Int) {
-        state.withLock { state in
-            (state.attempts.count, state.attempts.values.count { $0.heldBytes > 0 }, state.heldBytes)
-        }
+    func noteGrowth(bytes: Int) {
+        state.withLock { $0.heldBytes += bytes }
     }
 
-    /// Counts memory; beyond the budget, a fifth of it is freed.
-    private func note(grownBy bytes: Int) async {
-        let isOver = state.withLock { state in
-            state.heldBytes += bytes
-            guard state.heldBytes > memoryBytes, !state.isFreeing else { return false }
-            state.isFreeing = true
+    /// Frees a fifth of the budget when it is exceeded.
+    func evictIfNeeded() async {
+        let isOverBudget = state.withLock { state in
+            guard state.heldBytes > memoryBytes, !state.isEvicting else { return false }
+            state.isEvicting = true
             return true
         }
-        if isOver { await services.pages.run(for: "") { [self] in free() } }
+        if isOverBudget { await pages.run(for: "") { [self] in evict() } }
     }
 
-    private func free() {
-        let attempts = state.withLock { Array($0.attempts.values) }
-        let oldest = attempts.map { ($0.lastUse, $0) }.sorted { $0.0 < $1.0 }.map(\.1)
-        // The second round drops the journals that the first has left.
-        for attempt in oldest + oldest {
+    private func evict() {
+        let slots = state.withLock { Array($0.slots.values) }
+        let oldest = slots.map { ($0.lastUse, $0) }.sorted { $0.0 < $1.0 }.map(\.1)
+        // The second pass drops the journals that the first has kept.
+        for slot in oldest + oldest {
             guard state.withLock({ $0.heldBytes > memoryBytes / 5 * 4 }) else { break }
-            let freed = attempt.drop()
+            let freed = slot.evict()
             state.withLock { $0.heldBytes -= freed }
         }
-        state.withLock { $0.isFreeing = false }
+        state.withLock { $0.isEvicting = false }
     }
 }
 
 extension LabHost.State {
-    /// Forgets attempts that hold nothing and that no request is using.
-    fileprivate mutating func forgetEmpty() {
-        for key in Array(attempts.keys) where isKnownUniquelyReferenced(&attempts[key]) {
-            if attempts[key]?.isEmpty == true { attempts[key] = nil }
+    /// Removes the slots that hold nothing and that no request is using.
+    fileprivate mutating func removeEmptySlots() {
+        for key in Array(slots.keys) where isKnownUniquelyReferenced(&slots[key]) {
+            if slots[key]?.isEmpty == true { slots[key] = nil }
         }
-        mostAttempts = max(1_000, 2 * attempts.count)
+        sweepThreshold = max(1_000, 2 * slots.count)
     }
 }

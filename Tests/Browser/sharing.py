@@ -31,6 +31,6 @@ def two_learners(world: World):
         expect("'Ada'" in elsewhere.answers[-1], "The personal link does not bring the learner's work to another browser.")
 
         late = world.person(site, "Ada")
-        expect("Ada is taken" in late.text, "Nobody says that the name is taken.")
+        expect("Ada is already taken" in late.text, "Nobody says that the name is taken.")
         late.join("Ada Byron")
         expect("Labs" in late.page.title(), "There is no way back from a name that is taken.")

@@ -9,8 +9,8 @@ extension CommandLineTests {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
             let terminal = try Terminal(shardlab, "preview", "sample/shop", "--port", "0")
-            #expect(terminal.shows("Ctrl-C ends it."), "\(terminal.text)")
-            #expect(terminal.text.contains("labs/sample/shop.md is at http://127.0.0.1:"))
+            #expect(terminal.shows("Press Ctrl-C to stop."), "\(terminal.text)")
+            #expect(terminal.text.contains("Previewing labs/sample/shop.md at http://127.0.0.1:"))
             let port = try #require(terminal.text.firstMatch(of: /127\.0\.0\.1:(\d+)/).flatMap { UInt16($0.1) })
             let page = { (path: String) in LocalPage.text(path, port: port) }
             #expect(Running.waits { page("/preview").contains("All 6 proofs hold.") })
@@ -41,7 +41,7 @@ extension CommandLineTests {
             #expect(try shardlab("preview", "sample/shop", "--port", "99999").status == 2)
             try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs"))
             let result = try shardlab("preview", "scale-out/overview")
-            #expect(result.error.contains("is part of the program and does not change"))
+            #expect(result.error.contains("is a bundled lab and cannot be edited"))
             #expect(result.status == 2)
         }
     }

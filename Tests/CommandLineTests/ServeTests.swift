@@ -40,7 +40,7 @@ extension CommandLineTests {
             #expect(answer.text.contains("100000"))
             let result = running.wait()
             #expect(result.status == 0)
-            #expect(result.output.hasSuffix("The server has ended. Everything is saved.\n"))
+            #expect(result.output.hasSuffix("Server stopped.\n"))
             #expect(result.error == "")
             #expect(idle.readToEnd() == "")
         }
@@ -57,7 +57,7 @@ extension CommandLineTests {
             try #require(terminal.printed { $0.contains("let b = ") } != nil)
             for answer in [try pages.get(Self.shop), try pages.type("a", on: "sample/shop", after: "1")] {
                 #expect(answer.status == 409)
-                #expect(answer.text.contains("sample/shop is open at a terminal (process "))
+                #expect(answer.text.contains("sample/shop is open in a terminal (process "))
             }
             terminal.closeInput()
             #expect(terminal.wait().status == 0)
@@ -73,6 +73,17 @@ extension CommandLineTests {
             #expect(running.wait().status == 0)
         }
 
+        @Test("With --name alone, visitors do not become the user of this machine")
+        func named() throws {
+            let shardlab = try Shardlab()
+            defer { shardlab.remove() }
+            try remember("ann", shardlab)
+            let (running, pages) = try start(shardlab, "--name", "labs.example.org")
+            #expect(try pages.get(Self.shop).status == 401)
+            running.terminate()
+            #expect(running.wait().status == 0)
+        }
+
         @Test("A port in use: one that was named is an error, the usual one gives way to another")
         func portInUse() throws {
             let shardlab = try Shardlab()
@@ -82,7 +93,7 @@ extension CommandLineTests {
             #expect(second.status == 2)
             #expect(
                 second.error
-                    == "shardlab: Port \(pages.port) is in use by another program. Choose another with --port, or take any free one with --port 0.\n"
+                    == "shardlab: Port \(pages.port) is already in use. Choose another with --port, or use --port 0 for any free port.\n"
             )
             // Whether it is taken here or was before does not matter.
             let usual = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
@@ -107,7 +118,7 @@ extension CommandLineTests {
             #expect(address.status == 2)
             #expect(
                 address.error
-                    == "shardlab: This machine has no address 203.0.113.7. Give --host one of its own, or 0.0.0.0 for all.\n"
+                    == "shardlab: Cannot listen on 203.0.113.7: it is not an address of this machine. Use --host 0.0.0.0 for all addresses.\n"
             )
             let port = try run("exec setpriv --bounding-set -net_bind_service \"$0\" serve --port 81", in: shardlab)
             guard port.error.hasPrefix("shardlab: ") else {
@@ -115,7 +126,7 @@ extension CommandLineTests {
                 return
             }
             #expect(port.status == 2)
-            #expect(port.error == "shardlab: You may not use port 81. Choose one above 1023 with --port.\n")
+            #expect(port.error == "shardlab: Permission denied for port 81. Choose a port above 1023 with --port.\n")
         }
 
         @Test("Data folders that are of a newer version, read-only, or on a full disk")
@@ -156,7 +167,8 @@ extension CommandLineTests {
             let newer = try shardlab("serve", "--port", "0", "--data-dir", "old")
             #expect(newer.status == 2)
             #expect(
-                newer.error.hasSuffix("was written by a newer version of shardlab. Use that version, or another --data-dir.\n"))
+                newer.error.hasSuffix(
+                    "was written by a newer version of shardlab. Use that version, or another --data-dir.\n"))
         }
 
         /// Runs a shell command, in which `$0` is the program; a server that starts is ended.

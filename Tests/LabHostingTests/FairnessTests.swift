@@ -22,7 +22,7 @@ struct FairnessTests {
         func end() { others.signal() }
     }
 
-    @Test("Others get the only place after a while")
+    @Test("Others get the only slot after a while")
     func place() async {
         let pool = FairPool(width: 1)
         let work = LongWork()
@@ -37,19 +37,20 @@ struct FairnessTests {
         let shop = try Shop()
         defer { shop.remove() }
         let work = LongWork()
-        let host = shop.host(inputs: FairPool(width: 1)) { if $0 == "sample/slow" { work.run() } }
-        async let slow = host.attempt(Shop.key("ann", lab: "sample/slow")).view()
+        let inputs = FairPool(width: 1)
+        let host = shop.host(inputs: inputs)
+        async let slow: Void = inputs.run(for: "ann") { work.run() }
         await work.hasBegun()
         let attempt = host.attempt(Shop.key("bob"))
         #expect(try await attempt.view().live.exchanges.isEmpty)
         #expect(try await attempt.run("db.items.insertOne({ _id: 1 })", after: 0).exchanges.count == 1)
         work.end()
-        _ = try await slow
+        await slow
     }
 
-    @Test("Who has many jobs waiting gets one turn like anybody else")
+    @Test("An owner with many waiting jobs gets one turn like everybody else")
     func turns() async {
-        let pool = FairPool(width: 1, patience: .seconds(60))
+        let pool = FairPool(width: 1, timeSlice: .seconds(60))
         let work = LongWork()
         let order = Order()
         async let first: Void = pool.run(for: "cai") { work.run() }

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import LabViews
 import Testing
 
 @testable import LabHosting
@@ -35,9 +36,9 @@ struct FilmTests {
             for move in plain.demonstration {
                 guard let input = plain.input(for: move) else { continue }
                 _ = plain.handle(input)
-                let recorder = FilmRecorder(watched.state.sandbox)
+                let recorder = FilmRecorder(watched.state)
                 _ = watched.handle(input) { recorder.note($0) }
-                hasFilm = recorder.film(of: 1, endingWith: watched.state.sandbox) != nil || hasFilm
+                hasFilm = recorder.film(of: 1, endingWith: watched.state) != nil || hasFilm
             }
             for input in [Input.check, .next] {
                 _ = plain.handle(input)
@@ -47,6 +48,17 @@ struct FilmTests {
         #expect(plain.isFinished)
         #expect(plain.journal.lines == watched.journal.lines)
         if name == "scale-out/execute.md" { #expect(hasFilm) }
+    }
+
+    @Test("A short fault in a quiet cluster is in the film, at its time")
+    func shortFault() throws {
+        let lab = try #require(parseLab(text: Shop.text, path: "labs/sample/shop.md").lab)
+        let workspace = Workspace(try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "ann")))
+        #expect(try workspace.handling(TypedInput(.command("wait('20s')")), clock: nil).film == nil)
+        let command = "wait('8s'); faults.kill('shard-01-b', '4s'); wait('12s')"
+        let frames = try #require(try workspace.handling(TypedInput(.command(command)), clock: nil).film).frames
+        let firstChange = try #require(frames.first { !$0.isLike(frames[0]) })
+        #expect((8...10).contains(firstChange.time - frames[0].time))
     }
 
     @Test("There are labs to try it with")

@@ -52,15 +52,15 @@ struct InputTests {
         defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let form = [TypedInput(blank: 1, "7"), TypedInput(.runShown(1))]
-        let page = try await attempt.view().live.seen
+        let page = try await attempt.view().live.pageVersion
         // As if the server had ended between the two.
-        _ = try await attempt.answer([form[0]], version: page)
+        _ = try await attempt.submit([form[0]], version: page)
         for _ in 1...2 {
-            let live = try await attempt.answer(form, version: page)
+            let live = try await attempt.submit(form, version: page)
             #expect(live.session.journal.lines.map(\.input) == [.fill(1, "7"), .runShown(1)])
         }
         // From a new page the command runs again, and the blank is not filled again.
-        let live = try await attempt.answer(form, version: PageVersion(number: 2))
+        let live = try await attempt.submit(form, version: PageVersion(number: 2))
         #expect(live.session.journal.lines.map(\.input) == [.fill(1, "7"), .runShown(1), .runShown(1)])
     }
 
@@ -69,9 +69,9 @@ struct InputTests {
         let shop = try Shop()
         defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
-        let page = try await attempt.answer([TypedInput(blank: 1, "7")], version: PageVersion(number: 0)).seen
+        let page = try await attempt.submit([TypedInput(blank: 1, "7")], version: PageVersion(number: 0)).pageVersion
         for _ in 1...2 {
-            let live = try await attempt.answer([TypedInput(blank: 1, "tea"), TypedInput(.runShown(1))], version: page)
+            let live = try await attempt.submit([TypedInput(blank: 1, "tea"), TypedInput(.runShown(1))], version: page)
             #expect(live.session.journal.lines.map(\.input) == [.fill(1, "7"), .fill(1, "tea")])
         }
     }
@@ -89,7 +89,7 @@ struct InputTests {
             try await attempt.run(long, after: 1)
             Issue.record("It was taken.")
         } catch {
-            #expect(error.text.contains("is full; your last input was not saved and not counted"))
+            guard case .progress(.full) = error else { throw error }
         }
         #expect(try await attempt.view().live.facts == before.facts)
         try await shop.store.database.write { try $0.execute(sql: "PRAGMA max_page_count = 100000") }
@@ -114,16 +114,14 @@ struct InputTests {
                         try await attempt.run("2", after: 1)
                         return nil
                     } catch {
-                        return "\(attempt.key.learner): \(error.text)"
+                        guard case .progress(.damaged) = error else { return "\(error)" }
+                        return attempt.key.learner
                     }
                 }
             }
             return await group.reduce(into: []) { $0.append($1) }
         }
-        let failures = results.compactMap(\.self)
-        #expect(failures.count == 1)
-        #expect(failures.first?.hasPrefix("bob: ") == true)
-        #expect(failures.first?.contains("is damaged") == true)
+        #expect(results.compactMap(\.self) == ["bob"])
     }
 
     @Test("What another program has done since is there, even if it was not noticed before the input")
@@ -147,11 +145,12 @@ struct InputTests {
         let shop = try Shop()
         defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
-        let page = try await attempt.view().live.seen
-        let live = try await attempt.beginAgain()
+        let page = try await attempt.view().live.pageVersion
+        let live = try await attempt.startOver()
         #expect(live.session.identity.attempt == 2)
-        await #expect(throws: HostingError.self) { try await attempt.answer([TypedInput(.check)], version: page) }
-        #expect(try await attempt.answer([TypedInput(.check)], version: live.seen).session.journal.lines.count == 1)
+        await #expect(throws: HostingError.self) { try await attempt.submit([TypedInput(.check)], version: page) }
+        #expect(
+            try await attempt.submit([TypedInput(.check)], version: live.pageVersion).session.journal.lines.count == 1)
     }
 
     @Test("A command for the copy of the sandbox never reaches the sandbox itself")
@@ -159,21 +158,20 @@ struct InputTests {
         let shop = try Shop()
         defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
-        let page = try await attempt.setTrial(true).seen
+        let page = try await attempt.setTrial(true).pageVersion
         let insertion = [TypedInput(.command("db.items.insertOne({ _id: 1 })"))]
         for _ in 1...2 {
-            let live = try await attempt.tryOut(insertion, version: page)
+            let live = try await attempt.submit(insertion, version: page)
             #expect(live.trial?.exchanges.count == 1)
             #expect(live.session.journal.lines.isEmpty)
         }
         _ = try await attempt.setTrial(false)
         do {
-            _ = try await attempt.tryOut(insertion, version: page)
+            _ = try await attempt.submit(insertion, version: page)
             Issue.record("It was taken.")
         } catch {
-            #expect(error.text.hasPrefix("The copy of your sandbox is gone"))
+            guard case .noCopy = error else { throw error }
         }
-        await #expect(throws: HostingError.self) { try await attempt.answer(insertion, version: page) }
         #expect(try await attempt.view().live.session.journal.lines.isEmpty)
     }
 
@@ -186,7 +184,8 @@ struct InputTests {
             try await attempt.run(String(repeating: "1", count: 70_000), after: 0)
             Issue.record("It was taken.")
         } catch {
-            #expect(error.text == "This input is longer than 64 KiB. Split it into smaller inputs.")
+            guard case .refused(let message) = error else { throw error }
+            #expect(message.contains("64 KiB"))
         }
         #expect(try await attempt.view().live.exchanges.isEmpty)
     }

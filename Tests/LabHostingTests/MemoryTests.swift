@@ -6,7 +6,7 @@ import Testing
 @Suite("Memory of a server")
 struct MemoryTests {
     @Test(
-        "Attempts that were dropped come back the same, those too of which nothing is stored",
+        "Evicted attempts come back the same, even those that are not stored",
         arguments: [Mode.lab, .demo])
     func dropped(mode: Mode) async throws {
         let shop = try Shop()
@@ -14,8 +14,8 @@ struct MemoryTests {
         let attempt = shop.host().attempt(Shop.key(mode: mode))
         try await attempt.run("db.items.insertOne({ _id: 1 })", after: 0)
         let before = try await attempt.run("wait('1m')", after: 1)
-        #expect(attempt.drop() > 0)
-        #expect(attempt.heldBytes < 10_000)
+        #expect(attempt.slot.evict() > 0)
+        #expect(attempt.slot.heldBytes < 10_000)
         #expect(try await attempt.view().live.facts == before.facts)
     }
 
@@ -28,16 +28,16 @@ struct MemoryTests {
         for number in 1...12 {
             let attempt = host.attempt(Shop.key("learner \(number)"))
             try await attempt.run("db.items.insertOne({ _id: \(number) })", after: 0)
-            #expect(host.use.bytes <= budget)
+            #expect(host.usage.bytes <= budget)
         }
-        #expect((1..<12).contains(host.use.attempts))
+        #expect((1..<12).contains(host.usage.attempts))
         for number in 1...12 {
             let live = try await host.attempt(Shop.key("learner \(number)")).view().live
             #expect(live.exchanges.map(\.text) == ["db.items.insertOne({ _id: \(number) })"])
         }
     }
 
-    @Test("Demonstrations do not fill it either: in the end the oldest begin anew")
+    @Test("Demonstrations do not fill it either: in the end the oldest restart")
     func journals() async throws {
         let shop = try Shop()
         defer { shop.remove() }
@@ -46,7 +46,7 @@ struct MemoryTests {
         for number in 1...30 {
             try await host.attempt(Shop.key("learner \(number)", mode: .demo)).run(text, after: 0)
         }
-        #expect(host.use.bytes <= 1 << 20)
+        #expect(host.usage.bytes <= 1 << 20)
         #expect(try await host.attempt(Shop.key("learner 1", mode: .demo)).view().live.exchanges.isEmpty)
     }
 
@@ -61,8 +61,14 @@ struct MemoryTests {
             let attempt = host.attempt(Shop.key(lab: "none/\(number)"))
             if number % 500 == 0 { await #expect(throws: HostingError.self) { try await attempt.view() } }
         }
-        #expect(host.use.known <= 1_000)
-        #expect(host.attempt(Shop.key()) === kept)
+        #expect(host.usage.slots <= 1_000)
+        #expect(host.attempt(Shop.key()).slot === kept.slot)
+    }
+
+    @Test("Errors and snapshots are small enough to pass around")
+    func inlineSizes() {
+        #expect(MemoryLayout<HostingError>.size <= 64)
+        #expect(MemoryLayout<LiveAttempt>.size <= 64)
     }
 
     @Test("The limit of a container or service counts, and the lowest of several")

@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabHosting
+import LabLibrary
 import Progress
 
 /// A host with one lab, `sample/shop`, and a data folder of its own.
@@ -9,35 +10,28 @@ struct Shop {
     let folder: URL
     let store: ProgressStore
 
-    init() throws {
+    init(text: String = Shop.text) throws {
         folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
         store = try ProgressStore(folder: folder)
+        let topic = folder.appending(path: "labs/sample")
+        try FileManager.default.createDirectory(at: topic, withIntermediateDirectories: true)
+        try text.write(to: topic.appending(path: "shop.md"), atomically: false, encoding: .utf8)
     }
 
     func remove() {
         try? FileManager.default.removeItem(at: folder)
     }
 
-    /// - Parameter opening: called with the lab's id whenever an attempt on it is opened.
-    func host(
-        inputs: FairPool = FairPool(), memoryBytes: Int = 1 << 30,
-        opening: @escaping @Sendable (String) -> Void = { _ in }
-    ) -> LabHost {
-        let labs = LabSupply { id throws(HostingError) in
-            opening(id)
-            guard id.hasPrefix("sample/") else { throw .noLab("There is no lab \"\(id)\".") }
-            let texts = LogicTexts(path: "labs/\(id).md", lab: Self.text, enhancements: [])
-            guard let edition = texts.edition else { throw .noLab("The lab cannot be read.") }
-            return (edition, texts)
-        }
-        return LabHost(store: store, labs: labs, inputs: inputs, memoryBytes: memoryBytes)
+    func host(inputs: FairPool = FairPool(), memoryBytes: Int = 1 << 30) -> LabHost {
+        let labs = LabProvider(LabSearchPath(from: folder), store: store)
+        return LabHost(store: store, source: .library(labs), inputs: inputs, memoryBytes: memoryBytes)
     }
 
     static func key(_ learner: String = "ann", lab: String = "sample/shop", mode: Mode = .lab) -> AttemptKey {
         AttemptKey(learner: learner, lab: lab, mode: mode)
     }
 
-    private static let text = """
+    static let text = """
         ---
         title: The Shop
         difficulty: beginner
@@ -68,7 +62,7 @@ extension HostedAttempt {
     /// Runs a command, typed on a page that showed the attempt after `count` inputs.
     @discardableResult
     func run(_ command: String, after count: Int) async throws(HostingError) -> LiveAttempt {
-        try await answer([TypedInput(.command(command))], version: PageVersion(number: count))
+        try await submit([TypedInput(.command(command))], version: PageVersion(number: count))
     }
 }
 

@@ -20,6 +20,7 @@ struct LiveServerTests {
         let (first, idle) = (try Connection(port: port), try Connection(port: port))
         #expect(try first.get("/labs/sample/shop").hasPrefix("HTTP/1.1 200 OK\r\n"))
         #expect(try first.get("/none").hasPrefix("HTTP/1.1 404 Not Found\r\n"))
+        #expect(try !Connection(port: port, timeoutMs: 10).isClosed)
         running.cancel()
         try? await running.value
         #expect(idle.isClosed)
@@ -31,7 +32,7 @@ private final class Connection {
     private let socket: Int32
     private let port: Int
 
-    init(port: Int) throws {
+    init(port: Int, timeoutMs: Int = 30_000) throws {
         self.port = port
         socket = Foundation.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         var address = sockaddr_in()
@@ -44,7 +45,7 @@ private final class Connection {
             }
         }
         guard status == 0 else { throw POSIXError(.ECONNREFUSED) }
-        var limit = timeval(tv_sec: 30, tv_usec: 0)
+        var limit = timeval(tv_sec: timeoutMs / 1_000, tv_usec: timeoutMs % 1_000 * 1_000)
         setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
     }
 
@@ -59,8 +60,12 @@ private final class Connection {
         return answer
     }
 
-    /// Whether the server has closed it.
-    var isClosed: Bool { read() == nil }
+    /// Whether the server has closed it; false if the read only times out.
+    var isClosed: Bool {
+        var byte: UInt8 = 0
+        let count = Foundation.read(socket, &byte, 1)
+        return count == 0 || (count < 0 && errno == ECONNRESET)
+    }
 
     private func read() -> String? {
         var bytes = [UInt8](repeating: 0, count: 65_536)

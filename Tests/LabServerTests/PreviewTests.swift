@@ -56,15 +56,15 @@ struct PreviewTests {
         #expect(throws: HostingError.self) { try practice.attempt(Self.key(), after: nil) }
         feed.change { $0.note(try! Self.edition()) }
         var live = try practice.attempt(Self.key(), after: nil)
-        #expect(live.standing.map(\.holds) == [false])
-        live.handle(.command("db.items.insertOne({ _id: 5 })"), text: "db.items.insertOne({ _id: 5 })")
+        #expect(live.currentVerdicts.map(\.holds) == [false])
+        live = try live.handling(TypedInput(.command("db.items.insertOne({ _id: 5 })")))
         #expect(try practice.attempt(Self.key(), after: live).version == 1)
         let changed = try Self.edition(Self.text.replacing("## Fill it", with: "## Fill the shop"))
         feed.change { $0.note(changed) }
         let next = try practice.attempt(Self.key(), after: live)
         #expect(next.session.step.title == "Fill the shop")
         #expect(next.exchanges.map(\.text) == ["db.items.insertOne({ _id: 5 })"])
-        #expect(next.standing.map(\.holds) == [true])
+        #expect(next.currentVerdicts.map(\.holds) == [true])
     }
 
     @Test(

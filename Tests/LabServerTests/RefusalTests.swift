@@ -1,3 +1,4 @@
+import Foundation
 import Hummingbird
 import NIOCore
 import Testing
@@ -11,20 +12,20 @@ struct RefusalTests {
     @Test(
         "What does not exist is answered with a page that says so",
         arguments: [
-            ("/none", 404, "There is no such page"), ("/files/none.css", 404, "There is no such file"),
+            ("/none", 404, "Page not found"), ("/files/none.css", 404, "File not found"),
             ("/labs/sample/none", 404, "There is no lab &quot;sample/none&quot;"),
-            ("/labs/sample/shop?mode=easy", 400, "There is no mode &quot;easy&quot;"),
-            ("/labs/sample/shop?mode=expert", 409, "has no expert mode"),
-            ("/labs/sample/shop?seed=-1", 400, "&quot;-1&quot; is no seed"),
-            ("/labs/sample/shop?seed=18446744073709551616", 400, "is no seed"),
-            ("/labs/sample/shop?course=closed", 403, "This course has not begun."),
-            ("/labs/sample/shop/film", 404, "waited for nothing"),
-            ("/labs/sample/shop/output?n=9", 404, "This output is gone"),
-            ("/me/guessed", 404, "This link is nobody's"),
-            ("/labs/..%2F..%2Fetc/passwd", 404, "There is no"), ("/labs/../../etc/passwd", 404, "There is no"),
+            ("/labs/sample/shop?mode=easy", 400, "&quot;easy&quot; is not a valid mode"),
+            ("/labs/sample/shop?mode=expert", 409, "expert mode"),
+            ("/labs/sample/shop?seed=-1", 400, "&quot;-1&quot; is not a valid seed"),
+            ("/labs/sample/shop?seed=18446744073709551616", 400, "is not a valid seed"),
+            ("/labs/sample/shop?from=1", 404, "Only shardlab preview"),
+            ("/labs/sample/shop/film", 404, "no animation"),
+            ("/labs/sample/shop/output?n=9", 404, "no longer available"),
+            ("/me/guessed", 404, "This link is not valid"),
+            ("/labs/..%2F..%2Fetc/passwd", 404, "There is no"), ("/labs/../../etc/passwd", 404, "not found"),
             ("/labs/%2e%2e/%2e%2e", 404, "There is no"), ("/labs/sample/shop%00", 404, "There is no"),
             ("/labs/sample/shop.md", 404, "There is no"), ("/labs/%zz/%", 404, "There is no"),
-            ("/files/..%2Fsite.css", 404, "There is no"), ("/files/%2Fetc%2Fpasswd", 404, "There is no"),
+            ("/files/..%2Fsite.css", 404, "not found"), ("/files/%2Fetc%2Fpasswd", 404, "not found"),
         ])
     func unknown(path: String, status: Int, text: String) async throws {
         let site = try Site()
@@ -69,7 +70,7 @@ struct RefusalTests {
         defer { site.remove() }
         let long = try await site.post(Self.shop, ["do": "line", "line": String(repeating: "%", count: 90_000)])
         #expect(long.status == 413)
-        #expect(long.body.contains("An input has at most 64 KiB"))
+        #expect(long.body.contains("longer than 64 KiB"))
         expectHeaders(long)
         let line = "'\(String(repeating: "%", count: 65_500))'.length"
         let answer = try await site.post(Self.shop, ["do": "line", "line": line, "n": "0"])
@@ -98,7 +99,7 @@ struct RefusalTests {
         let answer = try await site.send(
             .post, Self.shop, ["X-Fetched": "1"], RequestBody(buffer: ByteBuffer(string: body)))
         #expect(answer.status == 200)
-        #expect(answer.body.contains("This button is not known here."))
+        #expect(answer.body.contains("Unknown action."))
         #expect(answer.version == "0")
         expectHeaders(answer)
     }
@@ -112,9 +113,55 @@ struct RefusalTests {
         _ = try await site.post(Self.shop, ["do": "line", "line": "1 + 1", "n": "0"])
         let answer = try await site.post(Self.shop, ["do": "line", "line": "db.items.drop()", "n": number])
         #expect(answer.status == 409)
-        #expect(answer.body.contains("This lab has moved on in another window"))
+        #expect(answer.body.contains("This lab has changed in another window"))
         #expect(answer.version == "1")
         expectHeaders(answer)
+    }
+
+    @Test(
+        "A single-user site refuses requests that came through a proxy",
+        arguments: [
+            ["X-Forwarded-For": "192.0.2.1"], ["Forwarded": "for=192.0.2.1"], ["Via": "1.1 proxy"],
+            ["X-Real-IP": "192.0.2.1"], ["X-Forwarded-Proto": "https"], ["X-Forwarded-Host": "labs.example.org"],
+            ["Sec-Fetch-Site": "same-origin", "Origin": "https://labs.example.org"],
+            ["Sec-Fetch-Site": "same-origin", "Referer": "https://labs.example.org/"],
+        ])
+    func proxied(headers: [String: String]) async throws {
+        let (single, shared) = (try Site(), try Site(access: .personalLinks(hostNames: [])))
+        defer { for site in [single, shared] { site.remove() } }
+        for answer in [
+            try await single.get("/", headers: headers),
+            try await single.post(Self.shop, ["do": "check", "n": "0"], headers: headers),
+        ] {
+            #expect(answer.status == 403)
+            #expect(answer.body.contains("--name"))
+            #expect(!answer.body.contains("Ann"))
+        }
+        let join = try await shared.get("/", headers: headers)
+        #expect(join.status == 200)
+        #expect(!join.body.contains("Ann"))
+    }
+
+    @Test("A link from another site still opens a single-user site")
+    func linked() async throws {
+        let site = try Site()
+        defer { site.remove() }
+        let headers = ["Sec-Fetch-Site": "cross-site", "Referer": "https://docs.example.org/"]
+        #expect(try await site.get("/", headers: headers).status == 200)
+    }
+
+    @Test("The cause of a server error goes to the log, not to the learner")
+    func logged() async throws {
+        let site = try Site()
+        defer { site.remove() }
+        _ = try await site.get(Self.shop)
+        _ = try await site.get("/none")
+        #expect(site.log.messages.isEmpty)
+        try FileManager.default.removeItem(at: site.folder.appending(path: "progress.sqlite"))
+        let answer = try await site.post(Self.shop, ["do": "check", "n": "0"])
+        #expect(answer.status == 503)
+        #expect(!answer.body.contains(site.folder.path))
+        #expect(site.log.messages.contains { $0.contains(site.folder.path) })
     }
 
     private func expectHeaders(_ answer: Site.Answer, sourceLocation: SourceLocation = #_sourceLocation) {

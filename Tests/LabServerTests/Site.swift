@@ -4,6 +4,7 @@ import Hummingbird
 import LabEngine
 import LabFormat
 import LabHosting
+import LabLibrary
 import Logging
 import NIOCore
 import NIOEmbedded
@@ -14,7 +15,8 @@ import Progress
 /// A site with one lab, `sample/shop`, asked through its router, and a data folder of its own.
 struct Site {
     let folder: URL
-    let host: LabHost
+    var host: LabHost { site.host }
+    let log = CollectedLog()
     let site: LabSite
     private let responder: RouterResponder<BasicRequestContext>
 
@@ -27,32 +29,24 @@ struct Site {
         var version: String { body.firstMatch(of: /name="n" value="(\d+)"/).map { String($0.1) } ?? "" }
     }
 
-    /// - Parameter learner: the owner's name; without one the site asks for it, or learners join with their links.
+    /// - Parameters:
+    ///   - learner: the owner's name. Without one the site asks for it, or learners join with their links.
+    ///   - files: more labs and courses, by their paths in the folder `labs`.
     init(
-        learner: String? = "Ann", admission: SiteConfiguration.Admission = .owner, uploadSeconds: Double = 30,
-        text: String = Site.lab
+        learner: String? = "Ann", access: LabSite.Access = .owner, uploadSeconds: Double = 30,
+        text: String = Site.lab, files: [String: String] = [:]
     ) throws {
         folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
         let store = try ProgressStore(folder: folder)
         if let learner { try store.remember(name: learner) }
-        let texts = LogicTexts(path: "labs/sample/shop.md", lab: text, enhancements: [])
-        let labs = LabSupply { id throws(HostingError) in
-            guard id == "sample/shop", let edition = texts.edition else { throw .noLab("There is no lab \"\(id)\".") }
-            return (edition, texts)
+        for (path, text) in files.merging(["sample/shop.md": text], uniquingKeysWith: { own, _ in own }) {
+            let file = folder.appending(path: "labs/\(path)")
+            try FileManager.default.createDirectory(
+                at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try text.write(to: file, atomically: false, encoding: .utf8)
         }
-        host = LabHost(store: store, labs: labs)
-        let catalogue = Catalogue(
-            courses: [],
-            labs: [
-                .init(
-                    id: "sample/shop", title: "The Shop", difficulty: "beginner", minutes: 5, points: 4, steps: 1,
-                    modes: [.lab, .demo])
-            ])
-        let configuration = SiteConfiguration(
-            admission: admission, catalogue: { catalogue },
-            refusal: { $0.course == "closed" ? "This course has not begun." : nil },
-            look: { _, word, argument in .init(lines: ["\(word) \(argument)"], hasFailed: false) })
-        site = LabSite(configuration, host: host, uploadSeconds: uploadSeconds)
+        let labs = LabProvider(LabSearchPath(from: folder), store: store)
+        site = LabSite(labs: labs, access: access, uploadSeconds: uploadSeconds)
         responder = site.router().buildResponder()
     }
 
@@ -89,7 +83,8 @@ struct Site {
             method: method, scheme: "http", authority: headers["Host"] ?? "127.0.0.1:8137", path: path,
             headerFields: fields)
         let context = BasicRequestContext(
-            source: ApplicationRequestContextSource(channel: NIOAsyncTestingChannel(), logger: Logger(label: "test")))
+            source: ApplicationRequestContextSource(
+                channel: NIOAsyncTestingChannel(), logger: Logger(label: "test") { [log] _ in log }))
         let response = try await responder.respond(to: Request(head: head, body: body), context: context)
         let collector = Collector()
         try await response.body.write(collector)

@@ -9,14 +9,15 @@ import Testing
 struct VisitorTests {
     private static let shop = "/labs/sample/shop"
 
-    private func site() throws -> Site { try Site(learner: nil, admission: .links) }
+    private func site() throws -> Site { try Site(learner: nil, access: .personalLinks(hostNames: [])) }
 
     /// The cookie of a learner who joins, as a browser sends it back.
     private func cookie(_ name: String, on site: Site) async throws -> String {
         let answer = try await site.post("/name", ["name": name])
         #expect(answer.status == 303)
         let cookie = try #require(answer.headers[.setCookie])
-        #expect(cookie.contains("HttpOnly; SameSite=Lax"))
+        let attributes = Set(cookie.split(separator: "; ").dropFirst())
+        #expect(attributes == ["Path=/", "Max-Age=31536000", "HttpOnly", "SameSite=Lax"])
         return String(cookie.prefix { $0 != ";" })
     }
 
@@ -48,7 +49,7 @@ struct VisitorTests {
         let headers = ["Cookie": cookie.replacing("TOKEN", with: token)]
         let lab = try await site.get(Self.shop, headers: headers)
         #expect(lab.status == 401)
-        #expect(lab.body.contains("Give your name on the first page, or open your personal link."))
+        #expect(lab.body.contains("You are not signed in."))
         #expect(try await site.post(Self.shop, ["do": "check"], headers: headers).status == 401)
         let first = try await site.get("/", headers: headers)
         #expect(first.status == 200)
@@ -56,6 +57,20 @@ struct VisitorTests {
         for path in ["/me/\(token)x", "/me/\(token.dropLast())", "/me/%27", "/me/\(token.lowercased())"] {
             #expect(try await site.get(path).status == 404, "\(path)")
         }
+    }
+
+    @Test("An open page does not bring a deleted learner back, nor open the work of a new one with that name")
+    func forgotten() async throws {
+        let site = try site()
+        defer { site.remove() }
+        let zed = ["Cookie": try await cookie("Zed", on: site)]
+        #expect(try await site.get(Self.shop, headers: zed).status == 200)
+        try site.host.store.forget(learner: "Zed")
+        #expect(try await site.get(Self.shop, headers: zed).status == 401)
+        #expect(try await site.post(Self.shop, ["do": "check", "n": "0"], headers: zed).status == 401)
+        #expect(try site.host.store.learners().isEmpty)
+        _ = try await cookie("Zed", on: site)
+        #expect(try await site.get(Self.shop, headers: zed).status == 401)
     }
 
     @Test("Names that are taken, empty or too long", arguments: [("ann", 409), ("  ", 400), ("\u{200B}", 400)])

@@ -1,85 +1,58 @@
-import LabEngine
-import LabFormat
 import LabViews
-import Progress
 
-/// The first page: courses in their order, and where the learner stands in each lab.
+/// The home page: the courses in their order, and the learner's progress in each lab.
 struct CataloguePage {
-    let catalogue: Catalogue
+    let overview: CatalogueOverview
     let learner: String
-    let attempts: [AttemptSummary]
-    /// Nil where nobody needs it.
+    /// Nil on a single-user site.
     var personalLink: PersonalLink?
 
     func markup() -> String {
-        var sections = catalogue.courses.map { course in
-            section(course.title, about: course.audience, course.labs.compactMap(catalogue.lab))
-        }
-        if !catalogue.others.isEmpty { sections.append(section("More labs", about: "", catalogue.others)) }
+        let content = [personalLink?.markup(), continuation].compactMap(\.self) + overview.sections.map(section)
         return PageFrame.page(
             "Labs",
             [
                 .element(
                     "header", ["class": "bar"],
                     [.element("p", ["class": "brand"], "ShardLab"), .element("p", ["class": "who"], learner)]),
-                .element(
-                    "main", ["id": "content"],
-                    [.element("h1", [:], "Labs")] + [personalLink?.markup(), continuation].compactMap(\.self) + sections
-                ),
+                .element("main", ["id": "content"], [.element("h1", [:], "Labs")] + content),
             ])
     }
 
-    /// The lab that was begun last and is not done.
     private var continuation: Markup? {
-        let open = attempts.filter { summary in
-            guard let lab = catalogue.lab(summary.attempt.header.lab), !summary.attempt.header.practice else {
-                return false
-            }
-            return summary.inputs > 0 && (summary.last?.record.passed ?? 0) < lab.steps
+        overview.continuation.map { lab in
+            .element(
+                "p", ["class": "continue"],
+                [.link("Continue", to: lab.address.path()), .text("\(lab.title), step \(lab.step) of \(lab.steps)")])
         }
-        guard let last = open.max(by: { ($0.last?.clock ?? 0) < ($1.last?.clock ?? 0) }),
-            let lab = catalogue.lab(last.attempt.header.lab)
-        else { return nil }
-        var address = LabAddress(lab: lab.id)
-        address.mode = Mode(rawValue: last.attempt.header.mode) ?? .lab
-        address.course = last.attempt.header.course
-        let passed = last.last?.record.passed ?? 0
-        return .element(
-            "p", ["class": "continue"],
-            [.link("Continue", to: address.path()), .text("\(lab.title), step \(passed + 1) of \(lab.steps)")])
     }
 
-    private func section(_ title: String, about: String, _ labs: [Catalogue.Lab]) -> Markup {
-        let minutes = labs.reduce(0) { $0 + $1.minutes }
-        let facts = [about, "\(labs.count) labs, \(minutes) minutes"].filter { !$0.isEmpty }.joined(separator: " ")
+    private func section(_ section: CatalogueOverview.Section) -> Markup {
+        let minutes = section.rows.reduce(0) { $0 + $1.minutes }
+        let facts = [section.audience, "\(section.rows.count) labs, \(minutes) minutes"].filter { !$0.isEmpty }
         return .element(
             "section", ["class": "course"],
             [
-                .element("h2", [:], title), .element("p", ["class": "dim"], facts),
-                .element("ol", ["role": "list"], labs.map(row)),
+                .element("h2", [:], section.title), .element("p", ["class": "dim"], facts.joined(separator: " ")),
+                .element("ol", ["role": "list"], section.rows.map(row)),
             ])
     }
 
-    private func row(_ lab: Catalogue.Lab) -> Markup {
-        let standing = standing(lab)
-        return .element(
+    private func row(_ lab: CatalogueOverview.Row) -> Markup {
+        .element(
             "li", [:],
             [
-                .element("h3", [:], [.link(lab.title, to: LabAddress(lab: lab.id).path())]),
+                .element(
+                    "h3", [:], [lab.requires.isEmpty ? .link(lab.title, to: lab.address.path()) : .text(lab.title)]),
                 .element("p", [:], "\(lab.minutes) min, \(lab.difficulty)"),
-                .element("p", ["class": standing.isDone ? "done" : "state"], standing.text),
+                .element("p", ["class": lab.best?.isDone == true ? "done" : "state"], state(lab)),
             ])
     }
 
-    private func standing(_ lab: Catalogue.Lab) -> (text: String, isDone: Bool) {
-        let best = attempts.filter { $0.attempt.header.lab == lab.id && !$0.attempt.header.practice && $0.inputs > 0 }
-            .compactMap(\.last?.record).max { ($0.passed, $0.points) < ($1.passed, $1.points) }
-        guard let best else {
-            let isFirst = attempts.isEmpty && lab.id == catalogue.courses.first?.labs.first
-            return (isFirst ? "New here? Begin with this lab." : "", false)
-        }
+    private func state(_ lab: CatalogueOverview.Row) -> String {
+        if let first = lab.requires.first { return "Finish \"\(first)\" first." }
+        guard let best = lab.best else { return lab.isFirst ? "New here? Begin with this lab." : "" }
         let points = "\(best.points) of \(lab.points) points"
-        return best.passed >= lab.steps
-            ? ("Done, \(points)", true) : ("\(best.passed) of \(lab.steps) steps, \(points)", false)
+        return best.isDone ? "Done, \(points)" : "\(best.passedSteps) of \(lab.steps) steps, \(points)"
     }
 }

@@ -10,14 +10,16 @@ struct LabPage {
     let address: LabAddress
     let learner: String
     /// The lab that comes after this one.
-    let next: Catalogue.Lab?
+    let next: CourseLink?
+    /// The modes that the learner may choose.
+    var modes: [Mode] = []
     /// An input that is being computed; the page shows the state before it.
     var running: String?
     /// An earlier step that is read again.
     var shownStep: Int?
     /// The sandbox after the author's solution, to be shown instead of the present one.
     var goal: SessionState?
-    var aside: LabAction.Aside?
+    var reply: UnrecordedReply?
     /// Why the last input was not taken.
     var problem: String?
     /// Nil where nobody needs it.
@@ -93,11 +95,11 @@ struct LabPage {
     }
 
     private var menu: Markup {
-        let modes = session.plan.lab.modes.filter { $0 != address.mode }.map { mode in
+        let modes = self.modes.filter { $0 != address.mode }.map { mode in
             Markup.element(
                 "li", [:], [.link(mode.rawValue, to: address.with(mode: mode).path()), .text(" \(mode.summary)")])
         }
-        let again = Markup.form(address.path(), fields: [], [.button("Begin this lab again", does: "again")])
+        let again = form([.button("Begin this lab again", does: "again")])
         return .element(
             "details", ["id": "menu", "class": "menu"],
             [

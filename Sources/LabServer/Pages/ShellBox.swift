@@ -43,11 +43,11 @@ struct ShellBox {
     }
 
     private var aside: Markup? {
-        page.aside.map { aside in
+        page.reply.map { aside in
             let typed = aside.text.isEmpty ? [] : [Markup.element("pre", ["class": "typed"], aside.text)]
-            let lines = aside.look.lines.joined(separator: "\n")
+            let lines = aside.output.lines.joined(separator: "\n")
             return .element(
-                "li", [:], typed + [.element("pre", ["class": aside.look.hasFailed ? "error" : "output"], lines)])
+                "li", [:], typed + [.element("pre", ["class": aside.output.hasFailed ? "error" : "output"], lines)])
         }
     }
 

@@ -10,7 +10,7 @@ struct StatusLine {
     var text: String {
         if let running = page.running { return "Running: \(Self.short(running))" }
         if let problem = page.problem { return problem }
-        if let aside = page.aside { return Self.short(aside.look.lines.first ?? "Done.") }
+        if let aside = page.reply { return Self.short(aside.output.lines.first ?? "Done.") }
         guard let last = (page.live.trial?.exchanges ?? page.live.exchanges).last else { return standing }
         let words = last.effects.compactMap(Self.words).first ?? (last.isCheck ? checked : nil)
         return page.live.trial == nil
@@ -30,12 +30,12 @@ struct StatusLine {
         let session = page.live.session
         let isLast = session.stepNumber == session.plan.steps.count
         if session.plan.mode != .demo, session.hasPassed(step: session.stepNumber) {
-            if session.wouldRaiseScore(with: page.live.standing) {
+            if session.wouldRaiseScore(with: page.live.currentVerdicts) {
                 return "Your result is better now: press Check for the points."
             }
             return isLast ? "" : "Press Next for step \(session.stepNumber + 1)."
         }
-        let verdicts = page.live.standing
+        let verdicts = page.live.currentVerdicts
         guard !verdicts.isEmpty else {
             return isLast ? "This step is for reading." : "Read this step, then press Next."
         }

@@ -13,7 +13,7 @@ struct TaskList {
     private var isUntouched: Bool { page.live.exchanges.isEmpty }
 
     func markup() -> Markup {
-        let tasks = page.live.standing.map(task)
+        let tasks = page.live.currentVerdicts.map(task)
         return .element(
             "section", ["id": "tasks", "aria-labelledby": "tasks-head"],
             [.element("h2", ["id": "tasks-head"], "Tasks")]
@@ -71,7 +71,7 @@ struct TaskList {
         guard session.isFinished else { return [] }
         let points = session.plan.mode.counts ? " You have \(session.points) of \(session.plan.points) points." : ""
         let next =
-            page.next.map { [Markup.text(" Next is "), .link($0.title, to: LabAddress(lab: $0.id).path())] } ?? []
+            page.next.map { [Markup.text(" Next is "), .link($0.title, to: $0.address.path())] } ?? []
         return [.element("p", ["class": "finished"], [.text("The lab is done.\(points)")] + next)]
     }
 }

@@ -3,8 +3,8 @@ import LabHosting
 import Progress
 import Synchronization
 
-/// The attempts that a preview shows. Each begins at its step as the lab is now; when the lab changes it begins again, and
-/// what was typed in it is repeated.
+/// The attempts that a preview shows. Each starts at its step. When the lab changes, it restarts and
+/// the author's inputs are replayed.
 final class PreviewPractice: Sendable {
     /// How an attempt began.
     struct Beginning: Sendable {
@@ -12,7 +12,7 @@ final class PreviewPractice: Sendable {
         let edition: Int
         /// The inputs that solved steps and played an answer.
         let inputs: Int
-        /// What a check finds behind them.
+        /// What a check finds after them.
         let verdicts: [Verdict]
     }
 
@@ -35,13 +35,13 @@ final class PreviewPractice: Sendable {
     func attempt(_ key: AttemptKey, after known: LiveAttempt?) throws(HostingError) -> LiveAttempt {
         let lab = feed.lab
         guard let edition = lab.edition, let start = key.start else {
-            throw .noLab("The lab cannot be played yet. Its findings say why.")
+            throw .notFound("The lab has errors and cannot be played yet.")
         }
         let before = beginning(of: key)
         if let known, let before, before.edition == lab.number { return known }
         var live = LiveAttempt(try session(entering: start.step, of: edition, key))
         if let answer = start.answer { live.play(answer) }
-        let beginning = Beginning(edition: lab.number, inputs: live.version, verdicts: live.standing)
+        let beginning = Beginning(edition: lab.number, inputs: live.version, verdicts: live.currentVerdicts)
         state.withLock { $0.beginnings[key] = beginning }
         if let known, let before {
             for line in known.session.journal.lines.dropFirst(before.inputs) { live.take(line.input) }
@@ -80,6 +80,7 @@ extension LiveAttempt {
     }
 
     fileprivate mutating func take(_ input: Input) {
-        handle(input, text: input.line(isOnlyQuestion: session.step.quizzes.count == 1))
+        let typed = TypedInput(input, text: input.line(isOnlyQuestion: session.step.quizzes.count == 1))
+        self = (try? handling(typed)) ?? self
     }
 }

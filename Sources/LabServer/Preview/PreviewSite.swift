@@ -1,9 +1,8 @@
-import Foundation
 import HTTPTypes
 package import Hummingbird
-package import LabEngine
-package import LabHosting
-import NIOCore
+import LabEngine
+import LabHosting
+package import LabLibrary
 package import Progress
 import ServiceLifecycle
 
@@ -14,42 +13,38 @@ package struct PreviewSite: Sendable {
     private let file: String
     private let practice: PreviewPractice
     private let host: LabHost
-    private let labs: LabSite
+    private let library: LabSearchPath
+    private let forms = FormReader()
 
     /// The learner whose page is shown.
     private static let learner = "learner"
-    /// Seconds for which a request waits for something new.
-    private static let patience = 20.0
-    private static let longestForm = 4_096
+    /// How long a request waits for a change.
+    private static let pollTimeoutSeconds = 20.0
 
-    /// - Parameter look: answers a word such as `:status`.
-    package init(
-        _ feed: PreviewFeed, file: String, pool: FairPool,
-        look: @escaping @Sendable (Session, String, String) -> SiteConfiguration.Look
-    ) throws(ProgressError) {
-        self.feed = feed
-        self.file = file
+    /// Reads the lab at `file`, and follows it for as long as the process runs.
+    package init(file: String, library: LabSearchPath) throws(ProgressError) {
+        let (feed, pool) = (PreviewFeed(), FairPool())
         let practice = PreviewPractice(feed)
-        self.practice = practice
+        (self.feed, self.file, self.practice, self.library) = (feed, file, practice, library)
         let store = try ProgressStore()
         try store.remember(name: Self.learner)
-        let supply = LabSupply(
-            edition: { _ throws(HostingError) in throw .noLab("This is the preview of one lab.") },
-            practice: { key, known throws(HostingError) in try practice.attempt(key, after: known) })
-        host = LabHost(store: store, labs: supply, inputs: pool)
-        labs = LabSite(
-            SiteConfiguration(admission: .owner, catalogue: { Catalogue(courses: [], labs: []) }, look: look),
-            host: host)
+        host = LabHost(
+            store: store,
+            source: .preview { key, known throws(HostingError) in try practice.attempt(key, after: known) },
+            inputs: pool)
+        PreviewFollower(path: file, library: library, feed: feed, pool: pool).start()
     }
 
     package func router() -> Router<BasicRequestContext> {
-        let router = Router(context: BasicRequestContext.self, options: .autoGenerateHeadEndpoints)
-        router.add(middleware: Gatekeeper(hosts: HostRule(names: [], allowsAddresses: false)))
+        let router = Router.site(.owner)
         router.get("/") { request, _ in start(request) }
         router.get("/preview") { request, _ in await page(request) }
-        router.post("/preview") { request, _ in try await begin(request) }
+        router.post("/preview") { request, _ in try await restart(request) }
         router.get("/preview/version") { request, _ in await version(request) }
-        labs.addLabs(to: router)
+        LabRoutes(
+            host: host, authenticator: Authenticator(.owner, host: host), forms: forms,
+            views: ViewCommands(library: library, isPreview: true)
+        ).add(to: router)
         return router
     }
 
@@ -58,7 +53,9 @@ package struct PreviewSite: Sendable {
     /// The learner's page has a link to all labs, which leads here within its frame.
     private func start(_ request: Request) -> Response {
         guard request.headers[Self.destination] == "iframe" else { return .seeOther(PreviewChoice().path) }
-        return .page(MessagePage.markup("Learners find all labs here. The preview shows one: choose its step above."))
+        return .page(
+            MessagePage.markup(
+                "Learners see the list of labs here. The preview shows only one lab: choose a step above."))
     }
 
     private func page(_ request: Request) async -> Response {
@@ -76,26 +73,26 @@ package struct PreviewSite: Sendable {
                 }
             }
         } catch {
-            page.obstacle = error.text
+            page.obstacle = if case .attempt(let error) = error { error.description } else { SiteError(error).message }
         }
         return .page(page.markup())
     }
 
-    /// Begins the shown attempt again, as a button says.
-    private func begin(_ request: Request) async throws -> Response {
-        let fields = FormFields(String(buffer: try await request.body.collect(upTo: Self.longestForm)))
+    /// Restarts the shown attempt with the chosen answer.
+    private func restart(_ request: Request) async throws -> Response {
+        let fields = try await forms.fields(of: request)
         let choice = PreviewChoice { fields[$0] }
-        // If it cannot begin, the page says why.
-        _ = try? await host.attempt(choice.address.key(Self.learner)).beginAgain()
+        // If it cannot start, the page says why.
+        _ = try? await host.attempt(choice.address.key(Self.learner)).startOver()
         return .seeOther(choice.path)
     }
 
-    /// Tells the number of what there is to see, once it is another than the one that a page has seen.
+    /// A long poll: returns the version as soon as it differs from `seen`.
     private func version(_ request: Request) async -> Response {
         if let seen = request.query.number("seen") {
             let feed = feed
             try? await cancelWhenGracefulShutdown {
-                try await Deadline.within(seconds: Self.patience) { await feed.waitForChange(since: seen) }
+                try await Deadline.within(seconds: Self.pollTimeoutSeconds) { await feed.waitForChange(since: seen) }
             }
         }
         let (lab, version) = feed.now

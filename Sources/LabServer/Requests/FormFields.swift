@@ -1,14 +1,13 @@
-import Foundation
 import Hummingbird
 
-/// The fields of a form or a query string.
+/// The fields of a form or a query string. A field that is not validly encoded is left out.
 struct FormFields: Sendable {
     private let fields: [(name: String, value: String)]
 
-    init(_ body: String) {
-        fields = body.split(separator: "&").compactMap { field in
-            let parts = field.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard let name = Self.decoded(parts[0]), let value = Self.decoded(parts.count > 1 ? parts[1] : "") else {
+    init(_ text: String) {
+        fields = Array(text.utf8).split(separator: UInt8(ascii: "&")).compactMap { field in
+            let parts = field.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
+            guard let name = Self.decoded(parts[0]), let value = Self.decoded(parts.count > 1 ? parts[1] : []) else {
                 return nil
             }
             return (name, value)
@@ -18,22 +17,38 @@ struct FormFields: Sendable {
     /// The first value of a field; nil if it is missing.
     subscript(name: String) -> String? { fields.first { $0.name == name }?.value }
 
-    /// All values of a field, such as the options that are ticked.
+    /// All values of a field, such as the ticked options.
     func all(_ name: String) -> [String] { fields.filter { $0.name == name }.map(\.value) }
 
     func number(_ name: String) -> Int? { self[name].flatMap { Int($0) } }
 
-    /// Fields whose names end in a number, such as `blank-2`, by that number.
-    func numbered(_ start: String) -> [(Int, String)] {
-        fields.compactMap { field in
-            guard field.name.hasPrefix(start), let number = Int(field.name.dropFirst(start.count)) else { return nil }
+    /// The first value of each field whose name ends in a number, such as `blank-2`, sorted by that number.
+    func numbered(_ prefix: String) -> [(Int, String)] {
+        let values = fields.compactMap { field -> (Int, String)? in
+            guard field.name.hasPrefix(prefix), let number = Int(field.name.dropFirst(prefix.count)) else { return nil }
             return (number, field.value)
-        }.sorted { $0.0 < $1.0 }
+        }
+        return Dictionary(values) { first, _ in first }.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
-    /// Browsers send line ends as CR LF.
-    private static func decoded(_ text: Substring) -> String? {
-        text.replacing("+", with: " ").removingPercentEncoding?.replacing("\r\n", with: "\n")
+    /// Also turns CR LF, which browsers send for a line break, into LF.
+    private static func decoded(_ encoded: ArraySlice<UInt8>) -> String? {
+        var (rest, bytes) = (encoded, [UInt8]())
+        while var byte = rest.popFirst() {
+            if byte == UInt8(ascii: "+") {
+                byte = UInt8(ascii: " ")
+            } else if byte == UInt8(ascii: "%") {
+                guard let high = digit(rest.popFirst()), let low = digit(rest.popFirst()) else { return nil }
+                byte = high << 4 | low
+            }
+            if byte == UInt8(ascii: "\n"), bytes.last == UInt8(ascii: "\r") { bytes.removeLast() }
+            bytes.append(byte)
+        }
+        return String(validating: bytes, as: UTF8.self)
+    }
+
+    private static func digit(_ byte: UInt8?) -> UInt8? {
+        byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }.map { UInt8($0) }
     }
 }
 

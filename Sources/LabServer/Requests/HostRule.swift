@@ -1,19 +1,24 @@
 import Foundation
 
-/// Under which names a site may be asked for. Others come from a page that has pointed its own name at this machine.
+/// The host names that a site answers to. Any other name could be a DNS rebinding attack.
 struct HostRule: Sendable {
-    let names: Set<String>
-    let allowsAddresses: Bool
+    let access: LabSite.Access
 
     private static let loopback: Set<String> = ["localhost", "127.0.0.1", "[::1]"]
 
-    /// - Parameter authority: a request's `Host`, perhaps with a port.
-    func allows(_ authority: String) -> Bool {
-        let host = Self.host(in: authority).lowercased()
-        return Self.loopback.contains(host) || names.contains(host) || allowsAddresses && Self.isAddress(host)
+    init(_ access: LabSite.Access) {
+        self.access = access
     }
 
-    private static func host(in authority: String) -> String {
+    /// - Parameter authority: a request's `Host`, with or without a port.
+    func allows(_ authority: String) -> Bool {
+        let host = Self.host(in: authority).lowercased()
+        if Self.loopback.contains(host) { return true }
+        guard case .personalLinks(let names) = access else { return false }
+        return names.contains(host) || Self.isAddress(host)
+    }
+
+    static func host(in authority: String) -> String {
         if authority.hasPrefix("["), let end = authority.firstIndex(of: "]") { return String(authority[...end]) }
         return String(authority.prefix { $0 != ":" })
     }

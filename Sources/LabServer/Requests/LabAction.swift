@@ -4,114 +4,101 @@ import LabHosting
 
 /// What a form on a lab's page asks for.
 struct LabAction: Sendable {
+    /// The values of the field `do`.
+    enum Kind: String, CaseIterable {
+        case line, play, fill, reveal, answer, check, hint, undo, next, solution, demonstrate
+        case copy
+        case leaveCopy = "leave-copy"
+        case again, resume, replay
+    }
+
+    struct Outcome {
+        let live: LiveAttempt
+        var reply: UnrecordedReply?
+    }
+
     let fields: FormFields
     let attempt: HostedAttempt
-    let look: @Sendable (Session, String, String) -> SiteConfiguration.Look
+    let views: ViewCommands
 
-    /// An answer that belongs to no input of the attempt: it shows something, or says why a line was not understood.
-    struct Aside: Sendable {
-        let text: String
-        let look: SiteConfiguration.Look
-    }
+    private var kind: Kind? { fields["do"].flatMap(Kind.init) }
+    private var number: Int { fields.number("number") ?? 1 }
+    /// What the form's page showed; nil if the form does not say.
+    private var version: PageVersion? { fields["n"].map { PageVersion(number: Int($0) ?? 0) } }
 
-    /// Does it; an aside is shown on the page that answers.
-    func perform() async throws(HostingError) -> Aside? {
-        let live = try await attempt.view().live
-        let number = fields.number("number") ?? 1
-        switch fields["do"] {
-        case "line": return try await type(fields["line"] ?? "", on: live)
-        case "play": try await take(blanks + [TypedInput(.runShown(number))], on: live)
-        case "fill": try await take(blanks, on: live)
-        case "reveal": try await answer(TypedInput(.reveal(number)))
-        case "answer": return try await answerQuestion(number, on: live)
-        case "check": try await answer(TypedInput(.check))
-        case "hint": try await answer(TypedInput(.hint))
-        case "undo": try await take([TypedInput(.undo(1))], on: live)
-        case "next": try await answer(TypedInput(.next))
-        case "solution": try await answer(TypedInput(.solution(run: false)))
-        case "demonstrate":
-            guard attempt.key.mode == .demo else { throw .forbidden("This action is only available in demo mode.") }
-            if let next = live.session.nextDemonstrated { try await answer(TypedInput(next)) }
-        case "copy": _ = try await attempt.setTrial(true)
-        case "leave-copy": _ = try await attempt.setTrial(false)
-        case "again": _ = try await attempt.beginAgain()
-        case "replay": _ = try await attempt.view(replaying: true)
-        default: return Aside(text: "", look: .init(lines: ["This button is not known here."], hasFailed: true))
-        }
-        return nil
-    }
-
-    /// The part of the page in which one sees what it did, as the end of an address.
-    var place: String {
-        let number = fields.number("number") ?? 1
-        return switch fields["do"] {
-        case "play": "#line-\(number)"
-        case "answer": "#question-\(number)"
-        case "fill", "reveal": "#text"
-        case "check", "hint", "undo", "solution": "#tasks"
-        case "line": "#shell"
-        case "copy", "leave-copy", "demonstrate": "#sandbox"
-        default: ""
+    func perform() async throws(HostingError) -> Outcome {
+        switch kind {
+        case .line: try await type(fields["line"] ?? "")
+        case .play: try await submit(blanks + [TypedInput(.runShown(number))])
+        case .fill: try await submit(blanks)
+        case .reveal: try await submit([TypedInput(.reveal(number))])
+        case .answer: try await answerQuestion()
+        case .check: try await submit([TypedInput(.check)])
+        case .hint: try await submit([TypedInput(.hint)])
+        case .undo: try await submit([TypedInput(.undo(1))])
+        case .next: try await submit([TypedInput(.next)])
+        case .solution: try await submit([TypedInput(.solution(run: false))])
+        case .demonstrate: try await demonstrate()
+        case .copy: Outcome(live: try await attempt.setTrial(true))
+        case .leaveCopy: Outcome(live: try await attempt.setTrial(false))
+        case .again: Outcome(live: try await attempt.startOver(version: version))
+        case .resume: Outcome(live: try await attempt.resume(Int64(fields["attempt"] ?? "") ?? 0, version: version))
+        case .replay: Outcome(live: try await attempt.view(replaying: true).live)
+        case nil: try await reject("Unknown action.")
         }
     }
 
-    private func type(_ line: String, on live: LiveAttempt) async throws(HostingError) -> Aside? {
-        let session = live.trial?.session ?? live.session
-        switch TypedLine(line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz) {
-        case .empty: return nil
-        case .problem(let message): return Aside(text: line, look: .init(lines: [message], hasFailed: true))
+    /// The part of the page that shows the result, as a URL fragment.
+    var fragment: String {
+        switch kind {
+        case .play: "#line-\(number)"
+        case .answer: "#question-\(number)"
+        case .fill, .reveal: "#text"
+        case .check, .hint, .undo, .solution: "#tasks"
+        case .line: "#shell"
+        case .copy, .leaveCopy, .demonstrate: "#sandbox"
+        case .next, .again, .resume, .replay, nil: ""
+        }
+    }
+
+    private func type(_ line: String) async throws(HostingError) -> Outcome {
+        let shown = try await attempt.lastKnown().shown
+        switch TypedLine(line, quizzes: shown.session.step.quizzes.count, openQuiz: shown.session.openQuiz) {
+        case .empty: return Outcome(live: try await attempt.view().live)
+        case .problem(let message): return try await reject(message, typed: line)
+        case .input(let input): return try await submit([TypedInput(input, text: line)])
         case .view(let word, let argument):
-            return try await attempt.read { [look] view in
-                Aside(text: line, look: look(view.live.trial?.session ?? view.live.session, word, argument))
+            return try await attempt.read { [views] live in
+                let output = views.output(word, argument, in: live.shown.session)
+                return Outcome(live: live, reply: UnrecordedReply(text: line, output: output))
             }
-        case .input(let input):
-            try await take([TypedInput(input, text: line)], on: live)
-            return nil
         }
     }
 
-    /// The texts of the form for the step's blanks.
     private var blanks: [TypedInput] {
         fields.numbered("blank-").filter { !$1.isEmpty }.map { TypedInput(blank: $0, $1) }
     }
 
-    private func answerQuestion(_ number: Int, on live: LiveAttempt) async throws(HostingError) -> Aside? {
-        let chosen = fields.all("choice")
-        let text = chosen.isEmpty ? fields["value"] ?? "" : chosen.joined(separator: ",")
-        guard !text.isEmpty else {
-            return Aside(text: "", look: .init(lines: ["Choose an answer first."], hasFailed: true))
-        }
+    private func answerQuestion() async throws(HostingError) -> Outcome {
+        let choices = fields.all("choice")
+        let text = choices.isEmpty ? fields["value"] ?? "" : choices.joined(separator: ",")
+        guard !text.isEmpty else { return try await reject("Choose an answer first.") }
         let input = Input.answer(number, text)
-        try await answer(
-            TypedInput(input, text: input.line(isOnlyQuestion: live.session.step.quizzes.count == 1)))
-        return nil
+        let isOnlyQuestion = try await attempt.lastKnown().session.step.quizzes.count == 1
+        return try await submit([TypedInput(input, text: input.line(isOnlyQuestion: isOnlyQuestion))])
     }
 
-    /// Takes inputs on the copy, if the learner tries something there and all of them work on it.
-    private func take(_ inputs: [TypedInput], on live: LiveAttempt) async throws(HostingError) {
-        if version.isOnCopy {
-            guard inputs.allSatisfy(\.worksOnCopy) else { throw .notOnCopy }
-            _ = try await attempt.tryOut(inputs, version: version)
-        } else {
-            _ = try await attempt.answer(inputs, version: version)
-        }
+    private func demonstrate() async throws(HostingError) -> Outcome {
+        guard attempt.key.mode == .demo else { throw .forbidden("This action is only available in demo mode.") }
+        let next = try await attempt.nextDemonstrated()
+        return try await submit(next.map { [TypedInput($0)] } ?? [])
     }
 
-    private func answer(_ input: TypedInput) async throws(HostingError) {
-        guard !version.isOnCopy else { throw .notOnCopy }
-        _ = try await attempt.answer([input], version: version)
+    private func submit(_ inputs: [TypedInput]) async throws(HostingError) -> Outcome {
+        Outcome(live: try await attempt.submit(inputs, version: version ?? PageVersion(number: 0)))
     }
 
-    /// What the page showed from which the form comes.
-    private var version: PageVersion { PageVersion(number: fields.number("n") ?? 0) }
-}
-
-extension TypedInput {
-    /// Only commands and what prepares them; points are earned on the real sandbox.
-    fileprivate var worksOnCopy: Bool {
-        switch input {
-        case .command, .runShown, .fill, .undo: true
-        default: false
-        }
+    private func reject(_ message: String, typed text: String = "") async throws(HostingError) -> Outcome {
+        Outcome(live: try await attempt.view().live, reply: UnrecordedReply(text: text, output: .failure(message)))
     }
 }

@@ -1,9 +1,8 @@
-import Foundation
 import Hummingbird
 import LabFormat
 import LabHosting
 
-/// The address of a lab's page: `/labs/topic/name`, with `mode`, `course` and `seed` where they are not the usual ones.
+/// The address of a lab's page: `/labs/topic/name`, with `mode`, `course` and `seed` unless they have their default values.
 struct LabAddress: Sendable, Hashable {
     var lab: String
     var mode = Mode.lab
@@ -11,7 +10,7 @@ struct LabAddress: Sendable, Hashable {
     var seed: UInt64?
     var start: PracticeStart?
 
-    private static let longestCourse = 200
+    private static let maxCourseLength = 200
 
     init(lab: String) {
         self.lab = lab
@@ -24,20 +23,20 @@ struct LabAddress: Sendable, Hashable {
         if let text = query["mode"] {
             guard let mode = Mode(rawValue: text) else {
                 throw SiteError(
-                    .badRequest, "There is no mode \"\(text)\". The modes are lab, demo, challenge and expert.")
+                    .badRequest, "\"\(text)\" is not a valid mode. Use lab, demo, challenge or expert.")
             }
             self.mode = mode
         }
         if let text = query["seed"] {
             guard let seed = UInt64(text) else {
-                throw SiteError(.badRequest, "\"\(text)\" is no seed. A seed is a whole number.")
+                throw SiteError(.badRequest, "\"\(text)\" is not a valid seed. Use a non-negative integer.")
             }
             self.seed = seed
         }
         start = PracticeStart(step: query["from"], answer: query["play"])
         course = query["course"] ?? ""
-        guard course.count <= Self.longestCourse else {
-            throw SiteError(.badRequest, "A course has a shorter name than that.")
+        guard course.count <= Self.maxCourseLength else {
+            throw SiteError(.badRequest, "The course name is longer than \(Self.maxCourseLength) characters.")
         }
     }
 
@@ -46,13 +45,13 @@ struct LabAddress: Sendable, Hashable {
     }
 
     /// The page's path; `part` is a page below it, such as `film`.
-    func path(_ part: String = "", _ further: [(String, String)] = []) -> String {
+    func path(_ part: String = "", _ parameters: [(String, String)] = []) -> String {
         var query: [(String, String)] = []
         if mode != .lab { query.append(("mode", mode.rawValue)) }
         if !course.isEmpty { query.append(("course", course)) }
         if let seed { query.append(("seed", "\(seed)")) }
         if let start { query += start.query }
-        let texts = (query + further).map { "\($0)=\(Self.encoded($1))" }
+        let texts = (query + parameters).map { "\($0)=\(Self.encoded($1))" }
         return "/labs/\(lab)" + (part.isEmpty ? "" : "/\(part)")
             + (texts.isEmpty ? "" : "?\(texts.joined(separator: "&"))")
     }
@@ -63,8 +62,16 @@ struct LabAddress: Sendable, Hashable {
         return address
     }
 
+    /// Percent-encodes everything but ASCII letters, digits and hyphens.
     static func encoded(_ text: String) -> String {
-        text.addingPercentEncoding(withAllowedCharacters: .alphanumerics.intersection(.init(charactersIn: " "..."~")))
-            ?? ""
+        let digits = Array("0123456789ABCDEF".utf8)
+        var bytes: [UInt8] = []
+        for byte in text.utf8 {
+            switch Unicode.Scalar(byte) {
+            case "a"..."z", "A"..."Z", "0"..."9", "-": bytes.append(byte)
+            default: bytes += [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
+            }
+        }
+        return String(decoding: bytes, as: UTF8.self)
     }
 }

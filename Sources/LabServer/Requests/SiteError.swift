@@ -1,31 +1,75 @@
 import Hummingbird
+import LabEngine
 import LabHosting
+import Logging
 import Progress
 
-/// A request that is answered with a page that says why.
+/// A failed request: its status, what the learner reads, and what the server logs.
 struct SiteError: Error {
     let status: HTTPResponse.Status
-    let text: String
+    let message: String
+    /// For the log. It may name paths on the server. Nil if the request itself was at fault.
+    let cause: String?
 
-    init(_ status: HTTPResponse.Status, _ text: String) {
+    static let notSignedIn = SiteError(
+        .unauthorized, "You are not signed in. Enter your name on the home page, or open your personal link.")
+
+    init(_ status: HTTPResponse.Status, _ message: String, cause: String? = nil) {
         self.status = status
-        self.text = text
+        self.message = message
+        self.cause = cause
     }
 
     init(_ error: HostingError) {
-        self.init(Self.status(of: error), error.text)
+        switch error {
+        case .stale:
+            self.init(
+                .conflict,
+                "This lab has changed in another window, so your last input was ignored. The page is now up to date.")
+        case .noCopy:
+            self.init(
+                .conflict,
+                "The copy of your sandbox no longer exists, so your last input was ignored. You are back in your own sandbox."
+            )
+        case .notOnCopy: self.init(.conflict, "Only commands and undo work on a copy. Go back to your sandbox first.")
+        case .busy: self.init(.tooManyRequests, "Too many inputs are waiting. Try again when they have finished.")
+        case .refused(let message): self.init(.contentTooLarge, message)
+        case .forbidden(let message): self.init(.forbidden, message)
+        case .notFound(let message): self.init(.notFound, message)
+        case .invalidFile(let cause):
+            self.init(.notFound, "This lab or its course has errors. The server's log has the details.", cause: cause)
+        case .attempt(let error): self.init(error)
+        case .progress(let error): self.init(error)
+        }
     }
 
-    private static func status(of error: HostingError) -> HTTPResponse.Status {
+    private init(_ error: AttemptError) {
         switch error {
-        case .stale, .noCopy, .notOnCopy: .conflict
-        case .forbidden: .forbidden
-        case .busy: .tooManyRequests
-        case .refused: .contentTooLarge
-        case .attempt(.progress(.attemptTaken)), .progress(.attemptTaken): .conflict
-        case .noLab: .notFound
-        case .attempt(.progress), .progress: .serviceUnavailable
-        case .attempt: .conflict
+        case .progress(let error): self.init(error)
+        case .session(let error): self.init(.conflict, error.message)
+        case .offersReplay:
+            self.init(.conflict, "Your saved work is from an earlier version. Reload the page to continue.")
+        case .replay, .logicLost:
+            self.init(
+                .conflict, "Your saved work on this lab cannot be restored. The server's log has the details.",
+                cause: error.description)
         }
+    }
+
+    private init(_ error: ProgressError) {
+        switch error {
+        case .attemptTaken(let lab, let holder):
+            self.init(.conflict, "\(lab) is open in a terminal (\(holder)). Type :quit there, then reload this page.")
+        case .unknownLearner: self = .notSignedIn
+        default:
+            self.init(
+                .serviceUnavailable,
+                "The server cannot access its database, so nothing was saved. Try again, or tell your instructor.",
+                cause: error.description)
+        }
+    }
+
+    func log(to logger: Logger) {
+        if let cause { logger.error("\(cause)") }
     }
 }

@@ -5,7 +5,7 @@ import SimKernel
 /// A sandbox as its learner sees it: what was built, the shards with their data, and the members of replica sets.
 package struct SandboxPicture: Sendable, Hashable {
     /// Virtual seconds.
-    package let time: Double
+    package private(set) var time: Double
     package let inventory: Inventory
     /// Nil until there is a cluster.
     package let cluster: ClusterPicture?
@@ -26,6 +26,13 @@ package struct SandboxPicture: Sendable, Hashable {
             inventory.hasProcesses || (picture.isUnused && !inventory.groups.isEmpty)
             ? Inventory(groups: [])
             : Inventory(ReplicationPicture(troubledIn: sandbox.cluster, and: single?.name), alwaysShown: single)
+    }
+
+    /// The same picture at another time.
+    package func at(time: Double) -> SandboxPicture {
+        var picture = self
+        picture.time = time
+        return picture
     }
 
     /// Whether it shows the same, at whatever time.

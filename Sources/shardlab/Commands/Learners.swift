@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import LabServer
 import LabTerminal
 import LabViews
 import Progress
@@ -39,7 +40,7 @@ struct LinkLearner: ParsableCommand {
     var learner: String
 
     @Option(help: "The server's address, as it was printed.")
-    var address = "http://localhost:\(PortOption.usual)"
+    var address = "http://localhost:\(PortOption.defaultPort)"
 
     @OptionGroup var data: DataFolder
 
@@ -48,7 +49,7 @@ struct LinkLearner: ParsableCommand {
         let token = try Problem.wrapping { () throws(ProgressError) in
             try store.token(of: store.existing(learner), clock: PersistedSession.now())
         }
-        try Console.print(PersonalLink.text(token, at: address))
+        try Console.print(ServerAddress.personalLink(token: token, at: address))
     }
 }
 

@@ -1,20 +1,23 @@
 import LabEngine
 
-/// Which state of a learner's attempts a page shows. Its number stands in the page's forms; that of a first attempt without
-/// a copy of the sandbox is the number of its inputs.
+/// The state that a page shows, sent back with its forms as the field `n`. For a first attempt without a copy of the
+/// sandbox, `n` is the number of inputs.
 package struct PageVersion: Sendable, Hashable {
-    /// From 1; another one after the lab was begun again.
+    /// From 1.
     var attempt: Int
     var inputs: Int
     /// Of the session on the copy; nil if there is none.
     var copyInputs: Int?
 
-    /// Bits for a number of inputs. The limit of a journal leaves room for far fewer.
+    /// Bits for a number of inputs. The size limit of a journal allows far fewer.
     private static let width = 22
     private static let mask = 1 << width - 1
 
     /// Whether the page shows the copy.
-    package var isOnCopy: Bool { copyInputs != nil }
+    var isOnCopy: Bool { copyInputs != nil }
+
+    /// Whether both show the same attempt after the same inputs, whatever was done on a copy.
+    func showsSameAttempt(as other: PageVersion) -> Bool { (attempt, inputs) == (other.attempt, other.inputs) }
 
     package var number: Int {
         (attempt - 1) << (2 * Self.width) | (copyInputs.map { $0 + 1 } ?? 0) << Self.width | inputs

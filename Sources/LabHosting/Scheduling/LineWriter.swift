@@ -23,9 +23,9 @@ final class LineWriter: Sendable {
         self.store = store
     }
 
-    /// The line is on disk when this returns.
-    func keep(_ line: PendingLine) async throws(ProgressError) {
-        let error = await withCheckedContinuation { continuation in
+    /// Returns nil once the line is on disk.
+    func save(_ line: PendingLine) async -> ProgressError? {
+        await withCheckedContinuation { continuation in
             let isFirst = state.withLock { state in
                 state.waiting.append(Waiting(line: line, continuation: continuation))
                 defer { state.isWriting = true }
@@ -33,7 +33,6 @@ final class LineWriter: Sendable {
             }
             if isFirst { queue.async { self.write() } }
         }
-        if let error { throw error }
     }
 
     private func write() {
@@ -44,19 +43,19 @@ final class LineWriter: Sendable {
                 return state.waiting
             }
             guard !waiting.isEmpty else { return }
-            let errors = stored(waiting.map(\.line))
+            let errors = append(waiting.map(\.line))
             for (item, error) in zip(waiting, errors) { item.continuation.resume(returning: error) }
         }
     }
 
-    /// What kept each line out. If all together fail, one learner's damaged record or long line may be the cause, so each
-    /// is tried by itself.
-    private func stored(_ lines: [PendingLine]) -> [ProgressError?] {
+    /// The error for each line. One learner's damaged record or long line can make the whole transaction fail, so the
+    /// lines are then retried one by one.
+    private func append(_ lines: [PendingLine]) -> [ProgressError?] {
         do throws(ProgressError) {
             return try store.append(lines)
         } catch {
             if case .busy = error { return lines.map { _ in error } }
-            return lines.count == 1 ? [error] : lines.flatMap { stored([$0]) }
+            return lines.count == 1 ? [error] : lines.flatMap { append([$0]) }
         }
     }
 }

@@ -4,7 +4,6 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabLibrary
-import LabServer
 import Synchronization
 import SystemIO
 
@@ -12,6 +11,7 @@ import SystemIO
 final class PreviewFollower: Sendable {
     /// The file's path.
     let path: String
+    private let library: LabSearchPath
     private let feed: PreviewFeed
     private let pool: FairPool
     /// Counts the times that the lab was read: work on an earlier one is dropped.
@@ -22,8 +22,9 @@ final class PreviewFollower: Sendable {
     /// Before a saved lab is linted and tested.
     private static let pause = Duration.milliseconds(200)
 
-    init(path: String, feed: PreviewFeed, pool: FairPool) {
+    init(path: String, library: LabSearchPath, feed: PreviewFeed, pool: FairPool) {
         self.path = path
+        self.library = library
         self.feed = feed
         self.pool = pool
     }
@@ -53,7 +54,7 @@ final class PreviewFollower: Sendable {
         }
         let texts: LogicTexts
         do throws(LibraryError) {
-            texts = try LabSearchPath.current.texts(of: path)
+            texts = try library.texts(of: path)
         } catch {
             let mistake = Diagnostic(path: path, line: 1, column: 1, message: error.message, remedy: "", rule: "")
             feed.change { $0.note(mistakes: [mistake]) }

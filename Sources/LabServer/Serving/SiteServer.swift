@@ -6,9 +6,9 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// Serves a site until the process gets SIGINT or SIGTERM. Requests that have begun are answered first.
+/// Serves a site until the process gets SIGINT or SIGTERM. Requests in progress are completed first.
 package struct SiteServer: Sendable {
-    /// Why there is no server; the text says what to do.
+    /// Why the server cannot start.
     package enum Failure: Error, CustomStringConvertible {
         case portInUse(Int)
         case notAllowed(Int)
@@ -18,11 +18,11 @@ package struct SiteServer: Sendable {
         package var description: String {
             switch self {
             case .portInUse(let port):
-                "Port \(port) is in use by another program. Choose another with --port, or take any free one with --port 0."
-            case .notAllowed(let port): "You may not use port \(port). Choose one above 1023 with --port."
+                "Port \(port) is already in use. Choose another with --port, or use --port 0 for any free port."
+            case .notAllowed(let port): "Permission denied for port \(port). Choose a port above 1023 with --port."
             case .noAddress(let address):
-                "This machine has no address \(address). Give --host one of its own, or 0.0.0.0 for all."
-            case .other(let text): "The server cannot start: \(text)."
+                "Cannot listen on \(address): it is not an address of this machine. Use --host 0.0.0.0 for all addresses."
+            case .other(let text): "Cannot start the server: \(text)."
             }
         }
     }
@@ -30,21 +30,22 @@ package struct SiteServer: Sendable {
     private let responder: RouterResponder<BasicRequestContext>
     private let address: String
 
+    static let logLevel = Logger.Level.error
     /// Seconds after which a connection that sends nothing is closed.
     private static let idleSeconds: Int64 = 60
-    /// Seconds in which requests that have begun are answered when the server ends.
-    private static let endSeconds = 8
-    /// Files that the process needs for anything but connections.
-    private static let otherFiles = 64
+    /// How long requests in progress may take during shutdown.
+    private static let shutdownSeconds = 8
+    /// File descriptors for everything but connections.
+    private static let reservedFiles = 64
 
     package init(router: Router<BasicRequestContext>, address: String) {
         responder = router.buildResponder()
         self.address = address
     }
 
-    /// Returns when the server has ended. `whenReady` gets the port.
+    /// Returns when the server has stopped. `whenReady` gets the port.
     ///
-    /// - Parameter orAnyFree: whether another port is taken if this one is in use.
+    /// - Parameter orAnyFree: whether to use any free port if this one is in use.
     package func run(
         port: Int, orAnyFree: Bool, whenReady: @escaping @Sendable (Int) -> Void
     ) throws(Failure) {
@@ -52,8 +53,8 @@ package struct SiteServer: Sendable {
         Task {
             do throws(Failure) {
                 try await serve(port: port, orAnyFree: orAnyFree, whenReady: whenReady) {
-                    // An input that is still computed then was not answered, and is not stored.
-                    DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(Self.endSeconds)) {
+                    // An input that is still running by then is neither acknowledged nor stored.
+                    DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(Self.shutdownSeconds)) {
                         outcome.hasEnded.signal()
                     }
                 }
@@ -71,7 +72,7 @@ package struct SiteServer: Sendable {
         let hasEnded = DispatchSemaphore(value: 0)
     }
 
-    /// As `run`, also until the task is cancelled. `whenClosing` is called when no further connections are taken.
+    /// Like `run`, but also stops when the task is cancelled. `whenClosing` is called when it stops listening.
     func serve(
         port: Int, orAnyFree: Bool, whenReady: @escaping @Sendable (Int) -> Void,
         whenClosing: @escaping @Sendable () -> Void = {}
@@ -87,9 +88,9 @@ package struct SiteServer: Sendable {
     private func serveOnce(
         port: Int, whenReady: @escaping @Sendable (Int) -> Void, whenClosing: @escaping @Sendable () -> Void
     ) async throws(Failure) {
-        var logger = Logger(label: "shardlab")
-        logger.logLevel = .critical
-        let connections = Self.raiseFileLimit() - Self.otherFiles
+        var logger = Logger(label: "shardlab") { StreamLogHandler.standardError(label: $0) }
+        logger.logLevel = Self.logLevel
+        let connections = Self.raiseFileLimit() - Self.reservedFiles
         let application = Application(
             responder: responder, server: .http1(configuration: .init(idleTimeout: .seconds(Self.idleSeconds))),
             configuration: .init(
@@ -116,7 +117,7 @@ package struct SiteServer: Sendable {
         }
     }
 
-    /// Connections take a file each, and the usual limit is low. Returns the limit.
+    /// Each connection needs a file descriptor, and the default limit is low. Returns the new limit.
     private static func raiseFileLimit() -> Int {
         var limit = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return 1_024 }

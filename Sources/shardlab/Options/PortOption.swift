@@ -2,21 +2,21 @@ import ArgumentParser
 import LabServer
 import SystemIO
 
-/// The port at which a server answers.
+/// The option `--port`.
 struct PortOption: ParsableArguments {
-    static let usual = 8137
+    static let defaultPort = 8137
 
-    @Option(help: "The port; 0 takes any that is free.")
+    @Option(help: "The port to listen on. Use 0 for any free port.")
     var port: Int?
 
     func validate() throws {
-        if let port, !(0...65_535).contains(port) { throw ValidationError("--port must be from 0 to 65535.") }
+        if let port, !(0...65_535).contains(port) { throw ValidationError("--port must be between 0 and 65535.") }
     }
 
-    /// Runs a server until the process is told to end. `greeting` is printed once it answers, and gets the port.
+    /// Runs a server until the process is told to stop. `greeting` gets the port, and is printed once it is listening.
     func run(_ server: SiteServer, greeting: @escaping @Sendable (Int) -> [String]) throws(Problem) {
         do throws(SiteServer.Failure) {
-            try server.run(port: port ?? Self.usual, orAnyFree: port == nil) { port in
+            try server.run(port: port ?? Self.defaultPort, orAnyFree: port == nil) { port in
                 for line in greeting(port) { try? Console.print(line) }
             }
         } catch {

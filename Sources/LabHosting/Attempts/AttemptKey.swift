@@ -1,16 +1,18 @@
 package import LabEngine
 package import LabFormat
+import Progress
 
-/// Which attempt a request means: a learner's latest on a lab in a mode.
+/// Identifies a learner's current attempt at a lab in a mode.
 package struct AttemptKey: Sendable, Hashable {
     package var learner: String
     /// The lab's id.
     package var lab: String
+    /// The course that the lab is opened from. Its rules apply, and a new attempt records it.
     package var course: String
     package var mode: Mode
     /// Practice with this seed, which is not graded.
     package var practiceSeed: UInt64?
-    /// Nil for an attempt that begins at the beginning.
+    /// Nil unless a preview starts at a later step.
     package var start: PracticeStart?
 
     package init(
@@ -25,26 +27,25 @@ package struct AttemptKey: Sendable, Hashable {
         self.start = start
     }
 
-    /// Nothing is stored of a demonstration, nor of practice that begins at a step.
-    var isStored: Bool { mode != .demo && start == nil }
+    var isStored: Bool { PersistedSession.isStored(mode: mode, startsAtStep: start != nil) }
 
     package var identity: SessionIdentity {
         SessionIdentity(course: course, lab: lab, learner: learner, practiceSeed: practiceSeed)
     }
 }
 
-/// Where practice begins of which nothing is stored.
+/// Where a preview starts.
 package struct PracticeStart: Sendable, Hashable {
-    /// An answer of the lab's author to a step.
+    /// One of the author's answers to a step.
     package enum Answer: Sendable, Hashable {
         case solution
-        /// A wrong one, by its place in the step, from 1.
+        /// A wrong answer, numbered from 1 within its step.
         case wrong(Int)
     }
 
     /// From 1; the steps before it are solved.
     package var step: Int
-    /// What is played in the step at first.
+    /// Played as soon as the step starts.
     package var answer: Answer?
 
     package init(step: Int, answer: Answer? = nil) {

@@ -1,6 +1,6 @@
 package import LabEngine
 
-/// An input and its answer.
+/// An input and its output.
 package struct Exchange: Sendable {
     /// From 1, among the inputs of the attempt.
     package let number: Int
@@ -14,23 +14,23 @@ package struct Exchange: Sendable {
 }
 
 extension [Exchange] {
-    /// The most that a page remembers: inputs, and bytes of their answers.
-    private static var mostKept: Int { 40 }
-    private static var mostBytes: Int { 4 << 20 }
+    /// How much history a page shows.
+    private static var maxCount: Int { 40 }
+    private static var maxBytes: Int { 4 << 20 }
 
-    /// Adds an exchange; entering a step begins a new list.
-    mutating func note(_ exchange: Exchange) {
+    /// Adds an exchange; entering a step clears the history.
+    mutating func record(_ exchange: Exchange) {
         let entersStep = exchange.effects.contains { if case .entered = $0 { true } else { false } }
         if entersStep { removeAll() }
         append(exchange)
-        while count > Self.mostKept || count > 1 && reduce(0, { $0 + $1.heldBytes }) > Self.mostBytes { removeFirst() }
+        while count > Self.maxCount || count > 1 && reduce(0, { $0 + $1.heldBytes }) > Self.maxBytes { removeFirst() }
     }
 
     /// Adds an input that is replayed.
-    mutating func note(_ event: ReplayEvent, in session: Session) {
+    mutating func record(_ event: ReplayEvent, in session: Session) {
         guard case .done(let line, let effects) = event else { return }
         let text = line.input.line(isOnlyQuestion: session.step.quizzes.count == 1)
-        note(Exchange(number: line.n, text: text, effects: effects))
+        record(Exchange(number: line.n, text: text, effects: effects))
     }
 }
 

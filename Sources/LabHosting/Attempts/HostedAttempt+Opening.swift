@@ -1,0 +1,115 @@
+import LabEngine
+import LabFormat
+import Progress
+import Synchronization
+
+extension HostedAttempt {
+    enum Opening: Equatable {
+        /// From memory, unless another process has used the attempt.
+        case current
+        /// Also agrees to replay work that an earlier behaviour of the engine recorded.
+        case replaying
+        case reloading
+        case startingOver
+        case resuming(Int64)
+    }
+
+    /// The attempt as it is stored. This blocks, and the caller holds the slot's lock.
+    func open(_ opening: Opening = .current) throws(HostingError) -> LiveAttempt {
+        if let live = try cached(), opening == .current || opening == .replaying { return live }
+        let (live, saved) = try load(opening)
+        slot.state.withLock { $0.saved = saved }
+        update(live)
+        return live
+    }
+
+    /// The attempt in memory; nil if there is none, or another process has used it since.
+    ///
+    /// - Throws: an error if the course does not allow the attempt.
+    func cached() throws(HostingError) -> LiveAttempt? {
+        guard case .library(let labs) = host.source else { return nil }
+        let (live, saved, admittedCourse) = slot.state.withLock { state in
+            state.lastUse = .now
+            return (state.live, state.saved, state.admittedCourse)
+        }
+        // A finished prerequisite stays finished, so a course's rules are checked only until they admit the learner.
+        if !key.course.isEmpty, key.course != admittedCourse {
+            try labs.checkCourseRules(for: key)
+            slot.state.withLock { $0.admittedCourse = key.course }
+        }
+        return saved.map(host.store.isUntouched) == false ? nil : live
+    }
+
+    private func load(_ opening: Opening) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
+        if case .resuming(let id) = opening { try makeCurrent(id) }
+        let isStartingOver = opening == .startingOver
+        switch host.source {
+        case .preview(let practice):
+            guard key.start != nil else { throw .notFound("This preview shows only one lab.") }
+            return (try practice(key, isStartingOver ? nil : slot.state.withLock { $0.live }), nil)
+        case .library(let labs):
+            guard key.start == nil else { throw .notFound("Only shardlab preview can start a lab at a later step.") }
+            let lab = try labs.lab(key.lab)
+            let identity = try HostingError.wrapping { () throws(ProgressError) in
+                try host.store.identity(opening: key.identity, mode: key.mode, again: isStartingOver && key.isStored)
+            }
+            guard key.isStored else { return (try openUnstored(lab.edition, identity, isStartingOver), nil) }
+            return try openStored(lab, identity, replaying: opening == .replaying)
+        }
+    }
+
+    private func makeCurrent(_ id: Int64) throws(HostingError) {
+        guard key.isStored, let earlier = try storedAttempts().first(where: { $0.attempt.id == id }) else {
+            throw .notFound("You have no such attempt at this lab.")
+        }
+        try HostingError.wrapping { () throws(ProgressError) in try host.store.resume(earlier.attempt) }
+    }
+
+    private func storedAttempts() throws(HostingError) -> [AttemptSummary] {
+        try HostingError.wrapping { () throws(ProgressError) in
+            try host.store.attempts(like: key.identity, mode: key.mode)
+        }
+    }
+
+    private func openStored(
+        _ lab: ParsedLab, _ identity: SessionIdentity, replaying: Bool
+    ) throws(HostingError) -> (LiveAttempt, SavedAttempt) {
+        var exchanges: [Exchange] = []
+        let attempt: Attempt
+        do throws(AttemptError) {
+            attempt = try Attempt(
+                lab.edition, texts: lab.texts, identity: identity, mode: key.mode, store: host.store,
+                clock: PersistedSession.now(), replaying: replaying, addsLearner: host.addsLearners
+            ) { session, event in exchanges.record(event, in: session) }
+        } catch {
+            throw HostingError(error)
+        }
+        var live = LiveAttempt(attempt.session, exchanges: exchanges)
+        live.notices = attempt.notices
+        live.otherAttempts = try storedAttempts().enumerated().map { index, summary in
+            OtherAttempt(
+                id: summary.attempt.id, number: index + 1, passedSteps: summary.last?.record.passed ?? 0,
+                points: summary.last?.record.points ?? 0)
+        }.filter { $0.id != attempt.saved.id }
+        return (live, attempt.saved)
+    }
+
+    /// Starts a session that is not stored, or replays it after an eviction.
+    private func openUnstored(
+        _ edition: LabEdition, _ identity: SessionIdentity, _ isStartingOver: Bool
+    ) throws(HostingError) -> LiveAttempt {
+        if !isStartingOver, let journal = slot.state.withLock({ $0.journal }) {
+            var exchanges: [Exchange] = []
+            let session = try? Replay.session(
+                edition.lab, enhancements: edition.enhancements, header: journal.header, lines: journal.lines
+            ) { session, event in exchanges.record(event, in: session) }
+            if let session { return LiveAttempt(session, exchanges: exchanges) }
+        }
+        do throws(SessionError) {
+            return LiveAttempt(
+                try Session(edition.lab, enhancements: edition.enhancements, identity: identity, mode: key.mode))
+        } catch {
+            throw .attempt(.session(error))
+        }
+    }
+}

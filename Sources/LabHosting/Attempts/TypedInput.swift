@@ -1,0 +1,67 @@
+package import LabEngine
+
+/// An input from a page.
+package struct TypedInput: Sendable {
+    package let input: Input
+    /// As it was typed, or as the learner would type what a button does.
+    package let text: String
+    /// Such an input is skipped if the blank already holds its text.
+    private let isBlankOfForm: Bool
+
+    package init(_ input: Input, text: String? = nil) {
+        self.input = input
+        self.text = text ?? input.line()
+        isBlankOfForm = false
+    }
+
+    /// The text of a blank, sent with the form that it belongs to.
+    package init(blank number: Int, _ text: String) {
+        input = .fill(number, text)
+        self.text = input.line()
+        isBlankOfForm = true
+    }
+
+    /// Only commands and what prepares them. Help and points belong to the learner's own sandbox.
+    fileprivate var worksOnCopy: Bool {
+        switch input {
+        case .command, .runShown, .fill, .undo: true
+        default: false
+        }
+    }
+
+    fileprivate func isDone(in session: Session) -> Bool {
+        guard isBlankOfForm, case .fill(let number, let text) = input else { return false }
+        return session.state.entered[number] == text
+    }
+}
+
+extension LiveAttempt {
+    /// The inputs from a page that showed `version` that have not been handled yet.
+    func remaining(of inputs: [TypedInput], from version: PageVersion) throws(HostingError) -> [TypedInput] {
+        let current = pageVersion
+        if version.isOnCopy {
+            guard current.isOnCopy else { throw .noCopy(self) }
+            guard version.showsSameAttempt(as: current) else { throw .stale(self) }
+            guard inputs.allSatisfy(\.worksOnCopy) else { throw .notOnCopy }
+        }
+        guard version.attempt == current.attempt, version.isOnCopy == current.isOnCopy,
+            let remaining = shown.session.remaining(of: inputs, after: version.copyInputs ?? version.inputs)
+        else { throw .stale(self) }
+        return remaining
+    }
+}
+
+extension Session {
+    /// The inputs that are not in the journal after its first `count` lines; nil if it has other inputs there.
+    ///
+    /// A browser may send a form twice, and the server may stop between a form's inputs. Nothing follows a refused input.
+    fileprivate func remaining(of inputs: [TypedInput], after count: Int) -> [TypedInput]? {
+        guard (0...journal.lines.count).contains(count) else { return nil }
+        var rest = inputs[...]
+        for line in journal.lines.dropFirst(count) {
+            guard let place = rest.firstIndex(where: { $0.input == line.input }) else { return nil }
+            rest = line.record.refused == true ? [] : rest[(place + 1)...]
+        }
+        return rest.filter { !$0.isDone(in: self) }
+    }
+}

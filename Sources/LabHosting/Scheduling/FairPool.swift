@@ -1,0 +1,172 @@
+import Foundation
+import Synchronization
+
+/// A thread pool that serves its owners round robin, so that one learner's many jobs do not delay the others.
+///
+/// A job that runs for longer than `timeSlice` gives up its slot and continues at a lower priority.
+package final class FairPool: Sendable {
+    private struct Job {
+        let number: Int
+        let body: @Sendable () -> Void
+    }
+
+    private struct Running {
+        let since = ContinuousClock.now
+        /// Zero until its thread has started.
+        var thread: pid_t = 0
+        /// Whether it has given up its slot.
+        var isLong = false
+    }
+
+    /// A thread that waits for its next job.
+    private final class IdleThread: Sendable {
+        let job = Mutex<Job?>(nil)
+        let hasJob = DispatchSemaphore(value: 0)
+    }
+
+    private struct State {
+        /// The waiting jobs of each owner, in order.
+        var jobs: [String: [Job]] = [:]
+        /// The owners with waiting jobs, in the order in which they are served.
+        var owners: [String] = []
+        var count = 0
+        var running: [Int: Running] = [:]
+        var idle: [IdleThread] = []
+        /// Whether a check for long jobs is scheduled.
+        var isTimerSet = false
+
+        var longJobs: Int { running.values.count(where: \.isLong) }
+    }
+
+    /// Each long job can hold a lot of memory.
+    package static let maxLongJobs = 8
+    private static let idleSeconds = 10
+
+    private let width: Int
+    private let timeSlice: Duration
+    private let state = Mutex(State())
+    private let timer = DispatchQueue(label: "time slices")
+
+    package init(
+        width: Int = ProcessInfo.processInfo.activeProcessorCount, timeSlice: Duration = .milliseconds(100)
+    ) {
+        self.width = max(width, 1)
+        self.timeSlice = timeSlice
+    }
+
+    /// Runs `body` on one of the pool's threads when it is the owner's turn.
+    package func run<Value: Sendable, Failure: Error>(
+        for owner: String, _ body: @escaping @Sendable () throws(Failure) -> Value
+    ) async throws(Failure) -> Value {
+        let result: Result<Value, Failure> = await withCheckedContinuation { continuation in
+            enqueue(for: owner) { continuation.resume(returning: Result(catching: body)) }
+        }
+        return try result.get()
+    }
+
+    private func enqueue(for owner: String, _ body: @escaping @Sendable () -> Void) {
+        state.withLock { state in
+            state.count += 1
+            if state.jobs[owner] == nil { state.owners.append(owner) }
+            state.jobs[owner, default: []].append(Job(number: state.count, body: body))
+        }
+        startWaitingJobs()
+    }
+
+    private func startWaitingJobs() {
+        while let (job, thread) = state.withLock({ state in dequeue(&state).map { ($0, state.idle.popLast()) } }) {
+            if let thread {
+                thread.job.withLock { $0 = job }
+                thread.hasJob.signal()
+            } else {
+                let first = Mutex<Job?>(job)
+                Thread.detachNewThread { [self] in work(from: first.withLock { $0.take() }) }
+            }
+        }
+    }
+
+    /// The next job, if there is a slot for it.
+    private func dequeue(_ state: inout State) -> Job? {
+        guard !state.owners.isEmpty, state.running.count - state.longJobs < width else { return nil }
+        let owner = state.owners.removeFirst()
+        guard var jobs = state.jobs.removeValue(forKey: owner) else { return nil }
+        let job = jobs.removeFirst()
+        if !jobs.isEmpty {
+            state.jobs[owner] = jobs
+            state.owners.append(owner)
+        }
+        state.running[job.number] = Running()
+        if !state.isTimerSet { setTimer(&state) }
+        return job
+    }
+
+    // MARK: Threads
+
+    /// A thread's main loop. It ends after a long job, because its priority cannot be raised again.
+    private func work(from first: consuming Job?) {
+        let (thread, idle) = (Self.currentThread, IdleThread())
+        var next = first
+        while let number = next?.number {
+            state.withLock { state in
+                state.running[number]?.thread = thread
+                if state.running[number]?.isLong == true { Self.lowerPriority(of: thread) }
+            }
+            // What the job has captured is freed before the thread waits.
+            next.take()?.body()
+            let wasLong = state.withLock { state in
+                if state.running.removeValue(forKey: number)?.isLong == true { return true }
+                next = dequeue(&state)
+                if next == nil { state.idle.append(idle) }
+                return false
+            }
+            if wasLong { return demoteLongJobs() }
+            if next == nil { next = waitForJob(idle) }
+        }
+    }
+
+    /// Nil if no job arrives in time.
+    private func waitForJob(_ idle: IdleThread) -> Job? {
+        while idle.hasJob.wait(timeout: .now() + .seconds(Self.idleSeconds)) == .timedOut {
+            let wasIdle = state.withLock { state in
+                state.idle.firstIndex { $0 === idle }.map { state.idle.remove(at: $0) } != nil
+            }
+            if wasIdle { return nil }
+        }
+        return idle.job.withLock { $0.take() }
+    }
+
+    /// The kernel's id of the calling thread.
+    private static var currentThread: pid_t {
+        let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/thread-self")
+        return link?.split(separator: "/").last.flatMap { pid_t($0) } ?? 0
+    }
+
+    private static func lowerPriority(of thread: pid_t) {
+        // Zero would mean the caller.
+        if thread > 0 { setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(thread), 10) }
+    }
+
+    // MARK: Long jobs
+
+    private func setTimer(_ state: inout State) {
+        state.isTimerSet = true
+        timer.asyncAfter(deadline: .now() + timeSlice / .seconds(2)) { [self] in demoteLongJobs() }
+    }
+
+    /// Frees the slots of jobs that have used up their time slice.
+    private func demoteLongJobs() {
+        state.withLock { state in
+            state.isTimerSet = false
+            var free = Self.maxLongJobs - state.longJobs
+            for (number, job) in state.running.sorted(by: { $0.key < $1.key }) where !job.isLong {
+                guard free > 0, ContinuousClock.now - job.since >= timeSlice else { continue }
+                free -= 1
+                state.running[number]?.isLong = true
+                // The thread still exists: it takes this lock before it ends.
+                Self.lowerPriority(of: job.thread)
+            }
+            if state.running.values.contains(where: { !$0.isLong }) { setTimer(&state) }
+        }
+        startWaitingJobs()
+    }
+}

@@ -1,0 +1,32 @@
+import HTTPTypes
+import Hummingbird
+import LabHosting
+import Logging
+
+/// Turns errors into pages, and logs those that the server's operator should know about.
+struct ErrorPageMiddleware: RouterMiddleware {
+    typealias Context = BasicRequestContext
+
+    func handle(
+        _ request: Request, context: Context, next: (Request, Context) async throws -> Response
+    ) async -> Response {
+        do {
+            return try await next(request, context)
+        } catch {
+            let error = Self.siteError(error)
+            error.log(to: context.logger)
+            return .page(MessagePage.markup(error.message), status: error.status)
+        }
+    }
+
+    private static func siteError(_ error: any Error) -> SiteError {
+        switch error {
+        case let error as SiteError: error
+        case let error as HostingError: SiteError(error)
+        case let error as any HTTPResponseError:
+            SiteError(error.status, error.status == .notFound ? "Page not found." : "The request is not valid.")
+        case is CancellationError: SiteError(.serviceUnavailable, "The server is shutting down. Try again shortly.")
+        default: SiteError(.internalServerError, "Something went wrong. Try again.", cause: "\(error)")
+        }
+    }
+}

@@ -1,0 +1,41 @@
+import Hummingbird
+import LabEngine
+import NIOCore
+
+/// Reads a request's body as a form, with limits on its size and upload time.
+struct FormReader: Sendable {
+    var timeoutSeconds = 30.0
+
+    /// The longest input with every byte escaped, and the other fields.
+    private static let maxFormBytes = 3 * Journal.inputLimitBytes + 4_096
+
+    func fields(of request: Request) async throws -> FormFields {
+        let body = request.body
+        let text: String?
+        do {
+            text = try await Deadline.within(seconds: timeoutSeconds) { try await Self.text(of: body) }
+        } catch is Deadline.Passed {
+            throw SiteError(.requestTimeout, "The request timed out. Send the form again.")
+        } catch let error where !(error is CancellationError) {
+            throw SiteError(.badRequest, "The connection closed before the form was complete.")
+        }
+        guard let text else {
+            throw SiteError(
+                .contentTooLarge,
+                "The input is longer than \(Journal.inputLimitBytes >> 10) KiB. Go back and split it into smaller parts."
+            )
+        }
+        return FormFields(text)
+    }
+
+    /// Nil if it is too long. It is still read to the end, because browsers show no response until they have sent it.
+    private static func text(of body: RequestBody) async throws -> String? {
+        var text = ByteBuffer()
+        var isTooLong = false
+        for try await part in body {
+            isTooLong = isTooLong || text.readableBytes + part.readableBytes > maxFormBytes
+            if isTooLong { text.clear() } else { text.writeImmutableBuffer(part) }
+        }
+        return isTooLong ? nil : String(buffer: text)
+    }
+}

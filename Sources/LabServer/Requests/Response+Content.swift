@@ -1,0 +1,30 @@
+import HTTPTypes
+import Hummingbird
+import NIOCore
+
+extension Response {
+    static func page(_ page: String, status: HTTPResponse.Status = .ok) -> Response {
+        text(page, type: "text/html; charset=utf-8", status: status)
+    }
+
+    static func text(
+        _ text: String, type: String = "text/plain; charset=utf-8", status: HTTPResponse.Status = .ok
+    ) -> Response {
+        Response(
+            status: status, headers: [.contentType: type], body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
+    }
+
+    /// A style sheet, script or icon. Its address changes with its contents, so browsers may cache it.
+    static func file(named name: String) throws -> Response {
+        guard let file = PageFiles.all[name] else { throw SiteError(.notFound, "File not found.") }
+        return Response(
+            status: .ok, headers: [.contentType: file.type, .cacheControl: "public, max-age=31536000, immutable"],
+            body: ResponseBody(byteBuffer: ByteBuffer(bytes: file.bytes)))
+    }
+
+    static func seeOther(_ path: String, setting cookie: Cookie? = nil) -> Response {
+        var response = Response(status: .seeOther, headers: [.location: path])
+        if let cookie { response.setCookie(cookie) }
+        return response
+    }
+}

@@ -1,0 +1,44 @@
+import LabEngine
+import LabLibrary
+import LabTerminal
+import LabViews
+import SystemIO
+
+/// Shell output that is not part of the attempt: that of a view command, or why a line was rejected.
+struct UnrecordedReply: Sendable {
+    /// As it was typed; empty for a button.
+    let text: String
+    let output: ViewOutput
+}
+
+struct ViewOutput: Sendable {
+    let lines: [String]
+    var hasFailed = false
+
+    static func failure(_ message: String) -> ViewOutput { ViewOutput(lines: [message], hasFailed: true) }
+}
+
+/// Runs the colon commands that only show something, such as `:status`.
+struct ViewCommands: Sendable {
+    let library: LabSearchPath
+    let isPreview: Bool
+
+    private static let surface = Surface(width: 76)
+
+    func output(_ word: String, _ argument: String, in session: Session) -> ViewOutput {
+        switch word {
+        case "quit":
+            ViewOutput(lines: [isPreview ? "You can close this page." : "Your work is saved. You can close this page."])
+        case "clear": ViewOutput(lines: ["The shell is cleared when the next step starts."])
+        case "text" where argument.isEmpty: ViewOutput(lines: ["The step's text is on this page."])
+        case "svg": .failure(":svg writes files, so it only works in shardlab run.")
+        case "wrong" where isPreview: .failure("Use the buttons above this page to play wrong answers.")
+        case "wrong": .failure("Wrong answers can only be played in shardlab preview.")
+        default:
+            switch SessionView(session: session, library: library, surface: Self.surface).lines(word, argument) {
+            case .success(let lines): ViewOutput(lines: lines)
+            case .failure(let error): .failure(error.message)
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+import HTTPTypes
+import Hummingbird
+import LabEngine
+import LabFormat
+import LabHosting
+import Progress
+
+/// A lab's page, its forms, and what its script loads.
+struct LabRoutes: Sendable {
+    let host: LabHost
+    let authenticator: Authenticator
+    let forms: FormReader
+    let views: ViewCommands
+
+    /// A request for a lab, from a known learner.
+    private struct Visit {
+        let address: LabAddress
+        let attempt: HostedAttempt
+        let personalLink: PersonalLink?
+    }
+
+    private static let fetched = HTTPField.Name("X-Fetched")!
+    private static let maxCompletions = 50
+
+    func add(to router: Router<BasicRequestContext>) {
+        let path = "/labs/:topic/:name"
+        router.get("\(path)") { try await show(visit($0, $1), query: $0.query) }
+        router.post("\(path)") { try await act(visit($0, $1), $0, $1) }
+        router.get("\(path)/film") { try await film(visit($0, $1)) }
+        router.get("\(path)/complete") { try await complete(visit($0, $1), line: $0.query["line"] ?? "") }
+        router.get("\(path)/output") { try await output(visit($0, $1), number: $0.query.number("n")) }
+    }
+
+    private func visit(_ request: Request, _ context: BasicRequestContext) async throws -> Visit {
+        guard let learner = try await authenticator.learner(of: request) else { throw SiteError.notSignedIn }
+        let address = try LabAddress(request, context)
+        return Visit(
+            address: address, attempt: host.attempt(address.key(learner.name)),
+            personalLink: learner.personalLink)
+    }
+
+    private func show(_ visit: Visit, query: FormFields) async throws -> Response {
+        let step = query.number("step")
+        let showsGoal = query["show"] == "goal"
+        do throws(HostingError) {
+            let view = try await visit.attempt.view()
+            let goal = showsGoal ? try await visit.attempt.solved() : nil
+            return await page(view.live, visit) { page in
+                page.running = view.running
+                page.shownStep = step
+                page.goal = goal
+            }
+        } catch {
+            guard case .attempt(.offersReplay(let offer)) = error else { throw error }
+            return .page(MessagePage.replay(offer.description, at: visit.address.path()))
+        }
+    }
+
+    private func act(_ visit: Visit, _ request: Request, _ context: BasicRequestContext) async throws -> Response {
+        let action = LabAction(fields: try await forms.fields(of: request), attempt: visit.attempt, views: views)
+        do throws(HostingError) {
+            let outcome = try await action.perform()
+            // The page's script takes the new page directly. Without it, the browser is redirected there.
+            guard request.headers.contains(Self.fetched) || outcome.reply != nil else {
+                return .seeOther(visit.address.path() + action.fragment)
+            }
+            return await page(outcome.live, visit) { $0.reply = outcome.reply }
+        } catch {
+            guard let live = await state(after: error, of: visit.attempt) else { throw error }
+            let problem = SiteError(error)
+            problem.log(to: context.logger)
+            return await page(live, visit, status: problem.status) { $0.problem = problem.message }
+        }
+    }
+
+    /// What to show beside an error; nil if the attempt cannot be shown at all.
+    private func state(after error: HostingError, of attempt: HostedAttempt) async -> LiveAttempt? {
+        switch error {
+        case .stale(let live), .noCopy(let live): live
+        case .invalidFile, .attempt: nil
+        case .busy, .notOnCopy, .refused, .forbidden, .notFound, .progress: try? await attempt.view().live
+        }
+    }
+
+    private func page(
+        _ live: LiveAttempt, _ visit: Visit, status: HTTPResponse.Status = .ok,
+        configure: @escaping @Sendable (inout LabPage) -> Void
+    ) async -> Response {
+        let (learner, address) = (visit.attempt.key.learner, visit.address)
+        let markup = await host.pages.run(for: learner) {
+            let catalogue = if case .library(let labs) = host.source { labs.catalogue() } else { Catalogue() }
+            let next = live.session.isFinished ? CourseLink(after: address, in: catalogue) : nil
+            var page = LabPage(live: live, address: address, learner: learner, next: next)
+            page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
+            page.personalLink = visit.personalLink
+            configure(&page)
+            return page.markup()
+        }
+        return .page(markup, status: status)
+    }
+
+    private func film(_ visit: Visit) async throws -> Response {
+        let frames = try await visit.attempt.read { $0.shown.film.map { FilmView(film: $0).frames } }
+        guard let frames else { throw SiteError(.notFound, "There is no animation for the last input.") }
+        return .page(frames)
+    }
+
+    private func complete(_ visit: Visit, line: String) async throws -> Response {
+        let completions = try await visit.attempt.read { live in
+            let word = LineCompletion.lastWord(of: line)
+            let words = word.isEmpty && line.last != "." ? [] : live.shown.session.completions(of: line)
+            return Set(words.filter { $0.hasPrefix(word) && $0 != word }).sorted().prefix(Self.maxCompletions)
+        }
+        return .text(try JSONLine.encode(Array(completions)), type: "application/json")
+    }
+
+    /// An output that is too long for the page.
+    private func output(_ visit: Visit, number: Int?) async throws -> Response {
+        guard let exchange = try await visit.attempt.view().live.shown.exchanges.last(where: { $0.number == number })
+        else { throw SiteError(.notFound, "This output is no longer available. Run the command again.") }
+        let texts = exchange.effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
+        return .text(texts.joined(separator: "\n"))
+    }
+}
