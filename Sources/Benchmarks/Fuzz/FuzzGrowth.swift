@@ -1,3 +1,5 @@
+import SimKernel
+
 /// Random pipelines, updates and built-in calls whose result grows or nests.
 extension FuzzInput {
     /// An input, and the steps that it may take.
