@@ -10,7 +10,10 @@ package struct SessionState: Sendable {
         _modify { yield &sandboxBox.value }
     }
     var shellBox: CopyOnWrite<Shell>
-    package var shell: Shell { _read { yield shellBox.value } }
+    package internal(set) var shell: Shell {
+        _read { yield shellBox.value }
+        _modify { yield &shellBox.value }
+    }
     /// The learner's texts for the step's open blanks, by number.
     package internal(set) var entered: [Int: String] = [:]
     /// Indices of the step's fill blocks whose file has been written.
