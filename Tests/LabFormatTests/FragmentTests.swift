@@ -2,7 +2,7 @@ import Testing
 
 @testable import LabFormat
 
-/// Text, skeleton and solution are views of the same lines.
+/// The blanks, the notes and the solution all come from the same lines.
 struct FragmentTests {
     private func fragment(_ text: String) -> (fragment: Fragment, notes: [MutantNote]) {
         let source = LabSource(path: "x.md", bytes: Array(text.utf8))
@@ -17,13 +17,8 @@ struct FragmentTests {
 
         """
 
-    @Test func modesOpenTheirBlanks() {
-        let fragment = fragment(Self.text).fragment
-        #expect(fragment.skeleton(in: .demo) == "a(1)\nb c + 1\n{{d | e}} x | y\n")
-        #expect(fragment.skeleton(in: .lab) == "a(____(1))\nb c + 1\n{{d | e}} ____(2)\n")
-        #expect(fragment.skeleton(in: .challenge) == "a(____(1))\n____(2) c + 1\n{{d | e}} ____(3)\n")
-        #expect(fragment.skeleton(in: .expert) == "a(____(1))\n____(2) ____(3)\n{{d | e}} ____(4)\n")
-        #expect(fragment.filled == fragment.skeleton(in: .demo))
+    @Test func blanksAreFilledWithTheirAnswers() {
+        #expect(fragment(Self.text).fragment.filled == "a(1)\nb c + 1\n{{d | e}} x | y\n")
     }
 
     @Test func blanksAreSplitAtTheirLastBar() {

@@ -41,6 +41,7 @@ struct HostileTextTests {
     @Test(arguments: [
         "{{", "{{a | b}}", "${x}", "${x} é", "é\u{7}", "<b>é", "a: b\n", "- x\n", "[", "{a: ", "&a *a ", "*a ", "> ",
         "## x\n", "```check \"é\"\nx\n```\n", " fails=\"é\"", "`", "\\", "((((", "// mutant ok: x\n",
+        "a|b\n-|-\n\n", "|", "[^a] ", "&#27;",
     ])
     func aFileFullOfIsRead(_ part: String) {
         let head = "---\ntitle: x\ndifficulty: beginner\nminutes: 1\nmodes: [lab]\nsandbox: { shards: 2 }\n---\n"

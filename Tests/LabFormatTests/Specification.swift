@@ -38,7 +38,9 @@ struct Specification {
         Array(lines.suffix(from: (lines.lastIndex { $0.hasPrefix("|---") } ?? 0) + 1).filter { $0.hasPrefix("|") })
     }
 
-    static let wantedRuleRows = Rule.all.map { "| `\($0.name)` | \($0.place) | \($0.summary) |" }
+    static let wantedRuleRows = Rule.all.map { rule in
+        "| `\(rule.name)`\(rule.severity == .warning ? " (warning)" : "") | \(rule.place) | \(rule.summary) |"
+    }
 
     /// Writes what lint says today under each bad example, and the table of rules.
     func record() throws {

@@ -55,6 +55,7 @@ extension LabDigest {
             digest.add(
                 "quiz value", String(quiz.points), "\(quiz.predict)", CodeText.significant(source.text),
                 within.map { "\($0)" } ?? "")
+        case .text(let spellings): digest.add("quiz text", [String(quiz.points), "\(quiz.predict)"] + spellings)
         }
     }
 

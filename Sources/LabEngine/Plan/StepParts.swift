@@ -36,11 +36,16 @@ package struct QuizPlan: Sendable, Hashable {
     package enum Response: Sendable, Hashable {
         case options([QuizOption])
         case expression(String, within: Double?)
+        /// The accepted spellings.
+        case text([String])
     }
 
     /// From 1.
     package let number: Int
+    /// The question without its tables.
     package let ask: String
+    /// The question as it is shown; the front end replaces its variables.
+    package let text: QuestionText
     package let points: Int
     package let predict: Bool
     package let response: Response

@@ -34,8 +34,8 @@ struct StepPlanner {
             enhancement: step.enhancement?.name, line: step.line,
             setup: step.setup.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
             given: step.given.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
-            words: shownWords(of: solutions.first), nodes: nodes, hints: step.hints.map { words.text($0.markdown) },
-            passed: step.passed.map { words.text($0.markdown) }, solutions: solutions, wrongs: try wrongs())
+            words: shownWords(of: solutions.first), nodes: nodes, hints: step.hints.map { words.markdown($0.markdown) },
+            passed: step.passed.map { words.markdown($0.markdown) }, solutions: solutions, wrongs: try wrongs())
     }
 
     /// The harder modes leave finding them to the learner.
@@ -104,12 +104,14 @@ struct StepPlanner {
             case .options(let options):
                 .options(
                     ordered(options).map { option in
-                        QuizOption(text: words.text(option.text), right: option.right, why: words.text(option.why))
+                        QuizOption(text: words.text(option.text), right: option.right, why: words.markdown(option.why))
                     })
             case .expression(let source, let within): .expression(words.shell(source.text), within: within)
+            case .text(let spellings): .text(spellings.map(words.text))
             }
+        let text = QuestionText(block.ask)
         return QuizPlan(
-            number: quizzes, ask: words.text(block.ask), points: block.points, predict: block.predict,
+            number: quizzes, ask: words.text(text.title), text: text, points: block.points, predict: block.predict,
             response: response)
     }
 

@@ -42,9 +42,6 @@ extension Session {
 }
 
 extension Lab {
-    /// The number of steps that are played in a mode.
-    package func stepCount(in mode: Mode) -> Int { steps(in: mode).count }
-
     /// The steps that are played in a mode.
     package func steps(in mode: Mode) -> [Step] { steps.filter { $0.isPlayed(in: mode) } }
 }

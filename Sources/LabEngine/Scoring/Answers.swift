@@ -8,6 +8,12 @@ enum Answers {
         text.trimmed.lowercased() == right.trimmed.lowercased()
     }
 
+    /// As `same`, and any white space between two words counts as one space.
+    static func matches(_ text: String, anyOf spellings: [String]) -> Bool {
+        func words(_ text: String) -> [Substring] { text.lowercased().split(whereSeparator: \.isWhitespace) }
+        return spellings.map(words).contains(words(text))
+    }
+
     /// Numbers by value, at most `within` apart; everything else as text.
     static func matches(_ text: String, _ right: BSONValue, within: Double?) -> Bool {
         guard let expected = right.double else { return same(text, right.answerText) }

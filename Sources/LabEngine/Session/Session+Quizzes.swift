@@ -11,6 +11,7 @@ extension Session {
         switch quiz.response {
         case .options(let options): return choose(text, of: options, in: quiz)
         case .expression(let source, let within): return give(text, source, within, in: quiz)
+        case .text(let spellings): return grade(quiz, right: Answers.matches(text, anyOf: spellings), why: [])
         }
     }
 
@@ -82,6 +83,7 @@ extension Session {
     func rightAnswer(to quiz: QuizPlan) -> String? {
         switch quiz.response {
         case .options: quiz.rightOptions.map { String($0) }.joined(separator: ",")
+        case .text(let spellings): spellings.first
         case .expression(let source, _) where quiz.isGradedAtCheck: valueAfterSolution(source)?.answerText
         case .expression(let source, _): state.evaluator(stepStart).value(source)?.answerText
         }

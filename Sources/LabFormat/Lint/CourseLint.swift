@@ -25,6 +25,7 @@ extension Linter {
             }
             earlier.append(entry.lab.name)
         }
+        ProseSyntax.check(course.nodes, findings)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()
     }

@@ -27,6 +27,7 @@ extension Linter {
         ShellText.check(linted)
         BlankPlaces.check(linted)
         Pictures.check(linted)
+        ProseSyntax.check(linted)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()
     }

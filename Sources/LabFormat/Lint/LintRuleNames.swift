@@ -31,7 +31,10 @@ extension Rule {
     static let checkConstant = Rule(
         "check-constant", at: "the assertion",
         "An assertion that no learner can make false, or an assignment in its place.")
-    static let shellRules = [shellSyntax, shellName, checkEmpty, checkConstant]
+    static let plainAnswer = Rule(
+        "plain-answer", at: "the expression", "An answer that looks like a date, range or list but is calculated.",
+        severity: .warning)
+    static let shellRules = [shellSyntax, shellName, checkEmpty, checkConstant, plainAnswer]
 
     static let variableUndeclared = Rule("variable-undeclared", at: "the ${", "`${x}` without a variable x.")
     static let variableUnused = Rule(

@@ -19,7 +19,7 @@ package struct Linter: Sendable {
     private static let rules: [any LabRule.Type] = [
         StepPresence.self, StepIDs.self, StepNeeds.self, StepModes.self, StepTitles.self, MinutesSum.self,
         RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlankPlaces.self, Pictures.self,
-        EnhancementReferences.self, Prerequisites.self, SandboxKeys.self,
+        ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SandboxKeys.self,
     ]
 
     /// All diagnostics of a lab in file order, from parsing it and from the rules.

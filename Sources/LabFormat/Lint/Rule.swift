@@ -14,6 +14,9 @@ package struct Rule: Sendable, Hashable {
         self.severity = severity
     }
 
+    /// The same rule, for a case that a released version accepted.
+    var asWarning: Rule { Rule(name, at: place, summary, severity: .warning) }
+
     /// Every rule, in the order of Docs/LabFormat.md.
     package static let all: [Rule] =
         fileRules + yamlRules + markdownRules + blockRules + stepRules + shellRules + variableRules + libraryRules

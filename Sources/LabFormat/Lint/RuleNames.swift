@@ -4,10 +4,13 @@ extension Rule {
     static let controlCharacter = Rule(
         "control-character", at: "the character",
         "A character that a terminal would obey, that changes the order of text, or that only looks like a space.")
+    static let escapedControl = Rule(
+        "escaped-control", at: "the entity or value",
+        "A YAML escape or an HTML entity that produces a control character.", severity: .warning)
     static let frontMatter = Rule(
         "front-matter", at: "line 1", "The file is empty, or its front matter is missing or open.")
 
-    static let fileRules = [fileSize, fileEncoding, controlCharacter, frontMatter]
+    static let fileRules = [fileSize, fileEncoding, controlCharacter, escapedControl, frontMatter]
 
     static let yamlSyntax = Rule("yaml-syntax", at: "the token", "The YAML cannot be read.")
     static let yamlDuplicateKey = Rule("yaml-duplicate-key", at: "the later key", "A key stands twice in one mapping.")
@@ -34,8 +37,12 @@ extension Rule {
         "fence-place", at: "the opening fence", "A block of ours that is indented, or stands in a list or quotation.")
 
     static let picture = Rule("picture", at: "the ![", "A picture file, which a lab cannot have.")
+    static let markdownExtension = Rule(
+        "markdown-extension", at: "the marker", "An alert, admonition, footnote or strikethrough.", severity: .warning)
+    static let table = Rule(
+        "table", at: "the row", "A table that is not recognised, or a row with too many cells.", severity: .warning)
 
-    static let markdownRules = [html, heading, openFence, fencePlace, picture]
+    static let markdownRules = [html, heading, openFence, fencePlace, picture, markdownExtension, table]
 
     static let unknownBlock = Rule("unknown-block", at: "the word", "An info string that is nearly one of ours.")
     static let infoString = Rule("info-string", at: "the token", "An info string that cannot be read.")

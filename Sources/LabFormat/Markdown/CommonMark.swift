@@ -43,6 +43,7 @@ struct CommonMarkNode {
     var literal: String { string(cmark_node_get_literal(node)) }
     /// The whole info string of a fenced code block.
     var info: String { string(cmark_node_get_fence_info(node)) }
+    var hasInfo: Bool { (cmark_node_get_fence_info(node)?.pointee ?? 0) != 0 }
     var destination: String { string(cmark_node_get_url(node)) }
     var headingLevel: Int { Int(cmark_node_get_heading_level(node)) }
     /// The first number of an ordered list; nil for bullets.
@@ -89,5 +90,9 @@ enum CommonMark {
         else { return }
         defer { cmark_node_free(document.node) }
         body(document)
+    }
+
+    static func parse(_ bytes: [UInt8], _ body: (CommonMarkNode) -> Void) {
+        bytes.withUnsafeBytes { parse($0, body) }
     }
 }

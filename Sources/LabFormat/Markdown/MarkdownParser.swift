@@ -102,7 +102,10 @@ struct MarkdownParser {
     private mutating func enterCode(_ node: CommonMarkNode) {
         let line = source.line(node.startLine + lineOffset)
         let opening = source.bytes[min(line.lowerBound + node.startColumn - 1, line.upperBound)..<line.upperBound]
-        let fenced = opening.starts(with: "```".utf8) || opening.starts(with: "~~~".utf8)
+        // libcmark reports both kinds alike, but only indented code has its first line in its content.
+        let fenced =
+            (opening.starts(with: "```".utf8) || opening.starts(with: "~~~".utf8))
+            && (node.hasInfo || !node.literal.utf8.starts(with: opening))
         if fenced || containerDepth == 0 { result.blocks.append(block(fenced ? .fence : .other, node)) }
     }
 

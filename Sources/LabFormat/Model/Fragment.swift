@@ -53,27 +53,15 @@ package struct Fragment: Sendable, Hashable {
 
 extension Fragment {
     /// The text with every blank filled by its answer; variables are not replaced yet.
-    package var filled: String { filled { $0.answer } }
-
-    /// The filled text with its position in the file.
-    package var excerpt: Excerpt { Excerpt(text: filled, offset: offsets.first ?? 0, line: line) }
-
-    /// The text with the blanks of a mode open, as `____(1)`, and all others filled.
-    package func skeleton(in mode: Mode) -> String {
-        var open = 0
-        return filled { blank in
-            guard mode.openBlanks.contains(blank.level) else { return blank.answer }
-            open += 1
-            return "____(\(open))"
-        }
-    }
-
-    private func filled(_ answer: (Blank) -> String) -> String {
+    package var filled: String {
         pieces.reduce(into: "") { text, piece in
             switch piece {
             case .literal(let literal): text += literal
-            case .blank(let blank): text += answer(blank)
+            case .blank(let blank): text += blank.answer
             }
         }
     }
+
+    /// The filled text with its position in the file.
+    package var excerpt: Excerpt { Excerpt(text: filled, offset: offsets.first ?? 0, line: line) }
 }

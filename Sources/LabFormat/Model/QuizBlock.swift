@@ -14,6 +14,8 @@ package struct QuizBlock: Sendable, Hashable {
         case options([Option])
         /// The learner enters the expression's value in the sandbox, or a number at most `within` away from it.
         case expression(Excerpt, within: Double?)
+        /// The learner enters one of these spellings; there is at least one.
+        case text([String])
     }
 
     package let ask: String
@@ -24,7 +26,7 @@ package struct QuizBlock: Sendable, Hashable {
     package let declaredPoints: Int?
     package let line: Int
 
-    /// The numbers of the right options, from 1; empty for a question with an expression.
+    /// The numbers of the right options, from 1; empty for a question without options.
     package var rightOptions: [Int] {
         guard case .options(let options) = response else { return [] }
         return options.indices.filter { options[$0].right }.map { $0 + 1 }

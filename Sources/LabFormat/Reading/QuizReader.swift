@@ -1,6 +1,6 @@
 extension BlockReader {
     func quiz(_ fence: Fence, _ info: BlockInfo) -> QuizBlock? {
-        let keys = ["ask", "options", "answer", "within", "predict"]
+        let keys = ["ask", "options", "answer", "text", "within", "predict"]
         guard let fields = fields(fence, of: .quiz, keys: keys) else { return nil }
         let ask = fields.text("ask", required: "Write the question: `ask: ...`")
         let predict = fields.flag("predict") ?? false
@@ -12,26 +12,38 @@ extension BlockReader {
     }
 
     private func response(_ fields: Fields, _ fence: Fence) -> QuizBlock.Response? {
-        let answer = fields.entry("answer")
-        guard let options = fields.entry("options") else {
-            guard answer != nil else {
-                findings.report(
-                    .missingKey, at: fence.offset, "This `quiz` block has neither `options` nor `answer`",
-                    "Write options to choose from, or `answer: expression`")
-                return nil
-            }
+        let entries = ["options", "answer", "text"].compactMap(fields.entry)
+        guard let entry = entries.first else {
+            findings.report(
+                .missingKey, at: fence.offset, "This `quiz` block has no `options`, `answer` or `text`",
+                "Add `options` to choose from, `answer: expression` or `text: plain text`")
+            return nil
+        }
+        for other in entries.dropFirst() {
+            findings.report(
+                .unknownKey, at: other.keyOffset, "This `quiz` block has both `\(entry.key)` and `\(other.key)`",
+                "Remove one of them")
+        }
+        if entry.key == "answer" {
             let within = within(fields)
             return fields.text("answer").map { .expression($0, within: within) }
         }
-        if let answer {
-            findings.report(
-                .unknownKey, at: answer.keyOffset, "This `quiz` block has `options` and `answer`", "Keep one of the two"
-            )
-        }
         if let within = fields.entry("within") {
             findings.report(
-                .unknownKey, at: within.keyOffset, "`within` belongs to an `answer`, not to `options`", "Remove it")
+                .unknownKey, at: within.keyOffset, "`within` applies to `answer`, not to `\(entry.key)`", "Remove it")
         }
+        return entry.key == "text" ? spellings(entry, fields) : options(entry, fields, fence)
+    }
+
+    /// One text, or a list of them.
+    private func spellings(_ entry: YAMLEntry, _ fields: Fields) -> QuizBlock.Response? {
+        let texts =
+            if case .sequence = entry.value.content { fields.texts(entry) } else { fields.text("text").map { [$0] } }
+        guard let texts, !texts.isEmpty else { return nil }
+        return .text(texts.map(\.text.trimmed))
+    }
+
+    private func options(_ options: YAMLEntry, _ fields: Fields, _ fence: Fence) -> QuizBlock.Response? {
         guard let records = fields.records(options, of: "an option", keys: ["text", "right", "why", "last"]) else {
             return nil
         }

@@ -9,6 +9,13 @@ enum ControlCharacters {
         }
     }
 
+    /// "U+001B", for the first control or invisible character of a decoded text; nil if there is none.
+    static func firstName(in text: String) -> String? {
+        let bytes = Array(text.utf8)
+        let control = offsets(in: bytes).first.map { Unicode.Scalar(decoding: bytes, at: $0) }
+        return (control ?? text.unicodeScalars.first(where: InvisibleCharacter.isNeverMeant)).map(name)
+    }
+
     private static func offsets(in bytes: [UInt8]) -> [Int] {
         var found: [Int] = []
         bytes.withUnsafeBufferPointer { buffer in

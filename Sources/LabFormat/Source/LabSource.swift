@@ -70,7 +70,7 @@ package struct LabSource: Sendable {
     }
 
     func isBlank(_ number: Int) -> Bool {
-        bytes[line(number)].allSatisfy { $0 == Byte.space || $0 == Byte.tab }
+        bytes[line(number)].allSatisfy(Byte.isSpaceOrTab)
     }
 
     /// Whether a range contains a text.
@@ -79,6 +79,11 @@ package struct LabSource: Sendable {
         return (range.lowerBound...(range.upperBound - text.count)).contains {
             bytes[$0] == first && bytes[$0..<($0 + text.count)].elementsEqual(text)
         }
+    }
+
+    /// The offset of a text's first occurrence at or after `start`.
+    func offset(of text: ArraySlice<UInt8>, from start: Int) -> Int? {
+        (min(start, bytes.count)..<bytes.count).first { bytes[$0] == text.first && bytes[$0...].starts(with: text) }
     }
 
     func hasText(_ text: String, at offset: Int) -> Bool {
@@ -108,4 +113,6 @@ enum Byte {
     static let bar = UInt8(ascii: "|")
     static let openBrace = UInt8(ascii: "{")
     static let closeBrace = UInt8(ascii: "}")
+
+    static func isSpaceOrTab(_ byte: UInt8) -> Bool { byte == space || byte == tab }
 }

@@ -12,6 +12,16 @@ package struct Substitution: Sendable, Hashable {
         return replaced(bytes, VariableSyntax.occurrences(in: bytes)) ?? text
     }
 
+    /// Markdown that is parsed afterwards: as `text`, but a pipe in a value does not end a table cell.
+    package func markdown(_ markdown: String) -> String {
+        guard values.values.contains(where: { $0.utf8.contains(Byte.bar) }) else { return text(markdown) }
+        let tableLines = PipeTable.lineNumbers(in: markdown)
+        let inCells = Substitution(values.mapValues { $0.replacing("|", with: "\\|") })
+        return markdown.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
+            .map { number, line in (tableLines.contains(number) ? inCells : self).text(String(line)) }
+            .joined(separator: "\n")
+    }
+
     /// Commands, checks and expressions: as `text`, but in a template literal `${...}` is left to JavaScript, where the
     /// variables are constants.
     package func shell(_ source: String) -> String {

@@ -59,7 +59,7 @@ extension Fields {
     }
 
     func texts(_ entry: YAMLEntry) -> [Excerpt]? {
-        list(entry)?.compactMap { text($0, named: "an entry of `\(entry.key)`") }
+        list(entry)?.compactMap { text($0, key: entry.key, named: "an entry of `\(entry.key)`") }
     }
 
     /// The values of a list, which must not be empty.

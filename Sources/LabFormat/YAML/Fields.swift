@@ -38,15 +38,15 @@ struct Fields {
 
     /// A text with its position; nil if the key is missing or its value has been reported.
     func text(_ key: String) -> Excerpt? {
-        entry(key).flatMap { text($0.value, named: "`\(key)`") }
+        entry(key).flatMap { text($0.value, key: key, named: "`\(key)`") }
     }
 
     func text(_ key: String, required remedy: String) -> Excerpt? {
-        required(key, remedy).flatMap { text($0.value, named: "`\(key)`") }
+        required(key, remedy).flatMap { text($0.value, key: key, named: "`\(key)`") }
     }
 
     /// The text of a scalar; empty ones, and ones cut off by a comment, are reported.
-    func text(_ value: YAMLValue, named name: String) -> Excerpt? {
+    func text(_ value: YAMLValue, key: String? = nil, named name: String) -> Excerpt? {
         switch value.content {
         case .refused:
             return nil
@@ -62,7 +62,11 @@ struct Fields {
                     "Write its text, or remove the key")
                 return nil
             }
-            if isPlain { reportComment(behind: text, at: value.offset, named: name) }
+            if isPlain {
+                reportComment(after: text, at: value.offset, key: key, named: name)
+            } else {
+                reportEscape(in: text, at: value.offset, named: name)
+            }
             return excerpt(text, of: value)
         }
     }
@@ -74,16 +78,15 @@ struct Fields {
         return Excerpt(text: text, offset: offset, line: findings.source.lineNumber(at: offset))
     }
 
-    /// YAML treats everything after ` #` as a comment, which authors of sentences do not expect.
-    private func reportComment(behind text: String, at offset: Int, named name: String) {
+    /// Between double quotes YAML decodes escapes, so the `\b` of a regular expression becomes a backspace.
+    private func reportEscape(in text: String, at offset: Int, named name: String) {
         let source = findings.source
-        guard source.hasText(text, at: offset), text.contains(" ") else { return }
-        var at = offset + text.utf8.count
-        let end = source.line(source.lineNumber(at: offset)).upperBound
-        while at < end, source.bytes[at] == Byte.space { at += 1 }
-        guard at < end, source.bytes[at] == Byte.hash else { return }
+        guard source.hasText("\"", at: offset), !source.hasText(text, at: offset + 1),
+            let character = ControlCharacters.firstName(in: text)
+        else { return }
         findings.report(
-            .yamlComment, at: at, "\(capitalised(name)) ends here: YAML takes ` #` and the rest for a comment",
-            "Put the whole value in quotation marks")
+            .escapedControl, at: offset,
+            "\(capitalised(name)) contains an escape that YAML turns into the control character \(character)",
+            "Use single quotes, or double the backslash")
     }
 }

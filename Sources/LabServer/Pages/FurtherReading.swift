@@ -45,7 +45,9 @@ struct FurtherReading {
     }
 
     private func question(_ quiz: QuizBlock, _ exercises: inout Int) -> [Markup] {
-        let ask = Markup.element("p", [:], text("\(Enhancement.letter(ofExercise: exercises)): \(quiz.ask)"))
+        let question = QuestionText(quiz.ask)
+        let lead = text("\(Enhancement.letter(ofExercise: exercises)): \(question.lead)")
+        let ask: Markup = "<p>\(lead)</p>\(page.prose.parts(question.body))"
         exercises += 1
         guard case .options(let options) = quiz.response else { return [ask] }
         return [ask, .element("ol", [:], options.map { .element("li", [:], text($0.text)) })]

@@ -1,55 +1,71 @@
 import LabFormat
 import LabViews
 
-/// A lab's Markdown as HTML. Only the elements that Markdown has can come out of it.
+/// A lab's Markdown as HTML. It produces only the elements that Markdown has.
 struct ProseMarkup {
     /// Replaces the lab's variables in a text.
     let substitute: (String) -> String
 
     func parts(_ markdown: String) -> [Markup] { ProseBlock.blocks(of: markdown).map(block) }
 
+    static func code(_ text: String) -> Markup { "<pre tabindex=\"0\"><code>\(text)</code></pre>" }
+
     private func block(_ block: ProseBlock) -> Markup {
         switch block {
-        case .paragraph(let texts): .element("p", [:], texts.flatMap(inline))
-        case .heading(let level, let texts):
-            .element(level == 1 ? "h3" : "h4", [:], texts.flatMap(inline))
+        case .paragraph(let texts): "<p>\(texts.map(inline))</p>"
+        case .heading(1, let texts): "<h3>\(texts.map(inline))</h3>"
+        case .heading(_, let texts): "<h4>\(texts.map(inline))</h4>"
         case .code(_, let text): Self.code(substitute(text))
-        case .quote(let inner): .element("blockquote", [:], inner.map(self.block))
-        case .rule: .void("hr")
-        case .list(let start, let isTight, let items): list(items, start: start, isTight: isTight)
+        case .quote(let inner): "<blockquote>\(inner.map(self.block))</blockquote>"
+        case .rule: "<hr>"
+        case .list(nil, let isTight, let items): "<ul>\(items.map { item($0, isTight: isTight) })</ul>"
+        case .list(let start?, let isTight, let items):
+            "<ol start=\"\(start)\">\(items.map { item($0, isTight: isTight) })</ol>"
+        case .table(let table): self.table(table)
         }
     }
 
-    static func code(_ text: String) -> Markup { .element("pre", ["tabindex": "0"], [.element("code", [:], text)]) }
+    private func item(_ blocks: [ProseBlock], isTight: Bool) -> Markup {
+        let parts = blocks.flatMap { block -> [Markup] in
+            if isTight, case .paragraph(let texts) = block { return texts.map(inline) }
+            return [self.block(block)]
+        }
+        return "<li>\(parts)</li>"
+    }
 
-    private func list(_ items: [[ProseBlock]], start: Int?, isTight: Bool) -> Markup {
-        let rows = items.map { item -> Markup in
-            let parts = item.flatMap { block -> [Markup] in
-                if isTight, case .paragraph(let texts) = block { return texts.flatMap(inline) }
-                return [self.block(block)]
+    /// The wrapper scrolls sideways, and takes the focus so that a keyboard can scroll it.
+    private func table(_ table: ProseTable) -> Markup {
+        let classes = table.alignments.map { alignment -> Markup in
+            switch alignment {
+            case .left: ""
+            case .center: " class=\"center\""
+            case .right: " class=\"number\""
             }
-            return .element("li", [:], parts)
         }
-        return start.map { .element("ol", ["start": "\($0)"], rows) } ?? .element("ul", [:], rows)
+        let header: [Markup] = zip(classes, table.header).map { "<th scope=\"col\"\($0)>\($1.map(inline))</th>" }
+        let rows = table.rows.map { row -> Markup in
+            let cells: [Markup] = zip(classes, row).map { "<td\($0)>\($1.map(inline))</td>" }
+            return "<tr>\(cells)</tr>"
+        }
+        return """
+            <div class="prose-table" tabindex="0" role="group" aria-label="Table">
+              <table><thead><tr>\(header)</tr></thead><tbody>\(rows)</tbody></table>
+            </div>
+            """
     }
 
-    private func inline(_ text: ProseText) -> [Markup] {
+    private func inline(_ text: ProseText) -> Markup {
         switch text {
-        case .text(let literal): [.text(substitute(literal))]
-        case .code(let literal): [.element("code", [:], substitute(literal))]
-        case .softBreak: [.text(" ")]
-        case .lineBreak: [.void("br")]
-        case .emphasis(let inner): [.element("em", [:], inner.flatMap(inline))]
-        case .strong(let inner): [.element("strong", [:], inner.flatMap(inline))]
-        case .link(let inner, let destination): link(inner, to: destination)
-        // Pages load nothing from elsewhere, so a picture is its description.
-        case .image(let inner, _): inner.flatMap(inline)
+        case .text(let literal): "\(substitute(literal))"
+        case .code(let literal): "<code>\(substitute(literal))</code>"
+        case .softBreak: " "
+        case .lineBreak: "<br>"
+        case .emphasis(let inner): "<em>\(inner.map(inline))</em>"
+        case .strong(let inner): "<strong>\(inner.map(inline))</strong>"
+        case .link(let inner, let url) where url.hasPrefix("https://") || url.hasPrefix("http://"):
+            "<a href=\"\(url)\" rel=\"noreferrer\" target=\"_blank\">\(inner.map(inline))</a>"
+        // Pages load nothing from other sites, so an image is replaced by its description.
+        case .link(let inner, _), .image(let inner, _): "\(inner.map(inline))"
         }
-    }
-
-    private func link(_ inner: [ProseText], to destination: String) -> [Markup] {
-        let isWeb = destination.hasPrefix("https://") || destination.hasPrefix("http://")
-        guard isWeb else { return inner.flatMap(inline) }
-        return [.element("a", ["href": destination, "rel": "noreferrer", "target": "_blank"], inner.flatMap(inline))]
     }
 }

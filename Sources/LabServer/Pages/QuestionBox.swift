@@ -1,4 +1,5 @@
 import LabEngine
+import LabFormat
 import LabHosting
 import LabViews
 
@@ -16,8 +17,9 @@ struct QuestionBox {
     }
 
     func markup() -> Markup {
-        let ask = (quiz.predict ? "First say what you expect: " : "") + quiz.ask
-        let parts = [.element("legend", [:], Markup.prose(ask))] + response + conclusion
+        let ask = (quiz.predict ? "First say what you expect: " : "") + session.plan.replaced(quiz.text.lead)
+        let parts =
+            [.element("legend", [:], Markup.prose(ask))] + page.prose.parts(quiz.text.body) + response + conclusion
         let set = Markup.element("fieldset", ["id": "question-\(quiz.number)"], parts)
         return isCurrent ? page.form([set], number: quiz.number) : set
     }
@@ -30,13 +32,13 @@ struct QuestionBox {
                 + options.enumerated().map { box($0 + 1, $1) }
         case (.options(let options), _): return options.map(read)
         case (.expression, .waiting(let text)): return [.element("p", [:], "You expect \(text).")]
-        case (.expression, .open) where isCurrent:
+        case (.expression, .open) where isCurrent, (.text, .open) where isCurrent:
             let id = "value-\(quiz.number)"
             return [
                 .element("label", ["for": id], "Your answer "),
                 .void("input", ["id": id, "name": "value", "autocomplete": "off", "size": "16"]),
             ]
-        case (.expression, _): return []
+        case (.expression, _), (.text, _): return []
         }
     }
 

@@ -62,8 +62,12 @@ struct EnhancementPage {
 
     private func question(_ quiz: QuizBlock, _ answers: inout [String]) -> [String] {
         let letter = Enhancement.letter(ofExercise: answers.count)
-        let ask = line("  \(letter)  ", quiz.ask)
+        let text = QuestionText(quiz.ask)
+        let ask = line("  \(letter)  ", text.lead) + prose.lines(text.body)
         switch quiz.response {
+        case .text(let spellings):
+            answers += line("  \(letter)  ", spellings.joined(separator: " or "))
+            return ask
         case .expression(let answer, _):
             answers += line("  \(letter)  ", answer.text)
             return ask

@@ -76,10 +76,11 @@ struct StepPage {
 
     private func question(_ quiz: QuizPlan) -> [String] {
         let name = step.quizzes.count > 1 ? "Question \(quiz.number)" : "Question"
-        let ask = ProseView(surface: surface).lines("**\(name):** \(quiz.ask)")
+        let ask = prose.lines("**\(name):** \(quiz.text.lead)\n\n\(quiz.text.body)")
         let call = step.quizzes.count > 1 ? ":answer \(quiz.number) " : ":answer "
         switch quiz.response {
         case .expression: return ask + (isPast ? [] : ["  \(call)VALUE"])
+        case .text: return ask + (isPast ? [] : ["  \(call)TEXT"])
         case .options(let options):
             let rows = options.enumerated().flatMap { index, option in
                 TextWrapping.wrap(

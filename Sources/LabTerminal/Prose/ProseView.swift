@@ -8,7 +8,7 @@ struct ProseView {
     let substitute: (String) -> String
 
     /// Lines longer than this are hard to read, however wide the terminal is.
-    private static let widest = 92
+    private static let maxWidth = 92
 
     init(surface: Surface, substitute: @escaping (String) -> String = { $0 }) {
         self.surface = surface
@@ -16,7 +16,7 @@ struct ProseView {
     }
 
     func lines(_ markdown: String) -> [String] {
-        let width = min(surface.width, Self.widest)
+        let width = min(surface.width, Self.maxWidth)
         return blocks(ProseBlock.blocks(of: markdown), width: width, isTight: false)
     }
 
@@ -37,6 +37,8 @@ struct ProseView {
         case .quote(let inner):
             blocks(inner, width: width - 2, isTight: false).map { surface.paint(quoteMark, .dim) + " " + $0 }
         case .list(let start, let isTight, let items): list(items, start: start, isTight: isTight, width: width)
+        case .table(let table):
+            ProseTableView(table, line: ProseLine(surface: surface, substitute: substitute)).lines(width: width)
         case .rule: [surface.isPlain ? "" : surface.paint(String(repeating: rule, count: min(width, 24)), .dim)]
         }
     }

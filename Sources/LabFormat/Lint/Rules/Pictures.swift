@@ -32,6 +32,7 @@ extension ProseBlock {
         case .paragraph(let texts), .heading(_, let texts): texts.reduce(0) { $0 + $1.images }
         case .quote(let blocks): blocks.reduce(0) { $0 + $1.images }
         case .list(_, _, let items): items.joined().reduce(0) { $0 + $1.images }
+        case .table(let table): ([table.header] + table.rows).joined().joined().reduce(0) { $0 + $1.images }
         case .code, .rule: 0
         }
     }

@@ -47,7 +47,10 @@ private struct ShellReader {
         for block in step.checks { check(block) }
         for block in step.goals { expression(block.value, declared: prepared) }
         for block in step.quizzes {
-            if case .expression(let answer, _) = block.response { expression(answer, declared: solved) }
+            if case .expression(let answer, _) = block.response {
+                expression(
+                    answer, declared: solved, plainRemedy: "For a plain-text answer, use `text:` instead of `answer:`")
+            }
         }
         for block in step.fills { fill(block, declared: solved) }
         if let passed = step.passed { values(in: passed) }
@@ -72,15 +75,26 @@ private struct ShellReader {
         }
     }
 
-    private func expression(_ excerpt: Excerpt, declared: Set<String>) {
+    /// `plainRemedy` says how to write a plain text in this place, if there can be one.
+    private func expression(_ excerpt: Excerpt, declared: Set<String>, plainRemedy: String? = nil) {
         let text = substituted(MappedText(excerpt, in: linted.source))
+        func report(_ rule: Rule, _ problem: SyntaxDiagnostic) {
+            let remedy = PlainAnswer.looksLikeText(excerpt.text) ? plainRemedy : nil
+            linted.findings.report(
+                rule, at: text.offset(at: problem.span.start), problem.message, remedy ?? problem.remedy)
+        }
         switch Parser.expression(text.text) {
-        case .failure(let problem): report(.shellSyntax, problem, text)
+        case .failure(let problem): report(.shellSyntax, problem)
         case .success(let expression):
             let problems =
                 (linted.vocabulary?.problems(in: expression, declared: declared) ?? [])
                 + (spelling?.problems(in: [expression], declared: declared) ?? [])
-            for problem in problems { report(.shellName, problem, text) }
+            for problem in problems { report(.shellName, problem) }
+            if problems.isEmpty, let plainRemedy,
+                let message = PlainAnswer.misreading(of: excerpt.text, parsed: expression)
+            {
+                linted.findings.report(.plainAnswer, at: excerpt.offset, message, plainRemedy)
+            }
         }
     }
 
@@ -105,7 +119,9 @@ private struct ShellReader {
     private func fill(_ block: FillBlock, declared: Set<String>) {
         for (piece, offset) in zip(block.fragment.pieces, block.fragment.offsets) {
             guard case .blank(let blank) = piece, blank.kind == .expression else { continue }
-            expression(Excerpt(text: blank.answer, offset: offset, line: blank.position.line), declared: declared)
+            expression(
+                Excerpt(text: blank.answer, offset: offset, line: blank.position.line), declared: declared,
+                plainRemedy: "For a plain-text answer, remove the =")
         }
     }
 
