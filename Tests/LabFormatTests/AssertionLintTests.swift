@@ -35,10 +35,10 @@ struct AssertionLintTests {
             .map { "\($0.line - 22):\($0.column): \($0.message)" }
     }
 
-    private static let assignment = "An assignment stands where an assertion belongs."
-    private static let condition = "An assignment stands in a condition."
-    private static let constant = "This is true whatever the learner does."
-    private static let object = "This is true even where nothing is found."
+    private static let assignment = "This is an assignment, not an assertion."
+    private static let condition = "This condition is an assignment."
+    private static let constant = "This is always true."
+    private static let object = "This is true even when nothing is found."
 
     @Test(arguments: [
         ("const d = db.t.findOne()\nd != null\nd.n = 6", "3:1: \(assignment)"),

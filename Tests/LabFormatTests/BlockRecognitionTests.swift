@@ -54,7 +54,7 @@ struct BlockRecognitionTests {
         #expect(try Self.read("```\(info)\nload.running\n```") == ["It runs, 2: load.running\n", "2"])
     }
 
-    @Test func everyKindIsReadBehindASpace() throws {
+    @Test func everyKindIsReadAfterASpace() throws {
         let blocks = """
             ``` \(Self.check)```
 
@@ -80,18 +80,18 @@ struct BlockRecognitionTests {
         ("```check:points=2 \"x\"", "Did you mean `check`?"),
         ("```shell-wrong \"x\"", "Did you mean `shell wrong`?"),
         ("```solution", "Did you mean `shell solution`?"),
-        ("```js check points=2 \"x\"", "The word `check` stands behind `js`"),
-        ("```my hint", "The word `hint` stands behind `my`"),
-        ("```keep points=2 \"x\"", "There is no block `keep` that could have `points=`"),
-        ("``check points=2 \"x\"", "A `check` block begins with two backticks"),
-        ("```check points=2 \"`n` is 2\"", "A backtick stands behind this fence of backticks"),
-        ("\u{A0}```check points=2 \"x\"", "A no-break space stands before a `check` block"),
+        ("```js check points=2 \"x\"", "The word `check` comes after `js`"),
+        ("```my hint", "The word `hint` comes after `my`"),
+        ("```keep points=2 \"x\"", "Unknown block type `keep` with the attribute `points=`"),
+        ("``check points=2 \"x\"", "A `check` block starts with only two backticks"),
+        ("```check points=2 \"`n` is 2\"", "The info string contains a backtick"),
+        ("\u{A0}```check points=2 \"x\"", "A no-break space is not allowed before a `check` block"),
         ("    ```check points=2 \"x\"", "A `check` block is indented"),
         ("       ```check points=2 \"x\"", "A `check` block is indented"),
         ("Words.\n       ```check points=2 \"x\"", "A `check` block is indented"),
         ("\t```check points=2 \"x\"", "A `check` block is indented"),
-        ("- ```check points=2 \"x\"", "A `check` block stands in a list or quotation"),
-        ("> ```check points=2 \"x\"", "A `check` block stands in a list or quotation"),
+        ("- ```check points=2 \"x\"", "A `check` block is not allowed in a list or block quote"),
+        ("> ```check points=2 \"x\"", "A `check` block is not allowed in a list or block quote"),
     ])
     func whatIsNoBlockAndWasMeantAsOneIsReported(_ opening: String, _ message: String) {
         let found = Self.lint(opening + "\nload.running\n```")

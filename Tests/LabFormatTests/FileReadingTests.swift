@@ -24,8 +24,8 @@ struct FileReadingTests {
         """
 
     private static let undeclared =
-        "a/b.md:16:7: There is no variable `x`. Declare it in the front matter's `variables`, "
-        + "or write \\${x} if it is meant as it stands. [variable-undeclared]"
+        "a/b.md:16:7: Unknown variable `x`. Declare it in the front matter's `variables`, "
+        + "or write \\${x} to keep it literally. [variable-undeclared]"
 
     private func rendered(_ bytes: [UInt8]) -> [String] {
         Linter().lab(bytes: bytes, path: "a/b.md").map(\.rendered)
@@ -59,11 +59,13 @@ struct FileReadingTests {
         let letter = bytes.firstIndex(of: 0xC3) ?? 0
         var nul = bytes
         nul.insert(0, at: letter + 2)
-        #expect(rendered(nul) == ["a/b.md:2:9: A NUL character stands here. Remove it. [file-encoding]"])
+        #expect(rendered(nul) == ["a/b.md:2:9: NUL characters are not allowed. Remove it. [file-encoding]"])
         var latin = bytes
         latin.replaceSubrange(letter..<(letter + 2), with: [0xC4])
-        #expect(rendered(latin) == ["a/b.md:2:8: This byte is not UTF-8. Save the file in UTF-8. [file-encoding]"])
-        #expect(rendered([0xFF]) == ["a/b.md:1:1: This byte is not UTF-8. Save the file in UTF-8. [file-encoding]"])
+        #expect(
+            rendered(latin) == ["a/b.md:2:8: This byte is not valid UTF-8. Save the file as UTF-8. [file-encoding]"])
+        #expect(
+            rendered([0xFF]) == ["a/b.md:1:1: This byte is not valid UTF-8. Save the file as UTF-8. [file-encoding]"])
     }
 
     /// As some Windows programs save text, with and without a mark at the beginning.
@@ -73,7 +75,7 @@ struct FileReadingTests {
             let pair = [UInt8(unit & 0xFF), UInt8(unit >> 8)]
             return littleEndian ? pair : pair.reversed()
         }
-        #expect(rendered(bytes) == ["a/b.md:1:1: The file is saved in UTF-16. Save it in UTF-8. [file-encoding]"])
+        #expect(rendered(bytes) == ["a/b.md:1:1: The file is encoded as UTF-16. Save it as UTF-8. [file-encoding]"])
     }
 
     @Test func theLastLineNeedsNoEnd() {
@@ -85,7 +87,7 @@ struct FileReadingTests {
         #expect(limit == 128 * 1024)
         #expect(
             rendered(Array(repeating: 0x0A, count: limit + 1)) == [
-                "a/b.md:1:1: The file has 131073 bytes, more than the 131072 (128 KiB) that a lab may have. "
+                "a/b.md:1:1: The file is larger than the limit of 128 KiB. "
                     + "Split it into two labs. [file-size]"
             ])
         #expect(!rendered(Array(repeating: 0x0A, count: limit)).contains { $0.contains("file-size") })
@@ -97,7 +99,7 @@ struct FileReadingTests {
         }
         #expect(
             found("\u{1B}[31m")
-                == "a/b.md:16:8: The control character U+001B stands here. Remove it, or write its name in words. [control-character]"
+                == "a/b.md:16:8: The control character U+001B is not allowed. Remove it, or describe it in words. [control-character]"
         )
         for character in ["\u{7F}", "\u{85}", "\u{9B}", "\u{2028}", "\u{202E}", "\u{2066}", "\u{8}"] {
             #expect(found(character)?.hasSuffix("[control-character]") == true)

@@ -42,8 +42,8 @@ struct LibraryTests {
             ], isFolder: true)
         #expect(
             library.lint().map(\.rendered) == [
-                "labs/courses/c.md:3:13: There is no lab `t/x`. Did you mean `t/a`? [unknown-lab]",
-                "labs/t/a.md:15:14: There is no enhancement `t.on`. Did you mean `t.one`? [unknown-enhancement]",
+                "labs/courses/c.md:3:13: Unknown lab `t/x`. Did you mean `t/a`? [unknown-lab]",
+                "labs/t/a.md:15:14: Unknown enhancement `t.on`. Did you mean `t.one`? [unknown-enhancement]",
             ])
         #expect(library.lab(named: "t/b")?.path == "labs/t/b.md")
         #expect(library.lab(named: "labs/t/a.md")?.id == "t/a")
@@ -58,7 +58,7 @@ struct LibraryTests {
                 .init(path: "labs/t/enhancements.md", bytes: Self.enhancements),
                 .init(path: "labs/u/enhancements.md", bytes: Self.enhancements),
             ], isFolder: true)
-        let words = "Another file has the enhancement `t.one` too. Give one of the two another id. [duplicate-id]"
+        let words = "The enhancement `t.one` is also defined in another file. Rename one of them. [duplicate-id]"
         #expect(
             library.lint().map(\.rendered) == [
                 "labs/t/enhancements.md:5:1: \(words)", "labs/u/enhancements.md:5:1: \(words)",
@@ -74,7 +74,7 @@ struct LibraryTests {
         #expect(library.lint(sandboxKeys: ["shards", "tier"]) == [])
         #expect(
             library.lint(sandboxKeys: ["shard", "tier"]).map(\.rendered) == [
-                "x.md:6:12: `sandbox` has no key `shards`. Did you mean `shard`? [unknown-key]"
+                "x.md:6:12: Unknown key `shards` in `sandbox`. Did you mean `shard`? [unknown-key]"
             ])
     }
 
@@ -84,6 +84,6 @@ struct LibraryTests {
             Issue.record("read a file that does not exist")
             return
         }
-        #expect(diagnostic.rendered.hasPrefix("/nonexistent/a.md:1:1: The file cannot be read"))
+        #expect(diagnostic.rendered.hasPrefix("/nonexistent/a.md:1:1: Cannot read the file"))
     }
 }

@@ -38,15 +38,33 @@ struct MistakenCharacterTests {
     }
 
     @Test(arguments: [
-        ("## Insert", "##\u{A0}Insert", "9:3: A no-break space stands behind ##. Type a space."),
-        ("```\n\n- I", "```\u{A0}\n\n- I", "14:4: A no-break space stands behind ```. Type a space."),
-        ("- Insert", "-\u{A0}Insert", "16:2: A no-break space stands behind -. Type a space."),
-        ("---\ntitle", "---\u{A0}\ntitle", "1:4: A no-break space stands behind ---. Type a space."),
-        ("title: B", "title:\u{A0}B", "2:7: A no-break space stands here. Type a space."),
-        ("{ shards: 2", "{\u{A0}shards:\u{A0}2", "6:11: A no-break space stands here. Type a space."),
-        ("minutes: 5\npoints", "minutes:\u{202F}5\npoints", "12:9: A narrow no-break space stands here. Type a space."),
-        ("Base", "Ba\u{200B}se", "2:10: A zero-width space stands here. Remove it: nobody can see it."),
-        ("Base", "Base\u{200F}", "2:12: A mark for the direction of text stands here. Remove it: nobody can see it."),
+        (
+            "## Insert", "##\u{A0}Insert",
+            "9:3: A no-break space is not allowed after ##. Replace it with a regular space."
+        ),
+        (
+            "```\n\n- I", "```\u{A0}\n\n- I",
+            "14:4: A no-break space is not allowed after ```. Replace it with a regular space."
+        ),
+        (
+            "- Insert", "-\u{A0}Insert",
+            "16:2: A no-break space is not allowed after -. Replace it with a regular space."
+        ),
+        (
+            "---\ntitle", "---\u{A0}\ntitle",
+            "1:4: A no-break space is not allowed after ---. Replace it with a regular space."
+        ),
+        ("title: B", "title:\u{A0}B", "2:7: A no-break space is not allowed here. Replace it with a regular space."),
+        (
+            "{ shards: 2", "{\u{A0}shards:\u{A0}2",
+            "6:11: A no-break space is not allowed here. Replace it with a regular space."
+        ),
+        (
+            "minutes: 5\npoints", "minutes:\u{202F}5\npoints",
+            "12:9: A narrow no-break space is not allowed here. Replace it with a regular space."
+        ),
+        ("Base", "Ba\u{200B}se", "2:10: A zero-width space is not allowed here. Remove it."),
+        ("Base", "Base\u{200F}", "2:12: A text direction mark is not allowed here. Remove it."),
     ]) func invisibleCharactersAreNamed(_ text: String, _ other: String, _ finding: String) {
         #expect(Self.lint(text, by: other) == [finding])
     }
@@ -63,7 +81,7 @@ struct MistakenCharacterTests {
         let found = Self.lint(text, by: other)
         #expect(found.count == 1)
         #expect(
-            found.first?.hasPrefix("\(place): Curly quotes are not allowed here. Type \"") == true,
+            found.first?.hasPrefix("\(place): Curly quotes are not allowed here. Use a straight") == true,
             "\(found)")
     }
 
@@ -75,8 +93,8 @@ struct MistakenCharacterTests {
     @Test func aBacktickInATitleIsTheOnlyFinding() {
         #expect(
             Self.lint("It runs", by: "`It` runs") == [
-                "22:11: A backtick stands behind this fence of backticks, so Markdown sees no block. "
-                    + "Write the title without backticks, or begin and end the block with ~~~."
+                "22:11: The info string contains a backtick, so Markdown does not read this as a block. "
+                    + "Remove the backticks from the title, or use ~~~ fences."
             ])
     }
 
@@ -88,12 +106,12 @@ struct MistakenCharacterTests {
     }
 
     @Test(arguments: [
-        ("docker compose up -d", "19:1: A `shell` block holds commands of the lab's database shell."),
-        ("cd /tmp", "19:1: A `shell` block holds commands of the lab's database shell."),
-        ("$ ls -l", "19:1: A `shell` block holds commands of the lab's database shell."),
-        ("test> load.start({})", "19:1: A prompt stands before this command."),
-        ("shop [direct: mongos] test> load.start({})", "19:1: A prompt stands before this command."),
-        ("$ load.start({})", "19:1: A prompt stands before this command."),
+        ("docker compose up -d", "19:1: A `shell` block can only contain database shell commands."),
+        ("cd /tmp", "19:1: A `shell` block can only contain database shell commands."),
+        ("$ ls -l", "19:1: A `shell` block can only contain database shell commands."),
+        ("test> load.start({})", "19:1: This command starts with a prompt."),
+        ("shop [direct: mongos] test> load.start({})", "19:1: This command starts with a prompt."),
+        ("$ load.start({})", "19:1: This command starts with a prompt."),
         ("conts x = 5", "19:7: x is not allowed here."),
     ]) func whatIsNoCommandOfTheDatabaseShellIsNamed(_ command: String, _ message: String) {
         let found = Self.lint("load.start({})", by: command)

@@ -36,8 +36,8 @@ struct LabRun {
         walk()
     }
 
-    /// Whether the first failure has been found, behind which nothing is tried, or nobody waits any more.
-    private var isOver: Bool { !options.continues && results.contains { !$0.passed } || !isWanted() }
+    /// Whether the run has reached its first failure or was cancelled.
+    private var shouldStop: Bool { !options.keepsGoing && results.contains { !$0.passed } || !isWanted() }
 
     private mutating func walk() {
         guard isWanted() else { return }
@@ -55,7 +55,9 @@ struct LabRun {
             guard let entry = entries.first else { return }
             let isTested = options.step.map { source.lab.steps[$0 - 1].line == step.line } ?? true
             let ends = isTested ? prove(entries) : solved(entry)
-            guard !isOver, !(isTested && options.step != nil), step.number < session.plan.steps.count else { return }
+            guard !shouldStop, !(isTested && options.step != nil), step.number < session.plan.steps.count else {
+                return
+            }
             entries = []
             for end in ends {
                 if let next = enterNextStep(end) { entries.append(next) }
@@ -69,22 +71,22 @@ struct LabRun {
         switch depth {
         case .solutionsOnly: return solve(entries)
         case .mutants:
-            if options.teaches { results.append(proof.asleep()) }
+            if options.isStrict { results.append(proof.shownCommandsOnly()) }
             if options.mutants {
-                results += proof.commandMutants(isMissedLater: LaterSteps().fail)
+                results += proof.commandMutants(failsLaterStep: LaterSteps().fail)
                 results += proof.assertionMutants()
             }
             return solved(entries[0])
         case .firstSolutions, .full: break
         }
         results += proof.untouched()
-        if isOver { return [] }
+        if shouldStop { return [] }
         let ends = solve(entries)
         if depth == .full {
-            for wrong in proof.step.wrongs where !isOver { results.append(proof.wrong(wrong)) }
-            if !isOver { results += proof.keeps() + proof.outputs() }
+            for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }
+            if !shouldStop { results += proof.keeps() + proof.outputs() }
         }
-        if !isOver { results += proof.emptyBlanks() }
+        if !shouldStop { results += proof.emptyBlanks() }
         return ends
     }
 
@@ -94,7 +96,7 @@ struct LabRun {
         for (index, entry) in entries.enumerated() {
             let proof = StepProof(entry: entry)
             let routes = depth == .firstSolutions ? Array(proof.routes.prefix(1)) : proof.routes
-            for route in routes where !isOver {
+            for route in routes where !shouldStop {
                 let (result, end) = proof.solution(route)
                 if depth != .solutionsOnly { results.append(result) }
                 trace.append(end.state.stateHash())
@@ -120,7 +122,7 @@ struct LabRun {
             let reason = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }.first
             note(
                 "step \(end.stepNumber + 1)", step: end.stepNumber + 1,
-                failure: reason ?? "The next step cannot be entered.")
+                failure: reason ?? "Cannot start the next step.")
             return nil
         }
         return next
@@ -135,9 +137,9 @@ struct LabRun {
     }
 }
 
-/// The steps behind one that was solved in an unusual way.
+/// The steps after one that was solved in an unusual way.
 private struct LaterSteps {
-    /// Whether the first solutions of the steps behind the present one do not all pass.
+    /// Whether the first solutions of the steps after the present one do not all pass.
     func fail(after end: Session) -> Bool {
         var session = end
         do {

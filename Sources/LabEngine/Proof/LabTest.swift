@@ -7,12 +7,12 @@ package struct LabTest: Sendable {
         package var seeds = 1
         /// Only this step of the lab, from 1; those before it are only solved.
         package var step: Int?
-        /// Whether a learner's run continues behind its first failure.
-        package var continues = false
-        /// Whether commands and assertions are left out in turn, to find those that nobody misses.
+        /// Whether a learner's run continues after its first failure.
+        package var keepsGoing = false
+        /// Whether commands and assertions are removed one at a time, to find those whose removal breaks nothing.
         package var mutants = false
         /// Whether the lab must leave its decisions to the learner.
-        package var teaches = false
+        package var isStrict = false
 
         package init() {}
     }
@@ -32,8 +32,8 @@ package struct LabTest: Sendable {
 
     package func run() -> LabReport { report((0..<partCount).map { results(ofPart: $0) }) }
 
-    /// The subject of the one proof `asleep` that may fail.
-    static let guided = "the shown commands, which may be followed line by line"
+    /// The subject of the one proof `shownCommandsOnly` that may fail.
+    static let guided = "the shown commands (one guided step is allowed)"
 
     /// How many independent parts it has: one per seed, one for each further graded mode, and one for each step whose
     /// parts are left out in turn.
@@ -48,7 +48,7 @@ package struct LabTest: Sendable {
         }
         var options = options
         options.step = mutatedSteps[index - otherModes.count]
-        options.continues = true
+        options.keepsGoing = true
         return run("learner-1", primaryMode, .mutants, options).results
     }
 
@@ -67,7 +67,7 @@ package struct LabTest: Sendable {
     package func report(_ parts: [[ProofResult]]) -> LabReport {
         var results = parts.flatMap { $0 }
         // One step may be followed line by line.
-        if let guided = results.firstIndex(where: { $0.kind == .asleep && !$0.passed }) {
+        if let guided = results.firstIndex(where: { $0.kind == .shownCommandsOnly && !$0.passed }) {
             results[guided].failure = nil
             results[guided].subject = Self.guided
         }
@@ -84,7 +84,7 @@ package struct LabTest: Sendable {
     }
 
     private var mutatedSteps: [Int] {
-        guard options.mutants || options.teaches else { return [] }
+        guard options.mutants || options.isStrict else { return [] }
         let steps = options.step.map { [$0] } ?? Array(1...source.lab.steps.count)
         return steps.filter { source.lab.steps[$0 - 1].isPlayed(in: primaryMode) }
     }
@@ -99,7 +99,7 @@ package struct LabTest: Sendable {
         return ProofResult(
             kind: .repeats, lab: source.lab.id, step: nil, stepNumber: nil, subject: "states after each solution",
             learner: learner, mode: primaryMode.rawValue, line: 1,
-            failure: same ? nil : "The same seed gave other states the second time: this is a fault of shardlab.")
+            failure: same ? nil : "Two runs with the same seed gave different states. This is a bug in shardlab.")
     }
 }
 

@@ -1,4 +1,4 @@
-/// One thing that a lab test held the lab to.
+/// The result of one test of a lab.
 package struct ProofResult: Sendable, Hashable, Encodable {
     package enum Kind: String, Sendable, Encodable, CaseIterable {
         /// The sandbox can be made and every set-up runs.
@@ -18,14 +18,14 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         /// The same seed gives the same states twice.
         case repeats
         /// The shown commands alone, with every blank revealed, pass at most one step of a lab.
-        case asleep
-        /// A command of a solution, or an assertion of a check, is missed if it is left out.
+        case shownCommandsOnly = "asleep"
+        /// Something fails if a command of a solution, or an assertion of a check, is removed.
         case mutant
 
         /// As reports name it.
         package var name: String {
             switch self {
-            case .begins: "begin"
+            case .begins: "start"
             case .untouched: "untouched"
             case .solution: "solution"
             case .wrong: "wrong answer"
@@ -33,8 +33,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .blanks: "empty blanks"
             case .output: "output"
             case .repeats: "repeat"
-            case .asleep: "left to the learner"
-            case .mutant: "nobody misses"
+            case .shownCommandsOnly: "learner's decision"
+            case .mutant: "mutant"
             }
         }
     }

@@ -2,11 +2,11 @@ import LabFormat
 import LabShell
 import ShellSyntax
 
-/// A command of a solution or a wrong answer, as it stands in the lab's file.
+/// A command of a solution or a wrong answer, as written in the lab's file.
 struct RouteCommand: Sendable, Hashable {
     let text: String
     let lines: ClosedRange<Int>
-    /// Why the command need not be missed, from its `// mutant ok:`.
+    /// Why the command can be removed unnoticed, from its `// mutant ok:`.
     let note: String?
     /// What the lab says that the command's block prints.
     let output: ExpectedOutput?

@@ -21,7 +21,7 @@ extension Session {
             }
             guard let input = input(for: move) else {
                 failures.append(
-                    MoveFailure(command: place, text: "The sandbox gives no value for a blank or a question."))
+                    MoveFailure(command: place, text: "The answer to a blank or question has no value in the sandbox."))
                 continue
             }
             for effect in handle(input) {

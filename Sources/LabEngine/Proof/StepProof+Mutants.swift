@@ -1,12 +1,12 @@
 import LabFormat
 import ShellSyntax
 
-/// What a step holds too much of: each part is left out in turn, and something must fail.
+/// Mutation tests: each command and assertion is removed in turn, and something must fail.
 extension StepProof {
-    /// Every command of the step's solutions; `isMissedLater` says whether the steps behind this one fail from a state.
+    /// Every command of the step's solutions; `failsLaterStep` says whether the steps after this one fail from a state.
     ///
     /// A command that only reads may be left out unnoticed, and one with a note `// mutant ok: reason`.
-    func commandMutants(isMissedLater: (Session) -> Bool) -> [ProofResult] {
+    func commandMutants(failsLaterStep: (Session) -> Bool) -> [ProofResult] {
         step.solutions.flatMap { route -> [ProofResult] in
             let commands = commands(of: route)
             let changes = changes(by: commands, of: route)
@@ -17,17 +17,17 @@ extension StepProof {
                 var rest = commands
                 rest.remove(at: index)
                 let (failure, end) = play(moves, rest)
-                let isMissed = failure != nil || commands[index].output != nil || isMissedLater(end)
+                let isDetected = failure != nil || commands[index].output != nil || failsLaterStep(end)
                 let line = commands[index].lines.lowerBound
-                guard !isMissed, let check = check(closestTo: commands[index].text) else {
+                guard !isDetected, let check = check(closestTo: commands[index].text) else {
                     return result(
                         .mutant, Self.shortened(commands[index].text), line: line,
-                        failure: isMissed ? nil : "Nothing notices when this command is left out. Remove it.")
+                        failure: isDetected ? nil : "Nothing fails without this command. Remove it.")
                 }
                 return result(
                     .mutant, Self.shortened(commands[index].text), line: check.line,
                     failure:
-                        "The step passes without the command in line \(line), which changes \(changes[index] ?? ""). Let \"\(check.title)\" look at that, remove the command, or write `// mutant ok: reason` behind it."
+                        "The step passes without the command on line \(line), which changes \(changes[index] ?? ""). Check for that in \"\(check.title)\", remove the command, or add `// mutant ok: reason` after it."
                 )
             }
         }
@@ -81,16 +81,16 @@ extension StepProof {
             return check.mutants.map { mutant in
                 // An assertion may also do what a later one looks at.
                 let isNeeded = solved.map { !$0.holds(mutant.check) } ?? false
-                let isMissed =
+                let isDetected =
                     isNeeded
                     || failing.contains { route, end in
                         check.kind == .keep ? isKept(mutant.check, after: route) : end.holds(mutant.check)
                     }
                 return result(
                     .mutant, Self.shortened(mutant.assertion), line: check.line,
-                    failure: isMissed
+                    failure: isDetected
                         ? nil
-                        : "The check \"\(check.title)\" fails in the same places without this assertion. Add a wrong answer that only this assertion finds, or write `// mutant ok: reason` on the line above it."
+                        : "The check \"\(check.title)\" gives the same results without this assertion. Add a wrong answer that only this assertion catches, or add `// mutant ok: reason` on the line above it."
                 )
             }
         }

@@ -16,8 +16,8 @@ extension StepProof {
                 let printed = texts.joined(separator: "\n")
                 results.append(
                     result(
-                        .output, "the output of line \(expected.line)", line: expected.line,
-                        failure: expected.matches(printed) ? nil : "It prints:\n\(printed)"))
+                        .output, "the output on line \(expected.line)", line: expected.line,
+                        failure: expected.matches(printed) ? nil : "The actual output is:\n\(printed)"))
             default: break
             }
         }

@@ -28,16 +28,16 @@ struct StepProof {
         let line = errors.first?.command.flatMap { commands.indices.contains($0) ? commands[$0].lines.lowerBound : nil }
         guard session.hasPassed(step: step.number) else {
             let missing = verdicts.filter { !$0.holds && $0.part != .goal }
-            let text = "It does not pass: " + missing.map(Self.text).joined(separator: "; ")
+            let text = "These tasks fail: " + missing.map(Self.text).joined(separator: "; ")
             return ((line, text + (Self.firstError(errors, commands) ?? "")), session)
         }
         if effects.contains(where: \.lacksValue) {
-            return ((step.line, "Its `passed` text has no value for one of its {{= ...}}."), session)
+            return ((step.line, "A {{= ...}} in the `passed` block has no value."), session)
         }
         guard let line, let error = errors.first else { return (nil, session) }
-        let remedy = "If learners should see this error, write `// mutant ok: it fails` behind the command."
+        let remedy = "If learners should see this error, add `// mutant ok: it fails` after the command."
         let text = error.text + (error.text.last.map(".?!".contains) == true ? "" : ".")
-        return ((line, "Its command in line \(line) fails: \(text) \(remedy)"), session)
+        return ((line, "The command on line \(line) fails: \(text) \(remedy)"), session)
     }
 
     private func isExpected(_ failure: MoveFailure, _ commands: [RouteCommand]) -> Bool {
@@ -55,10 +55,10 @@ struct StepProof {
             let holding = session.state.evaluator(session.stepStart).outcome(of: check).holds.count { $0 }
             var failure: String?
             if verdict.holds {
-                failure = "It holds before anything is done. Let it look at what the step brings about."
+                failure = "The check passes before the learner has done anything. Make it test the result of the step."
             } else if check.kind == .each, holding > 0 {
                 failure =
-                    "\(holding) of its \(assertions) assertions hold before anything is done. Each must be false then."
+                    "\(holding) of its \(assertions) assertions pass before the learner has done anything. All of them must fail at that point."
             }
             return result(.untouched, check.title, line: check.line, failure: failure)
         }
@@ -73,7 +73,7 @@ struct StepProof {
         var failure: String?
         if Set(failing) != Set(route.fails) {
             failure =
-                "It fails at \(Self.list(failing)), and says \(Self.list(route.fails))"
+                "It should fail \(Self.list(route.fails)), but fails \(Self.list(failing))"
                 + (Self.firstError(errors, commands(of: route)) ?? ".")
         }
         return result(.wrong, route.name, line: route.line, failure: failure)
@@ -102,7 +102,9 @@ struct StepProof {
         return [
             result(
                 .blanks, "blanks in \(entry.plan.mode.rawValue) mode", line: step.line,
-                failure: passes ? "The step passes with its blanks left empty. Put them where they matter." : nil)
+                failure: passes
+                    ? "The step passes with its blanks left empty. Put the blanks on values that a check depends on."
+                    : nil)
         ]
     }
 
@@ -116,7 +118,7 @@ struct StepProof {
     private static func firstError(_ errors: [MoveFailure], _ commands: [RouteCommand]) -> String? {
         guard let error = errors.first else { return nil }
         let place = error.command.flatMap { commands.indices.contains($0) ? commands[$0].lines.lowerBound : nil }
-        return ". First error\(place.map { ", in line \($0)" } ?? ""): \(error.text)"
+        return ". First error\(place.map { ", on line \($0)" } ?? ""): \(error.text)"
     }
 
     private static func text(_ verdict: Verdict) -> String {

@@ -31,8 +31,8 @@ extension Library {
         } catch {
             return .failure(
                 .at(
-                    1, 1, path, "The file cannot be read: \(error.localizedDescription)",
-                    "Check its name and whether you may read it", .fileEncoding))
+                    1, 1, path, "Cannot read the file: \(error.localizedDescription)",
+                    "Check its name and permissions", .fileEncoding))
         }
     }
 }

@@ -10,8 +10,8 @@ extension Linter {
             check(entry.lab, findings)
             if earlier.contains(entry.lab.name) {
                 findings.report(
-                    .unknownLab, at: entry.lab.position, "The lab `\(entry.lab.name)` stands twice",
-                    "Remove one of the two")
+                    .unknownLab, at: entry.lab.position, "The lab `\(entry.lab.name)` is listed twice",
+                    "Remove one of them")
             }
             for required in entry.requires where !earlier.contains(required.name) {
                 let isLater = course.labs.contains { $0.lab.name == required.name }
@@ -19,9 +19,9 @@ extension Linter {
                     .unknownLab, at: required.position,
                     isLater
                         ? "The lab `\(required.name)` does not come before this one"
-                        : "The course has no lab `\(required.name)`",
+                        : "The lab `\(required.name)` is not in this course",
                     nearest(required.name, in: earlier).map { "Did you mean `\($0)`?" }
-                        ?? "Require labs that stand above")
+                        ?? "Require only labs that are listed earlier")
             }
             earlier.append(entry.lab.name)
         }
@@ -32,7 +32,7 @@ extension Linter {
 
     private func check(_ lab: LabReference, _ findings: Findings) {
         guard let known = index?.labs, !known.contains(lab.name) else { return }
-        let remedy = nearest(lab.name, in: known).map { "Did you mean `\($0)`?" } ?? "Write it as topic/name"
-        findings.report(.unknownLab, at: lab.position, "There is no lab `\(lab.name)`", remedy)
+        let remedy = nearest(lab.name, in: known).map { "Did you mean `\($0)`?" } ?? "Use the form topic/name"
+        findings.report(.unknownLab, at: lab.position, "Unknown lab `\(lab.name)`", remedy)
     }
 }

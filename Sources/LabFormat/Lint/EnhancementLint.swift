@@ -9,15 +9,16 @@ extension Linter {
             if let first = lines[enhancement.id] {
                 findings.report(
                     .duplicateID, atLine: enhancement.line,
-                    "The id `\(enhancement.id)` is already that of the enhancement on line \(first)",
-                    "Give one of the two another id")
+                    "The id `\(enhancement.id)` is already used by the enhancement on line \(first)",
+                    "Rename one of them")
             }
             lines[enhancement.id, default: enhancement.line] += 0
             let others = known(beside: parsed, enhancement)
             if lines[enhancement.id] == enhancement.line, others.contains(enhancement.id) {
                 findings.report(
-                    .duplicateID, atLine: enhancement.line, "Another file has the enhancement `\(enhancement.id)` too",
-                    "Give one of the two another id")
+                    .duplicateID, atLine: enhancement.line,
+                    "The enhancement `\(enhancement.id)` is also defined in another file",
+                    "Rename one of them")
             }
         }
         // Variables of the lab that shows an enhancement are not known here, nor what its learner declared.

@@ -1,33 +1,34 @@
-/// Finds characters that nobody sees: those that no text needs, and those beside a mark of Markdown's syntax.
+/// Finds invisible characters that are never intended, or that are next to Markdown syntax.
 enum InvisibleMarks {
     /// `reported` are the diagnostics of reading the file, which may name some of them.
     static func check(_ source: LabSource, beside reported: [Diagnostic], _ findings: Findings) {
         var known = Set(reported.map { SourcePosition(line: $0.line, column: $0.column) })
         let end = source.frontMatterEnd ?? 0
-        let rules = [1, end].compactMap { number -> MeantMarkdown.Mark? in
+        let rules = [1, end].compactMap { number -> IntendedMarkdown.Mark? in
             guard number > 0, end > 0, let offset = source.invisible(in: source.line(number)) else { return nil }
-            return .init(offset: offset, place: "behind ---")
+            return .init(offset: offset, place: "after ---")
         }
-        for mark in rules + MeantMarkdown(source, from: end + 1).marks {
+        for mark in rules + IntendedMarkdown(source, from: end + 1).marks {
             guard known.insert(findings.position(of: mark.offset)).inserted else { continue }
             findings.report(
-                .controlCharacter, at: mark.offset, "\(source.invisibleName(at: mark.offset)) stands \(mark.place)",
-                "Type a space")
+                .controlCharacter, at: mark.offset,
+                "\(source.invisibleName(at: mark.offset)) is not allowed \(mark.place)",
+                "Replace it with a regular space")
         }
-        for offset in neverMeant(in: source.bytes) {
+        for offset in accidental(in: source.bytes) {
             guard !findings.isFull, known.insert(findings.position(of: offset)).inserted else { continue }
             findings.report(
-                .controlCharacter, at: offset, "\(source.invisibleName(at: offset)) stands here",
-                "Remove it: nobody can see it")
+                .controlCharacter, at: offset, "\(source.invisibleName(at: offset)) is not allowed here",
+                "Remove it")
         }
     }
 
-    private static func neverMeant(in bytes: [UInt8]) -> [Int] {
+    private static func accidental(in bytes: [UInt8]) -> [Int] {
         let leading: Set<UInt8> = [0xD8, 0xE2, 0xEF]
         guard bytes.contains(where: { $0 >= 0x80 }) else { return [] }
         return bytes.indices.filter { index in
             leading.contains(bytes[index])
-                && InvisibleCharacter.isNeverMeant(Unicode.Scalar(decoding: bytes, at: index))
+                && InvisibleCharacter.isAlwaysAccidental(Unicode.Scalar(decoding: bytes, at: index))
         }
     }
 }
@@ -39,7 +40,7 @@ extension LabSource {
         return (2...lineCount).first(where: isRule)
     }
 
-    /// Whether a line holds `---` and nothing that can be seen behind it.
+    /// Whether a line holds `---` and nothing that can be seen after it.
     func isRule(_ number: Int) -> Bool {
         let line = line(number)
         guard hasText("---", at: line.lowerBound), line.count >= 3 else { return false }

@@ -7,7 +7,7 @@ struct Fence: Sendable {
     /// UTF-8 offset of the opening fence.
     let offset: Int
     let isTopLevel: Bool
-    /// The offset of a backtick behind a fence of backticks.
+    /// The offset of a backtick after a fence of backticks.
     let backtick: Int?
     /// Whether the opening fence is indented.
     let isIndented: Bool

@@ -15,7 +15,7 @@ struct MarkdownParser {
     static func parse(_ source: LabSource, from firstLine: Int) -> MarkdownText {
         var parser = MarkdownParser(source: source, lineOffset: firstLine - 1)
         let body = source.lines(firstLine, source.lineCount)
-        MeantMarkdown(source, from: firstLine).bytes.withUnsafeBytes { bytes in
+        IntendedMarkdown(source, from: firstLine).bytes.withUnsafeBytes { bytes in
             CommonMark.parse(UnsafeRawBufferPointer(rebasing: bytes[body])) { document in
                 document.walk(entering: { parser.enter($0) }, leaving: { parser.leave($0) })
             }

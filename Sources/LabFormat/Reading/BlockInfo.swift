@@ -35,7 +35,7 @@ struct BlockInfo {
         if let points = Int(attribute.value.text), (0...10_000).contains(points) { return points }
         findings.report(
             .value, at: attribute.value.offset, "`points` must be a whole number, not `\(attribute.value.text)`",
-            "Write digits, such as points=5")
+            "Use digits, such as points=5")
         return nil
     }
 }
@@ -48,19 +48,19 @@ private struct InfoReader {
 
     func reportScanning() {
         if let offset = fence.info.openQuote {
-            findings.report(.infoString, at: offset, "The quotation mark is not closed", "Close it on the same line")
+            findings.report(.infoString, at: offset, "Unclosed quote", "Add the closing quote on the same line")
         }
         if let offset = fence.info.otherQuote {
             let isTypographic = findings.source.bytes[offset] != Byte.apostrophe
             findings.report(
                 .infoString, at: offset,
-                isTypographic ? TypographicQuotes.message : "An apostrophe can't stand for a quotation mark here",
-                "Type \"")
+                isTypographic ? TypographicQuotes.message : "Single quotes are not allowed here",
+                "Use a straight double quote: \"")
         }
         if let offset = fence.info.backslash {
             findings.report(
-                .infoString, at: offset, "A backslash stands in the info string, and Markdown takes it off",
-                "Write titles without backslashes and quotation marks")
+                .infoString, at: offset, "Backslashes are not allowed in an info string, because Markdown removes them",
+                "Remove backslashes and quotes from the title")
         }
     }
 
@@ -72,17 +72,17 @@ private struct InfoReader {
             let known = variants + kind.attributes
             let remedy: String
             if isKnown {
-                remedy = "Write one of \(listed(kind.flags, "or"))"
+                remedy = "Use only one of \(listed(kind.flags, "or"))"
             } else if let near = nearest(word.text, in: known) {
                 remedy = "Did you mean `\(kind.attributes.contains(near) ? near + "=" : near)`?"
             } else if kind.title != .none {
-                remedy = "A title stands in quotation marks"
+                remedy = "If it is a title, put it in quotes"
             } else {
-                remedy = variants.isEmpty ? "Remove it" : "It may be \(listed(variants, "or"))"
+                remedy = variants.isEmpty ? "Remove it" : "Expected \(listed(variants, "or"))"
             }
             findings.report(
                 .unknownAttribute, at: word.offset,
-                "The word `\(word.text)` does not belong to \(kind.phrase)\(isKnown ? " that has another one" : "")",
+                "Unexpected word `\(word.text)` in the info string of \(kind.phrase)",
                 remedy)
         }
     }
@@ -93,20 +93,21 @@ private struct InfoReader {
             let key = attribute.key.text
             if ["file", "src", "source", "path", "include", "import", "from"].contains(key) {
                 findings.report(
-                    .unknownAttribute, at: attribute.key.offset, "A block can't take its content from a file",
-                    "Copy the content into the block: everything about a lab is in its file")
+                    .unknownAttribute, at: attribute.key.offset, "A block cannot include a file",
+                    "Paste the content into the block")
             } else if !kind.attributes.contains(key) {
                 let remedy =
                     nearest(key, in: kind.attributes).map { "Did you mean `\($0)=`?" }
-                    ?? (kind.attributes.isEmpty ? "Remove it" : "It may have `\(kind.attributes[0])=`")
+                    ?? (kind.attributes.isEmpty ? "Remove it" : "The only valid attribute is `\(kind.attributes[0])=`")
                 findings.report(
-                    .unknownAttribute, at: attribute.key.offset, "`\(key)=` does not belong to \(kind.phrase)", remedy)
+                    .unknownAttribute, at: attribute.key.offset, "Unknown attribute `\(key)=` for \(kind.phrase)",
+                    remedy)
             } else if !seen.insert(key).inserted, key != "fails" {
                 findings.report(
-                    .unknownAttribute, at: attribute.key.offset, "`\(key)=` stands twice", "Remove one of the two")
+                    .unknownAttribute, at: attribute.key.offset, "Duplicate attribute `\(key)=`", "Remove one of them")
             } else if attribute.value.text.isEmpty {
                 findings.report(
-                    .emptyText, at: attribute.value.offset, "`\(key)=` has no value", "Write its value behind the =")
+                    .emptyText, at: attribute.value.offset, "`\(key)=` has no value", "Add a value after the =")
             }
         }
     }
@@ -115,23 +116,23 @@ private struct InfoReader {
         let titles = fence.info.titles
         if kind.title == .none, let title = titles.first {
             findings.report(
-                .unknownAttribute, at: title.offset - 1, "\(capitalised(kind.phrase)) has no title", "Remove it"
+                .unknownAttribute, at: title.offset - 1, "\(capitalised(kind.phrase)) cannot have a title", "Remove it"
             )
         } else if kind.title == .required, titles.isEmpty, fence.info.openQuote == nil {
             findings.report(
                 .missingTitle, at: fence.offset, "This `\(kind.rawValue)` block has no title",
-                "Write one in quotation marks behind the opening fence")
+                "Add one in quotes after the opening fence")
         } else if titles.count > 1 {
             findings.report(
-                .unknownAttribute, at: titles[1].offset - 1, "A second title stands here", "Remove one of the two")
+                .unknownAttribute, at: titles[1].offset - 1, "This block has two titles", "Remove one of them")
         }
         if let title = titles.first, kind.title != .none, title.text.allSatisfy(\.isWhitespace) {
-            findings.report(.emptyText, at: title.offset - 1, "The title is empty", "Write what the block is about")
+            findings.report(.emptyText, at: title.offset - 1, "The title is empty", "Add a short description")
         }
         if kind.hasFile, file == nil {
             findings.report(
-                .missingTitle, at: fence.offset, "This `\(kind.rawValue)` block names no file",
-                "Write the file's name behind `fill`")
+                .missingTitle, at: fence.offset, "This `\(kind.rawValue)` block has no file name",
+                "Add the file name after `fill`")
         }
     }
 }

@@ -20,7 +20,8 @@ struct BlockReader {
     /// Reports a block without content; returns whether it is empty.
     func isEmpty(_ fence: Fence, _ kind: BlockKind) -> Bool {
         guard fence.content.text.allSatisfy(\.isWhitespace) else { return false }
-        findings.report(.emptyText, at: fence.offset, "This `\(kind.rawValue)` block is empty", "Fill it, or remove it")
+        findings.report(
+            .emptyText, at: fence.offset, "This `\(kind.rawValue)` block is empty", "Add content, or remove the block")
         return true
     }
 
@@ -68,7 +69,7 @@ struct BlockReader {
         if !isEmpty(fence, .fill), fragment.blanks.isEmpty {
             findings.report(
                 .blank, at: fence.offset, "This `fill` block has no blank",
-                "Write {{answer | hint}} where the learner fills in")
+                "Add {{answer | hint}} for the learner to fill in")
         }
         guard let file = info.file else { return nil }
         return FillBlock(

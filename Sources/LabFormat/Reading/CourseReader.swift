@@ -8,11 +8,11 @@ enum CourseReader {
         var course = Course(id: id, path: document.source.path)
         course.nodes = nodes(of: document)
         guard let fields = document.frontMatterFields(keys: keys) else { return course }
-        course.title = fields.text("title", required: "Write `title: ...`")?.text ?? ""
+        course.title = fields.text("title", required: "Add `title: ...`")?.text ?? ""
         if let entry = fields.required("labs", "List the course's labs in order: `- lab: topic/name`") {
             course.labs = labs(entry, fields, document)
         }
-        if fields.required("modes", "Write `modes: [lab, demo, challenge]`, or some of them") != nil {
+        if fields.required("modes", "Add `modes: [lab, demo, challenge]`, or a subset") != nil {
             course.modes = fields.choices("modes", of: Mode.self) ?? []
         }
         course.place = fields.count("place", atLeast: 1)
@@ -47,16 +47,16 @@ enum CourseReader {
     }
 
     private static func resource(_ fields: Fields) -> Course.Resource? {
-        let title = fields.text("title", required: "Write what the resource is called")
-        let url = fields.text("url", required: "Write where the resource is")
-        let reason = fields.text("reason", required: "Write why it is worth reading")
+        let title = fields.text("title", required: "Add the name of the resource")
+        let url = fields.text("url", required: "Add the URL of the resource")
+        let reason = fields.text("reason", required: "Say why it is worth reading")
         guard let title, let url, let reason else { return nil }
         return Course.Resource(title: title.text, url: url.text, reason: reason.text)
     }
 
     private static func question(_ fields: Fields) -> Course.Question? {
-        let ask = fields.text("ask", required: "Write the question")
-        let answer = fields.text("answer", required: "Write a model answer")
+        let ask = fields.text("ask", required: "Add the question")
+        let answer = fields.text("answer", required: "Add a model answer")
         guard let ask, let answer else { return nil }
         return Course.Question(ask: ask.text, answer: answer.text)
     }
@@ -72,8 +72,8 @@ enum CourseReader {
             case .fence(let fence):
                 guard let kind = BlockKind(fence.info) else { return .code(reader.code(fence)) }
                 document.findings.report(
-                    .blockPlace, at: fence.offset, "\(capitalised(kind.phrase)) stands in a course",
-                    "Courses hold prose; labs hold blocks")
+                    .blockPlace, at: fence.offset, "\(capitalised(kind.phrase)) is not allowed in a course",
+                    "Move it to a lab")
                 return nil
             }
         }

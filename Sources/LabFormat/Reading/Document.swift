@@ -18,8 +18,8 @@ struct Document {
         let markdown = MarkdownParser.parse(source, from: body.firstLine)
         for html in markdown.html {
             findings.report(
-                .html, at: html.offset, "HTML stands here: \(Self.short(html.text))",
-                "Write Markdown; code goes between backticks")
+                .html, at: html.offset, "HTML is not allowed: \(Self.short(html.text))",
+                "Use Markdown, or put it in backticks to show it as code")
         }
         let (intro, sections) = Section.split(markdown.blocks, in: source, from: body.firstLine)
         self.intro = intro
@@ -29,19 +29,19 @@ struct Document {
     private static func frontMatter(_ source: LabSource, _ findings: Findings) -> (yaml: Excerpt, firstLine: Int)? {
         if source.bytes.allSatisfy({ $0 == Byte.space || $0 == Byte.tab || $0 == Byte.newline }) {
             findings.report(
-                .frontMatter, atLine: 1, "The file is empty", "Begin with front matter between two lines `---`")
+                .frontMatter, atLine: 1, "The file is empty", "Start with front matter between two `---` lines")
             return nil
         }
         guard source.isRule(1) else {
             findings.report(
-                .frontMatter, atLine: 1, "The file does not begin with front matter",
-                "Write `---`, then the keys, then `---` again; `shardlab new topic/name` writes a lab that has them")
+                .frontMatter, atLine: 1, "The file does not start with front matter",
+                "Put the keys between two `---` lines, or run `shardlab new topic/name` for a template")
             return nil
         }
         guard let end = source.frontMatterEnd else {
             findings.report(
                 .frontMatter, atLine: 1, "The front matter is not closed",
-                "Write `---` on a line of its own behind its last key")
+                "Add a `---` line after the last key")
             return nil
         }
         return (source.excerpt(source.lines(2, end - 1)), end + 1)

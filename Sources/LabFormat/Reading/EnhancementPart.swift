@@ -27,8 +27,8 @@ struct EnhancementPart {
             } else {
                 if case .heading(level: 3, let text) = block.kind {
                     findings.report(
-                        .heading, atLine: block.firstLine, "An enhancement has no section `\(text.trimmed)`",
-                        "It may have `### Tips` and `### Troubleshooting`")
+                        .heading, atLine: block.firstLine, "Unknown section `\(text.trimmed)` in an enhancement",
+                        "Valid sections are `### Tips` and `### Troubleshooting`")
                 }
                 parts[parts.count - 1].blocks.append(block)
             }

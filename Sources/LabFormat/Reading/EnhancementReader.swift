@@ -11,7 +11,7 @@ struct EnhancementReader {
     static func read(_ document: Document) -> EnhancementFile {
         var file = EnhancementFile(path: document.source.path)
         let fields = document.frontMatterFields(keys: ["title", "capability", "source"])
-        file.title = fields?.text("title", required: "Write `title: ...`")?.text ?? ""
+        file.title = fields?.text("title", required: "Add `title: ...`")?.text ?? ""
         _ = document.items(of: document.intro.blocks, from: document.intro.firstLine, to: document.intro.lastLine)
         let capability = fields?.text("capability")?.text
         let source = fields?.text("source")?.text
@@ -36,8 +36,8 @@ struct EnhancementReader {
         let parts = enhancement.id.split(separator: ".", omittingEmptySubsequences: false)
         if parts.count != 2 || parts.contains(where: { $0.isEmpty || Slug.of(String($0)) != $0 }) {
             findings.report(
-                .heading, atLine: section.line, "`\(enhancement.id)` is no id of an enhancement",
-                "Write `## topic.name` in small letters, digits and dashes")
+                .heading, atLine: section.line, "`\(enhancement.id)` is not a valid enhancement id",
+                "Use `## topic.name` with lowercase letters, digits and hyphens")
         }
     }
 
@@ -70,21 +70,21 @@ struct EnhancementReader {
         case .fill: if let fill = blocks.fill(fence, info) { enhancement.nodes.append(.fill(fill)) }
         default:
             findings.report(
-                .blockPlace, at: fence.offset, "\(capitalised(kind.phrase)) stands in an enhancement",
-                "Enhancements hold prose, code, `quiz` and `fill`; code is shown in a block such as `javascript`")
+                .blockPlace, at: fence.offset, "\(capitalised(kind.phrase)) is not allowed in an enhancement",
+                "Use prose, `quiz`, `fill`, or a code block such as `javascript`")
         }
-        if let points = info.points {
+        if info.points != nil {
             findings.report(
                 .points, at: fence.offset,
-                "This block earns \(counted(points, "point")), but enhancements earn nothing", "Remove `points=`")
+                "Blocks in an enhancement cannot earn points", "Remove `points=`")
         }
     }
 
     private mutating func readMetadata(_ fence: Fence, isFirst: Bool) {
         if !isFirst {
             findings.report(
-                .blockPlace, at: fence.offset, "This `enhancement` block does not stand right under its heading",
-                "Move it up; there is one for each heading")
+                .blockPlace, at: fence.offset, "This `enhancement` block must come directly after its heading",
+                "Move it up, and use only one per heading")
         }
         guard let fields = blocks.fields(fence, of: .enhancement, keys: ["capability", "source", "section"]) else {
             return
@@ -113,12 +113,13 @@ struct EnhancementReader {
                 items += list.compactMap(document.text)
             } else {
                 findings.report(
-                    .heading, atLine: block.firstLine, "This section holds only \(what)", "Begin each entry with `- `")
+                    .heading, atLine: block.firstLine, "This section can only contain \(what)",
+                    "Start each entry with `- `")
             }
         }
         if part.blocks.isEmpty {
             findings.report(
-                .emptyText, atLine: part.headingLine, "This section is empty", "Write \(what), or remove the heading")
+                .emptyText, atLine: part.headingLine, "This section is empty", "Add \(what), or remove the heading")
         }
         return items
     }

@@ -77,7 +77,7 @@ struct FragmentReader {
         if reason.isEmpty {
             findings.report(
                 .emptyText, at: start, "This note gives no reason",
-                "Write why a mutant may survive: `// mutant ok: reason`")
+                "Say why the command can be removed unnoticed: `// mutant ok: reason`")
         }
         notes.append(MutantNote(reason: reason, line: source.lineNumber(at: start)))
         while start > line.lowerBound, source.bytes[start - 1] == Byte.space { start -= 1 }
@@ -125,8 +125,8 @@ struct FragmentReader {
             syntax.report(at: open, findings)
         } else if syntax.hasSeparator {
             findings.report(
-                .blank, at: open, "A blank cannot stand here",
-                "Blanks belong into `shell` and `fill` blocks that learners see")
+                .blank, at: open, "Blanks are not allowed here",
+                "Use them in `shell` and `fill` blocks that learners see")
         } else {
             append(Byte.openBrace, at: open)
             append(Byte.openBrace, at: open + 1)

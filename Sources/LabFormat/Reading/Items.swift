@@ -14,8 +14,8 @@ extension Document {
         for block in blocks {
             if case .heading(level: 1, _) = block.kind {
                 findings.report(
-                    .heading, atLine: block.firstLine, "A heading of level 1 stands here",
-                    "The title is in the front matter; sections begin with ##")
+                    .heading, atLine: block.firstLine, "Level 1 headings are not allowed",
+                    "Put the title in the front matter, and start sections with ##")
             }
             if block.kind == .other { reportMistakenLines(of: block) }
             guard block.kind == .fence else { continue }
@@ -45,34 +45,34 @@ extension Document {
         if fence.isTopLevel, !fence.isClosed {
             findings.report(
                 .openFence, at: fence.offset, "This block is not closed",
-                "Close it with a line that holds only the fence's characters")
+                "Add a closing fence on its own line")
         } else if let line = fence.swallowedLine {
             findings.report(
-                .openFence, at: fence.offset, "This block is not closed before line \(line), where another one begins",
-                "Close it with a line that holds only the fence's characters")
+                .openFence, at: fence.offset, "This block is not closed before line \(line), where another one starts",
+                "Add a closing fence on its own line")
         }
         if let kind, !fence.isTopLevel {
             findings.report(
-                .fencePlace, at: fence.offset, "\(capitalised(kind.phrase)) stands in a list or quotation",
-                "Move it out, to the first column")
+                .fencePlace, at: fence.offset, "\(capitalised(kind.phrase)) is not allowed in a list or block quote",
+                "Move it to the top level, without indentation")
         } else if let kind, fence.isIndented, let offset = source.invisible(in: beginning(of: fence)) {
             findings.report(
-                .fencePlace, at: offset, "\(source.invisibleName(at: offset)) stands before \(kind.phrase)",
-                "Remove it: a block begins in the first column")
+                .fencePlace, at: offset, "\(source.invisibleName(at: offset)) is not allowed before \(kind.phrase)",
+                "Remove it: a block starts in the first column")
         } else if let kind, fence.isIndented {
             findings.report(
                 .fencePlace, at: fence.offset, "\(capitalised(kind.phrase)) is indented",
-                "Begin it in the first column")
+                "Remove the indentation")
         }
         if kind != nil, let backtick = fence.backtick {
             findings.report(
                 .infoString, at: backtick,
-                "A backtick stands behind this fence of backticks, so Markdown sees no block",
-                "Write the title without backticks, or begin and end the block with ~~~")
+                "The info string contains a backtick, so Markdown does not read this as a block",
+                "Remove the backticks from the title, or use ~~~ fences")
         }
         if kind == nil { reportMistaken(fence.info) }
     }
 
-    /// What stands before a fence on its line.
+    /// The text before a fence on its line.
     private func beginning(of fence: Fence) -> Range<Int> { source.line(fence.firstLine).lowerBound..<fence.offset }
 }

@@ -28,15 +28,15 @@ struct LabReader {
             lab.isFrontMatterUnread = true
             return
         }
-        lab.title = fields.text("title", required: "Write `title: ...`")?.text ?? ""
-        if fields.required("difficulty", "Write beginner, intermediate or advanced") != nil {
+        lab.title = fields.text("title", required: "Add `title: ...`")?.text ?? ""
+        if fields.required("difficulty", "Use beginner, intermediate or advanced") != nil {
             lab.difficulty = fields.choice("difficulty", of: Difficulty.self) ?? .beginner
         }
-        if let minutes = fields.required("minutes", "Write the sum of the steps' minutes") {
+        if let minutes = fields.required("minutes", "Add the total of the steps' minutes") {
             lab.minutes = fields.count("minutes", atLeast: 1, atMost: 10_000) ?? 0
             lab.minutesPosition = document.findings.position(of: minutes.value.offset)
         }
-        if fields.required("modes", "Write `modes: [lab, demo, challenge]`, or some of them") != nil {
+        if fields.required("modes", "Add `modes: [lab, demo, challenge]`, or a subset") != nil {
             lab.modes = fields.choices("modes", of: Mode.self) ?? []
         }
         lab.tags = fields.texts("tags")?.map(\.text) ?? []
@@ -59,14 +59,14 @@ struct LabReader {
     }
 
     private func concept(_ fields: Fields) -> Concept? {
-        let term = fields.text("term", required: "Write the word that is explained: `term: ...`")
-        let means = fields.text("means", required: "Write what the word means: `means: \"...\"`")
+        let term = fields.text("term", required: "Add the term to explain: `term: ...`")
+        let means = fields.text("means", required: "Add its definition: `means: \"...\"`")
         guard let term, let means else { return nil }
         return Concept(term: term.text, means: means.text)
     }
 
     private mutating func readSandbox(_ fields: Fields) {
-        guard let entry = fields.required("sandbox", "Write `sandbox: { shards: 2 }`") else { return }
+        guard let entry = fields.required("sandbox", "Add `sandbox: { shards: 2 }`") else { return }
         guard case .mapping(let entries) = entry.value.content else {
             _ = fields.fields(entry.value, of: "`sandbox`", keys: [])
             return
@@ -124,8 +124,8 @@ struct LabReader {
                 } else {
                     document.findings.report(
                         .blockPlace, at: fence.offset,
-                        "\(capitalised(kind.phrase)) stands before the first step",
-                        "Move it under a heading `## ...`")
+                        "\(capitalised(kind.phrase)) is not allowed before the first step",
+                        "Move it under a `## ...` heading")
                 }
             }
         }

@@ -7,18 +7,18 @@ extension Document {
     func reportMistaken(_ info: InfoString) {
         if let meant = BlockKind.meant(by: info.language.text) {
             findings.report(
-                .unknownBlock, at: info.language.offset, "There is no block `\(info.language.text)`",
+                .unknownBlock, at: info.language.offset, "Unknown block type `\(info.language.text)`",
                 "Did you mean `\(meant)`?")
         } else if let word = info.words.first, let kind = BlockKind(word: word.text), !info.isAnnotation(kind) {
             findings.report(
                 .unknownBlock, at: word.offset,
-                "The word `\(word.text)` stands behind `\(info.language.text)`, so learners see this as code",
-                "Begin with it: `\(kind.rawValue)`")
+                "The word `\(word.text)` comes after `\(info.language.text)`, so learners see this as code",
+                "Put it first: `\(kind.rawValue)`")
         } else if let attribute = info.attributes.first(where: { ["points", "fails"].contains($0.key.text) }) {
             findings.report(
                 .unknownBlock, at: info.language.offset,
-                "There is no block `\(info.language.text)` that could have `\(attribute.key.text)=`",
-                "Write \(listed(BlockKind.with(attribute: attribute.key.text), "or"))")
+                "Unknown block type `\(info.language.text)` with the attribute `\(attribute.key.text)=`",
+                "Use \(listed(BlockKind.with(attribute: attribute.key.text), "or"))")
         }
     }
 
@@ -52,19 +52,20 @@ extension Document {
         let name = capitalised(kind.phrase)
         if width == 2, isBackticks {
             findings.report(
-                .unknownBlock, at: fence, "\(name) begins with two backticks", "Write three, also behind its last line")
+                .unknownBlock, at: fence, "\(name) starts with only two backticks", "Use three in both fences")
         } else if width < 3 {
             return
         } else if isIndented(line) {
-            findings.report(.fencePlace, at: fence, "\(name) is indented", "Begin it in the first column")
+            findings.report(.fencePlace, at: fence, "\(name) is indented", "Remove the indentation")
         } else if source.bytes[line.lowerBound..<fence].contains(where: { $0 != Byte.space }) {
             findings.report(
-                .fencePlace, at: line.lowerBound, "An invisible character stands before \(kind.phrase)",
-                "Remove it: a block begins in the first column")
+                .fencePlace, at: line.lowerBound, "An invisible character is not allowed before \(kind.phrase)",
+                "Remove it: a block starts in the first column")
         } else if isBackticks, source.bytes[fence + width..<line.upperBound].contains(Byte.backtick) {
             findings.report(
-                .infoString, at: fence, "A backtick stands behind this fence of backticks, so Markdown sees no block",
-                "Write the title without backticks, or begin and end the block with ~~~")
+                .infoString, at: fence,
+                "The info string contains a backtick, so Markdown does not read this as a block",
+                "Remove the backticks from the title, or use ~~~ fences")
         }
     }
 }

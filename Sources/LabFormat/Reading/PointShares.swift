@@ -20,8 +20,8 @@ package enum PointShares {
             step.points = declared
             if let first = open.first {
                 findings.report(
-                    .points, atLine: first.1.line, "Neither this block nor its step says how many points it earns",
-                    "Write `points=` here or `points:` in the step")
+                    .points, atLine: first.1.line, "No points are set for this block or its step",
+                    "Add `points=` here or `points:` to the step")
             }
             return
         }
@@ -29,7 +29,7 @@ package enum PointShares {
         guard declared <= total, declared == total || !open.isEmpty || parts.isEmpty else {
             return findings.report(
                 .points, at: step.pointsPosition ?? SourcePosition(line: step.line, column: 1),
-                "The step's points are \(total), but its parts add up to \(declared)",
+                "The step has `points: \(total)`, but its parts add up to \(declared)",
                 "Change the parts, or write `points: \(declared)`")
         }
         for ((index, _), points) in zip(open, even(total - declared, over: open.count)) {

@@ -2,7 +2,7 @@ extension BlockReader {
     func quiz(_ fence: Fence, _ info: BlockInfo) -> QuizBlock? {
         let keys = ["ask", "options", "answer", "text", "within", "predict"]
         guard let fields = fields(fence, of: .quiz, keys: keys) else { return nil }
-        let ask = fields.text("ask", required: "Write the question: `ask: ...`")
+        let ask = fields.text("ask", required: "Add the question: `ask: ...`")
         let predict = fields.flag("predict") ?? false
         let response = response(fields, fence)
         guard let ask, let response else { return nil }
@@ -51,18 +51,19 @@ extension BlockReader {
         guard read.count == records.count else { return nil }
         if !read.contains(where: \.right) {
             findings.report(
-                .quizRight, at: fence.offset, "No option of this quiz is right",
-                "Write `right: true` under the right ones")
+                .quizRight, at: fence.offset, "This quiz has no right option",
+                "Mark at least one with `right: true`")
         } else if read.count < 2 {
             findings.report(
-                .quizRight, at: fence.offset, "This quiz has one option", "Write at least two, or `answer: expression`")
+                .quizRight, at: fence.offset, "This quiz has only one option",
+                "Add another, or use `answer` or `text` instead")
         }
         reportRepeated(records)
         return .options(read)
     }
 
     private func option(_ fields: Fields) -> QuizBlock.Option? {
-        let text = fields.text("text", required: "Write what the learner reads: `text: ...`")
+        let text = fields.text("text", required: "Add the text of the option: `text: ...`")
         let right = fields.flag("right") ?? false
         let last = fields.flag("last") ?? false
         let why =
@@ -78,7 +79,7 @@ extension BlockReader {
             guard let entry = record.entry("text"), case .scalar(let text, _) = entry.value.content else { continue }
             if !seen.insert(text.trimmed).inserted {
                 findings.report(
-                    .duplicateTitle, at: entry.value.offset, "This option stands twice", "Remove one of the two")
+                    .duplicateTitle, at: entry.value.offset, "Duplicate option", "Remove one of them")
             }
         }
     }
@@ -87,8 +88,8 @@ extension BlockReader {
         guard let text = fields.text("within") else { return nil }
         if let number = Double(text.text), number.isFinite, number >= 0 { return number }
         findings.report(
-            .value, at: text.offset, "`within` must be a number, 0 or more, not `\(text.text)`",
-            "Write how far off an answer may be")
+            .value, at: text.offset, "`within` must be a non-negative number, not `\(text.text)`",
+            "Set it to the largest error that is accepted")
         return nil
     }
 }

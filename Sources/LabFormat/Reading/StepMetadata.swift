@@ -9,10 +9,11 @@ extension Step {
                 id = text.text
             } else {
                 fields.findings.report(
-                    .value, at: text.offset, "`id` cannot be `\(text.text)`", "Write small letters, digits and dashes")
+                    .value, at: text.offset, "`\(text.text)` is not a valid step id",
+                    "Use lowercase letters, digits and hyphens")
             }
         }
-        if fields.required("minutes", "Write how long a learner takes: `minutes: 10`") != nil {
+        if fields.required("minutes", "Add the time that a learner needs: `minutes: 10`") != nil {
             minutes = fields.count("minutes", atMost: 1_000) ?? 0
         }
         declaredPoints = fields.count("points", atMost: 10_000)

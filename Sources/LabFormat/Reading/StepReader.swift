@@ -29,7 +29,7 @@ struct StepReader {
 
     private mutating func reportHeading(_ items: [Item]) {
         if section.title.trimmed.isEmpty {
-            findings.report(.emptyText, atLine: section.line, "This heading is empty", "Write the step's title")
+            findings.report(.emptyText, atLine: section.line, "This heading is empty", "Add the step's title")
         }
         let hasStep = items.contains { item in
             if case .fence(let fence) = item { BlockKind(fence.info) == .step } else { false }
@@ -38,7 +38,7 @@ struct StepReader {
             step.isIncomplete = true
             findings.report(
                 .missingKey, atLine: section.line, "This step has no `step` block",
-                "Write one right under the heading, with its minutes and points")
+                "Add one directly after the heading, with `minutes` and `points`")
         }
     }
 
@@ -66,8 +66,8 @@ struct StepReader {
     private mutating func readOutput(_ fence: Fence) {
         guard afterShell, case .shell(var shell)? = step.nodes.last else {
             findings.report(
-                .outputPlace, at: fence.offset, "This `output` block does not stand under a `shell` block",
-                "Put it right behind the commands whose output it is")
+                .outputPlace, at: fence.offset, "This `output` block does not follow a `shell` block",
+                "Move it directly after the commands that print it")
             return
         }
         guard !blocks.isEmpty(fence, .output) else { return }
@@ -93,8 +93,8 @@ struct StepReader {
             append(blocks.view(fence, info.kind).map(LabNode.view))
         case .enhancement, .output:
             findings.report(
-                .blockPlace, at: fence.offset, "An `enhancement` block stands in a lab",
-                "Enhancements stand in the topic's enhancements.md; a step names one by `enhancement:`")
+                .blockPlace, at: fence.offset, "An `enhancement` block is not allowed in a lab",
+                "Move it to the topic's enhancements.md, and refer to it with `enhancement:` in the step")
         }
     }
 
@@ -113,8 +113,8 @@ struct StepReader {
         if let passed = step.passed {
             findings.report(
                 .blockPlace, at: fence.offset,
-                "A second `passed` block stands here; the first is on line \(passed.line - 1)",
-                "Make one of the two")
+                "This step already has a `passed` block on line \(passed.line - 1)",
+                "Merge the two blocks")
         }
         step.passed = blocks.prose(fence, .passed) ?? step.passed
     }
@@ -122,14 +122,14 @@ struct StepReader {
     private mutating func readMetadata(_ fence: Fence, isFirst: Bool) {
         if hasMetadata {
             findings.report(
-                .blockPlace, at: fence.offset, "A second `step` block stands in this step", "Make one of the two")
+                .blockPlace, at: fence.offset, "This step already has a `step` block", "Merge the two blocks")
             return
         }
         hasMetadata = true
         if !isFirst {
             findings.report(
-                .blockPlace, at: fence.offset, "This `step` block does not stand right under its heading",
-                "Move it up, before text and other blocks")
+                .blockPlace, at: fence.offset, "This `step` block must come directly after its heading",
+                "Move it above the text and the other blocks")
         }
         guard
             let fields = blocks.fields(

@@ -15,21 +15,22 @@ enum TroubleshootingReader {
             }
             if !keys.contains(key) {
                 let remedy =
-                    nearest(key, in: keys).map { "Did you mean `\($0)`?" } ?? "It has `symptom`, `cause` and `remedy`"
+                    nearest(key, in: keys).map { "Did you mean `\($0)`?" }
+                    ?? "Valid keys are `symptom`, `cause` and `remedy`"
                 findings.report(
-                    .unknownKey, atLine: item.line + index, "An entry of Troubleshooting has no key `\(key)`", remedy)
+                    .unknownKey, atLine: item.line + index, "Unknown key `\(key)` in a troubleshooting entry", remedy)
             } else if values[key] != nil {
                 findings.report(
-                    .yamlDuplicateKey, atLine: item.line + index, "The key `\(key)` stands twice",
-                    "Remove one of the two")
+                    .yamlDuplicateKey, atLine: item.line + index, "Duplicate key `\(key)`",
+                    "Remove one of them")
             }
             values[key] = value
             current = key
         }
         for key in keys where values[key]?.trimmed.isEmpty ?? true {
             findings.report(
-                .missingKey, atLine: item.line, "This entry of Troubleshooting lacks `\(key)`",
-                "Write `\(key): ...` on a line of its own")
+                .missingKey, atLine: item.line, "This troubleshooting entry is missing `\(key)`",
+                "Add `\(key): ...` on its own line")
         }
         guard let symptom = values["symptom"], let cause = values["cause"], let remedy = values["remedy"] else {
             return nil

@@ -21,15 +21,15 @@ enum VariableReader {
     ) -> VariableDeclaration? {
         guard VariableSyntax.isName(entry.key) else {
             findings.report(
-                .variableValue, at: entry.keyOffset, "`\(entry.key)` cannot be the name of a variable",
-                "Begin with a letter; letters, digits and _ may follow")
+                .variableValue, at: entry.keyOffset, "`\(entry.key)` is not a valid variable name",
+                "Use letters, digits and _, starting with a letter")
             return nil
         }
         if case .failure = Parser.parse("const \(entry.key) = 1") {
             findings.report(
                 .variableValue, at: entry.keyOffset,
-                "`\(entry.key)` is a word of JavaScript and cannot be the name of a variable",
-                "Take another name: commands may use the variable as a constant")
+                "`\(entry.key)` is a reserved word in JavaScript",
+                "Choose another name for the variable")
             return nil
         }
         let what = "the variable `\(entry.key)`"
@@ -42,8 +42,8 @@ enum VariableReader {
         let not = fields.text("not")
         if let not, !declared.contains(where: { $0.name == not.text }) {
             findings.report(
-                .variableValue, at: not.offset, "`not` names no variable before this one: `\(not.text)`",
-                "Name a variable that stands above")
+                .variableValue, at: not.offset, "`not` refers to `\(not.text)`, which is not declared above",
+                "Declare that variable first")
         }
         return VariableDeclaration(
             name: entry.key, domain: domain, not: not?.text, position: findings.position(of: entry.keyOffset))
@@ -54,7 +54,7 @@ enum VariableReader {
         case (.some, nil):
             if let step = fields.entry("step") {
                 fields.findings.report(
-                    .unknownKey, at: step.keyOffset, "`step` belongs to `int`, not to `pick`", "Remove it")
+                    .unknownKey, at: step.keyOffset, "`step` applies to `int`, not to `pick`", "Remove it")
             }
             guard let texts = fields.texts("pick"), !texts.isEmpty else { return nil }
             for text in texts { reportUnsafe(text, fields.findings) }
@@ -67,8 +67,8 @@ enum VariableReader {
                 "Write { pick: [a, b] } or { int: [1, 9] }")
         case (.some, .some(let int)):
             fields.findings.report(
-                .unknownKey, at: int.keyOffset, "\(capitalised(what)) has `pick` and `int`",
-                "Keep one of the two")
+                .unknownKey, at: int.keyOffset, "\(capitalised(what)) has both `pick` and `int`",
+                "Remove one of them")
         }
         return nil
     }
@@ -79,8 +79,8 @@ enum VariableReader {
         if let character = text.text.first(where: unsafe.contains) {
             findings.report(
                 .variableValue, at: text.offset,
-                "A variable's value cannot hold \(character == "\n" ? "a line end" : "`\(character)`")",
-                "Choose a value without quotation marks, backslashes, braces and $")
+                "A variable's value cannot contain \(character == "\n" ? "a line break" : "`\(character)`")",
+                "Choose a value without quotes, backslashes, braces or $")
         }
     }
 
@@ -91,7 +91,8 @@ enum VariableReader {
         let numbers = bounds.compactMap { Int64($0.text) }
         guard bounds.count == 2, numbers.count == 2, numbers[0] <= numbers[1] else {
             fields.findings.report(
-                .variableValue, at: int.value.offset, "`int` must be two whole numbers, the lower first", "Write [1, 9]"
+                .variableValue, at: int.value.offset, "`int` must be two whole numbers, the lower one first",
+                "For example: [1, 9]"
             )
             return nil
         }
@@ -99,7 +100,7 @@ enum VariableReader {
         guard let width = Int64(step.text), width > 0 else {
             fields.findings.report(
                 .variableValue, at: step.offset, "`step` must be a whole number above 0, not `\(step.text)`",
-                "Write digits, such as 5")
+                "Use digits, such as 5")
             return nil
         }
         return .integers(low: numbers[0], high: numbers[1], step: width)

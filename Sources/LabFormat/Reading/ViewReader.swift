@@ -38,12 +38,12 @@ extension BlockReader {
         else { return nil }
         let title =
             kind.defaultTitle != nil && fields.entry("title") == nil
-            ? kind.defaultTitle : fields.text("title", required: "Write what the picture shows: `title: ...`")?.text
+            ? kind.defaultTitle : fields.text("title", required: "Add a caption: `title: ...`")?.text
         if !kind.sources.isEmpty, kind.sources.allSatisfy({ fields.entry($0) == nil }) {
             let keys = listed(kind.sources.map { "`\($0)`" }, "or")
             findings.report(
-                .missingKey, at: fence.offset, "\(capitalised(block.phrase)) lacks the key \(keys)",
-                "Write where its values come from")
+                .missingKey, at: fence.offset, "\(capitalised(block.phrase)) is missing the key \(keys)",
+                "Add the source of its data")
         }
         if kind == .chart { _ = fields.choice("type", of: ChartType.self) }
         let settings = kind.keys.compactMap { key -> ViewBlock.Setting? in

@@ -4,8 +4,8 @@ enum ControlCharacters {
         for offset in offsets(in: source.bytes) {
             let scalar = Unicode.Scalar(decoding: source.bytes, at: offset)
             findings.report(
-                .controlCharacter, at: offset, "The control character \(name(of: scalar)) stands here",
-                "Remove it, or write its name in words")
+                .controlCharacter, at: offset, "The control character \(name(of: scalar)) is not allowed",
+                "Remove it, or describe it in words")
         }
     }
 
@@ -13,7 +13,7 @@ enum ControlCharacters {
     static func firstName(in text: String) -> String? {
         let bytes = Array(text.utf8)
         let control = offsets(in: bytes).first.map { Unicode.Scalar(decoding: bytes, at: $0) }
-        return (control ?? text.unicodeScalars.first(where: InvisibleCharacter.isNeverMeant)).map(name)
+        return (control ?? text.unicodeScalars.first(where: InvisibleCharacter.isAlwaysAccidental)).map(name)
     }
 
     private static func offsets(in bytes: [UInt8]) -> [Int] {

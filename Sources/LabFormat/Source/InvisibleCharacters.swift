@@ -6,7 +6,7 @@ enum InvisibleCharacter {
         case " ", "\t", "\n": nil
         case "\u{A0}": "A no-break space"
         case "\u{AD}": "A soft hyphen"
-        case "\u{61C}", "\u{200E}", "\u{200F}": "A mark for the direction of text"
+        case "\u{61C}", "\u{200E}", "\u{200F}": "A text direction mark"
         case "\u{200B}": "A zero-width space"
         case "\u{200C}", "\u{200D}": "A zero-width joiner"
         case "\u{202F}": "A narrow no-break space"
@@ -19,7 +19,7 @@ enum InvisibleCharacter {
 
     /// Whether no text needs the character, so that it can only have come in by accident: zero-width joiners belong into
     /// emoji and some scripts, and a no-break space into French.
-    static func isNeverMeant(_ scalar: Unicode.Scalar) -> Bool {
+    static func isAlwaysAccidental(_ scalar: Unicode.Scalar) -> Bool {
         ["\u{61C}", "\u{200B}", "\u{200E}", "\u{200F}", "\u{2060}", "\u{FEFF}"].contains(scalar)
     }
 }

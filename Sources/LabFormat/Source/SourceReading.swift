@@ -3,19 +3,19 @@ extension LabSource {
     /// large, holds a NUL or is not UTF-8.
     package static func read(_ raw: [UInt8], path: String) -> Result<LabSource, Diagnostic> {
         guard raw.count <= maximumBytes else {
-            let size = "The file has \(raw.count) bytes, more than the \(maximumBytes) (128 KiB) that a lab may have"
+            let size = "The file is larger than the limit of 128 KiB"
             return .failure(.at(1, 1, path, size, "Split it into two labs", .fileSize))
         }
         if isUTF16(raw) {
             return .failure(
-                .at(1, 1, path, "The file is saved in UTF-16", "Save it in UTF-8", .fileEncoding))
+                .at(1, 1, path, "The file is encoded as UTF-16", "Save it as UTF-8", .fileEncoding))
         }
         let bytes = normalized(raw)
         if let (offset, isNul) = firstUnreadable(bytes) {
             let before = LabSource(path: path, bytes: Array(bytes[..<offset]) + [Byte.space])
             let place = before.position(of: offset)
-            let what = isNul ? "A NUL character stands here" : "This byte is not UTF-8"
-            let remedy = isNul ? "Remove it" : "Save the file in UTF-8"
+            let what = isNul ? "NUL characters are not allowed" : "This byte is not valid UTF-8"
+            let remedy = isNul ? "Remove it" : "Save the file as UTF-8"
             return .failure(.at(place.line, place.column, path, what, remedy, .fileEncoding))
         }
         return .success(LabSource(path: path, bytes: bytes))

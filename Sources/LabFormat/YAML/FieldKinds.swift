@@ -5,10 +5,10 @@ extension Fields {
     func count(_ key: String, atLeast low: Int = 0, atMost high: Int = 1_000_000) -> Int? {
         guard let text = text(key) else { return nil }
         if let number = Self.decimal(text.text), number >= low, number <= high { return number }
-        let remedy = low == 0 ? "Write digits, such as 10" : "Write digits; it is at least \(low)"
+        let remedy = low == 0 ? "Use digits, such as 10" : "Use digits; the minimum is \(low)"
         findings.report(
             .value, at: text.offset, "`\(key)` must be a whole number, not `\(text.text)`",
-            Self.decimal(text.text) != nil ? "It lies between \(low) and \(high)" : remedy)
+            Self.decimal(text.text) != nil ? "It must be between \(low) and \(high)" : remedy)
         return nil
     }
 
@@ -27,7 +27,7 @@ extension Fields {
         case "false": return false
         default:
             findings.report(
-                .value, at: text.offset, "`\(key)` must be true or false, not `\(text.text)`", "Write true or false")
+                .value, at: text.offset, "`\(key)` must be true or false, not `\(text.text)`", "Use true or false")
             return nil
         }
     }
@@ -48,8 +48,8 @@ extension Fields {
         if let choice = Choice(rawValue: text.text) { return choice }
         let words = Choice.allCases.map(\.rawValue)
         findings.report(
-            .value, at: text.offset, "\(capitalised(name)) cannot be `\(text.text)`",
-            "Write " + listed(words, "or"))
+            .value, at: text.offset, "`\(text.text)` is not a valid value for \(name)",
+            "Use " + listed(words, "or"))
         return nil
     }
 
@@ -69,11 +69,12 @@ extension Fields {
         case .sequence(let values) where !values.isEmpty: return values
         case .sequence:
             findings.report(
-                .emptyText, at: entry.value.offset, "`\(entry.key)` is an empty list", "Fill it, or remove the key")
+                .emptyText, at: entry.value.offset, "`\(entry.key)` is an empty list", "Add an entry, or remove the key"
+            )
         case .scalar, .mapping:
             findings.report(
                 .value, at: entry.value.offset, "`\(entry.key)` must be a list, not \(entry.value.kindName)",
-                "Write it as [one, two] or as lines that begin with `- `")
+                "Write it as [one, two] or as lines that start with `- `")
         }
         return nil
     }

@@ -19,9 +19,9 @@ struct Fields {
         for entry in entries where !keys.contains(entry.key) && !findings.isFull {
             let remedy =
                 nearest(entry.key, in: keys).map { "Did you mean `\($0)`?" }
-                ?? "It has \(listed(keys.map { "`\($0)`" }))"
+                ?? "Valid keys are \(listed(keys.map { "`\($0)`" }))"
             findings.report(
-                .unknownKey, at: entry.keyOffset, "\(capitalised(what)) has no key `\(entry.key)`", remedy)
+                .unknownKey, at: entry.keyOffset, "Unknown key `\(entry.key)` in \(what)", remedy)
         }
     }
 
@@ -32,7 +32,7 @@ struct Fields {
     /// A required key; its absence is reported.
     func required(_ key: String, _ remedy: String) -> YAMLEntry? {
         if let entry = entry(key) { return entry }
-        findings.report(.missingKey, at: place, "\(capitalised(what)) lacks the key `\(key)`", remedy)
+        findings.report(.missingKey, at: place, "\(capitalised(what)) is missing the key `\(key)`", remedy)
         return nil
     }
 
@@ -52,14 +52,14 @@ struct Fields {
             return nil
         case .sequence, .mapping:
             findings.report(
-                .value, at: value.offset, "\(capitalised(name)) must be a text, not \(value.kindName)",
-                "Put the value in quotation marks if it begins with { or [")
+                .value, at: value.offset, "\(capitalised(name)) must be a string, not \(value.kindName)",
+                "Put the value in quotes if it starts with { or [")
             return nil
         case .scalar(let text, let isPlain):
             if text.allSatisfy(\.isWhitespace) {
                 findings.report(
                     .emptyText, at: value.offset, "\(capitalised(name)) is empty",
-                    "Write its text, or remove the key")
+                    "Add a value, or remove the key")
                 return nil
             }
             if isPlain {

@@ -9,8 +9,8 @@ enum YAMLAliases {
             return true
         }
         findings.report(
-            .yamlAlias, at: excerpt.offset + alias.offset, "`*\(alias.name)` is an alias of another value",
-            "Write the value out where it is needed")
+            .yamlAlias, at: excerpt.offset + alias.offset, "`*\(alias.name)` is a YAML alias, which is not supported",
+            "Repeat the value instead")
         return false
     }
 

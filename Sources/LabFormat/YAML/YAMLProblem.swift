@@ -4,7 +4,7 @@ import Yams
 enum YAMLProblem {
     static func report(_ error: any Error, in excerpt: Excerpt, offset: (Mark) -> Int, findings: Findings) {
         guard let error = error as? YamlError else {
-            findings.report(.yamlSyntax, at: excerpt.offset, "This YAML cannot be read", "Write lines of `key: value`")
+            findings.report(.yamlSyntax, at: excerpt.offset, "Invalid YAML", "Write lines of `key: value`")
             return
         }
         switch error {
@@ -16,13 +16,13 @@ enum YAMLProblem {
         case .duplicatedKeysInMapping(let names, let context):
             let list = names.sorted().map { "`\($0)`" }.joined(separator: ", ")
             findings.report(
-                .yamlDuplicateKey, at: offset(context.mark), "Keys stand twice here: \(list)", "Remove one of each two")
+                .yamlDuplicateKey, at: offset(context.mark), "Duplicate keys: \(list)", "Remove the duplicates")
         case .reader(_, let characters, _, let yaml):
             let before = yaml.prefix(characters ?? 0).utf8.count
             findings.report(
                 .yamlSyntax, at: excerpt.offset + before, "YAML does not allow this character", "Remove it")
         case .no, .memory, .writer, .emitter, .representer, .dataCouldNotBeDecoded:
-            findings.report(.yamlSyntax, at: excerpt.offset, "This YAML cannot be read", "Write lines of `key: value`")
+            findings.report(.yamlSyntax, at: excerpt.offset, "Invalid YAML", "Write lines of `key: value`")
         }
     }
 
@@ -37,52 +37,55 @@ enum YAMLProblem {
 
     private static func words(for problem: String, context: String) -> Words {
         if problem.contains("undefined alias") {
-            return (.yamlAlias, "A value that begins with `*` is an alias", "Put the value in quotation marks", false)
+            return (
+                .yamlAlias, "A value that starts with `*` is read as a YAML alias", "Put the value in quotes", false
+            )
         }
         for (part, message, remedy, atContext) in table where problem.contains(part) || context.contains(part) {
             return (.yamlSyntax, message, remedy, atContext)
         }
-        return (.yamlSyntax, "This YAML cannot be read: \(problem)", "Write lines of `key: value`", false)
+        return (.yamlSyntax, "Invalid YAML: \(problem)", "Write lines of `key: value`", false)
     }
 
     /// Part of libyaml's problem or context, message, remedy, and whether to report the context's position.
     private static let table: [(String, String, String, Bool)] = [
         (
-            "mapping values are not allowed", "A colon and a space stand inside a value without quotation marks",
-            "Put the whole value in quotation marks", false
+            "mapping values are not allowed", "An unquoted value cannot contain a colon followed by a space",
+            "Put the whole value in quotes", false
         ),
         (
-            "cannot start any token", "A value cannot begin with this character",
-            "Put the value in quotation marks; indent with spaces, not tabs", false
+            "cannot start any token", "A value cannot start with this character",
+            "Put the value in quotes; indent with spaces, not tabs", false
         ),
-        ("found unexpected end of stream", "The quotation mark is not closed", "Close it", true),
-        ("found unexpected document indicator", "The quotation mark is not closed", "Close it", true),
+        ("found unexpected end of stream", "Unclosed quote", "Add the closing quote", true),
+        ("found unexpected document indicator", "Unclosed quote", "Add the closing quote", true),
         (
-            "while parsing a flow mapping", "The { is not closed", "Close it with }, and put a comma between two keys",
+            "while parsing a flow mapping", "The { is not closed", "Add the closing }, and separate keys with commas",
             true
         ),
         (
             "while parsing a flow sequence", "The [ is not closed",
-            "Close it with ], and put a comma between two values", true
+            "Add the closing ], and separate values with commas", true
         ),
         (
-            "could not find expected ':'", "This line has no `key: value`", "Write a colon and a space behind the key",
+            "could not find expected ':'", "Expected `key: value` on this line",
+            "Add a colon and a space after the key",
             true
         ),
         (
-            "did not find expected key", "This line does not fit the ones above",
-            "Indent the keys of one mapping equally, and put values with quotation marks in quotation marks as a whole",
+            "did not find expected key", "Expected a key on this line",
+            "Give all keys of a mapping the same indentation, and quote the whole value if it contains quotes",
             false
         ),
         (
-            "did not find expected '-' indicator", "This line does not fit the list above",
-            "Begin each entry with `- `, indented equally", false
+            "did not find expected '-' indicator", "Expected a list entry on this line",
+            "Start each entry with `- `, at the same indentation", false
         ),
-        ("another document", "A second YAML document begins here", "Remove the line `---`", false),
+        ("another document", "A second YAML document starts here", "Remove the line `---`", false),
         (
-            "unknown escape character", "YAML does not know this escape", "Put the value in single quotation marks",
+            "unknown escape character", "Unknown YAML escape sequence", "Put the value in single quotes",
             false
         ),
-        ("block sequence entries are not allowed", "A list cannot begin here", "Begin it on the next line", false),
+        ("block sequence entries are not allowed", "A list cannot start here", "Start it on the next line", false),
     ]
 }

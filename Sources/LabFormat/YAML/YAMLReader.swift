@@ -24,7 +24,7 @@ struct YAMLReader {
         case .scalar, .sequence:
             findings.report(
                 .value, at: value.offset, "The YAML of \(what) must be lines of `key: value`, not \(value.kindName)",
-                "Write a key and a colon before each value")
+                "Add a key and a colon before each value")
             return nil
         }
     }
@@ -104,10 +104,10 @@ struct YAMLReader {
 
     private func refusal(of node: Yams.Node, depth: Int) -> (rule: Rule, message: String, remedy: String)? {
         if node.anchor != nil {
-            return (.yamlAlias, "An anchor (&name) stands here", "Write the value out where it is needed")
+            return (.yamlAlias, "YAML anchors (&name) are not supported", "Repeat the value instead")
         }
         if depth > Self.maximumDepth {
-            return (.yamlDepth, "This lies deeper than \(Self.maximumDepth) levels", "Write it flatter")
+            return (.yamlDepth, "This value is nested more than \(Self.maximumDepth) levels deep", "Reduce the nesting")
         }
         let tag: String
         switch node {
@@ -117,11 +117,11 @@ struct YAMLReader {
             tag = isQuoted ? "" : scalar.tag.rawValue
         case .sequence(let items): tag = items.tag.rawValue
         case .mapping(let mapping): tag = mapping.tag.rawValue
-        case .alias: return (.yamlAlias, "An alias (*name) stands here", "Write the value out where it is needed")
+        case .alias: return (.yamlAlias, "YAML aliases (*name) are not supported", "Repeat the value instead")
         }
         if !tag.isEmpty {
             return (
-                .yamlTag, "The tag `\(tag.replacing("tag:yaml.org,2002:", with: "!!"))` stands before this value",
+                .yamlTag, "The tag `\(tag.replacing("tag:yaml.org,2002:", with: "!!"))` is not supported",
                 "Remove it: every value is read as text"
             )
         }
@@ -144,7 +144,7 @@ struct YAMLReader {
             let isLater = isHidden ? entries.contains { $0.key == name } : repeated.contains(name)
             if isLater {
                 findings.report(
-                    .yamlDuplicateKey, at: place, "The key `\(name)` stands twice", "Remove one of the two")
+                    .yamlDuplicateKey, at: place, "Duplicate key `\(name)`", "Remove one of them")
                 if entries.contains(where: { $0.key == name }) { continue }
             }
             entries.append(

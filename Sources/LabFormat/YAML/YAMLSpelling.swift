@@ -58,14 +58,15 @@ struct YAMLSpelling {
         let name = InvisibleCharacter.name(of: line[index]) ?? ""
         mistakes.append(
             Mistake(
-                offset: offset + Self.width(line, to: index), message: "\(name) stands here", remedy: "Type a space"))
+                offset: offset + Self.width(line, to: index), message: "\(name) is not allowed here",
+                remedy: "Replace it with a regular space"))
     }
 
     private mutating func reportQuote(_ line: [Unicode.Scalar], _ index: Int, at offset: Int) {
         mistakes.append(
             Mistake(
                 offset: offset + Self.width(line, to: index), message: TypographicQuotes.message,
-                remedy: "Type \" or '"))
+                remedy: "Use a straight quote: \" or '"))
     }
 
     private static func width(_ line: [Unicode.Scalar], to index: Int) -> Int {
@@ -107,7 +108,7 @@ struct YAMLSpelling {
 
 /// Quotation marks as word processors and some keyboards write them.
 enum TypographicQuotes {
-    static let message = "A typographic quotation mark can't stand here"
+    static let message = "Curly quotes are not allowed here"
 
     /// What may close a text that begins with a typographic quotation mark; nil for any other character.
     static func closing(_ opening: Unicode.Scalar) -> [Unicode.Scalar]? {

@@ -17,7 +17,7 @@ struct YAMLValue: Sendable {
 
     var kindName: String {
         switch content {
-        case .scalar: "a text"
+        case .scalar: "a string"
         case .sequence: "a list"
         case .mapping: "a mapping"
         case .refused: "refused"

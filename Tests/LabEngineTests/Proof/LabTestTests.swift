@@ -8,7 +8,7 @@ struct LabTestTests {
     /// All failures, not only the first.
     private func failures(_ text: String) throws -> [String] {
         var options = LabTest.Options()
-        options.continues = true
+        options.keepsGoing = true
         return try report(text, options).failures.map { "\($0.kind.rawValue) \($0.subject): \($0.failure ?? "")" }
     }
 
@@ -33,20 +33,21 @@ struct LabTestTests {
             "db.items.findOne({ _id: 1 }) != null   // There is no item 1.", with: "true   // Nothing.")
         #expect(
             try failures(text).contains(
-                "untouched Items: 1 of its 3 assertions hold before anything is done. Each must be false then."))
+                "untouched Items: 1 of its 3 assertions pass before the learner has done anything. All of them must fail at that point."
+            ))
     }
 
     @Test("A solution that does not pass")
     func solution() throws {
         let found = try failures(Shop.text.replacing("countDocuments() == 3 ", with: "countDocuments() == 4 "))
-        #expect(found.contains { $0.hasPrefix("solution the step's own commands: It does not pass: \"Items\"") })
+        #expect(found.contains { $0.hasPrefix("solution the step's own commands: These tasks fail: \"Items\"") })
     }
 
     @Test("A wrong answer that fails elsewhere than it says")
     func wrong() throws {
         let text = Shop.text.replacing("\"one only\" fails=\"Items\"", with: "\"one only\" fails=\"Nothing lost\"")
         #expect(
-            try failures(text).contains("wrong one only: It fails at \"Items\", and says \"Nothing lost\"."))
+            try failures(text).contains("wrong one only: It should fail \"Nothing lost\", but fails \"Items\"."))
     }
 
     @Test("A keep that nothing breaks")
@@ -64,7 +65,8 @@ struct LabTestTests {
             with: "db.items.insertOne({ _id: 2, size: \"${size}\" })\nprint({{1 | any}})")
         #expect(
             try failures(text).contains(
-                "blanks blanks in lab mode: The step passes with its blanks left empty. Put them where they matter."))
+                "blanks blanks in lab mode: The step passes with its blanks left empty. Put the blanks on values that a check depends on."
+            ))
     }
 
     @Test("Output that is not what it prints")
@@ -74,7 +76,9 @@ struct LabTestTests {
         let wrong = Shop.text.replacing(shell, with: shell + "\n```output\n{ acknowledged: false, ... }\n```\n")
         #expect(try failures(right) == [])
         #expect(
-            try failures(wrong).contains { $0.hasPrefix("output ") && $0.contains("It prints:\n{ acknowledged: true") })
+            try failures(wrong).contains {
+                $0.hasPrefix("output ") && $0.contains("The actual output is:\n{ acknowledged: true")
+            })
     }
 
     @Test("A set-up that fails")
@@ -101,7 +105,7 @@ struct LabTestTests {
                     .firstIndex(of: "db.items.insertOne({ _id: 0 })")) + 1
         let found = try report(text, LabTest.Options()).failures
         #expect(Set(found.map(\.line)) == [line])
-        #expect(found.first?.failure?.hasPrefix("Its command in line \(line) fails: MongoServerError") == true)
+        #expect(found.first?.failure?.hasPrefix("The command on line \(line) fails: MongoServerError") == true)
     }
 
     @Test("A command may fail if a note or the output below says so")
@@ -127,7 +131,7 @@ struct LabTestTests {
             "fails=\"Item 3\"\ndb.items.insertOne({ _id: 3 })\ndb.items.insertOne({ _id: 4 })",
             with: "fails=\"Item 3\"\ndb.items.insertOne({ _id: 0 })\ndb.items.insertOne({ _id: 4 })")
         let found = try #require(try failures(text).first)
-        #expect(found.contains("It fails at no check, and says \"Item 3\". First error, in line "))
+        #expect(found.contains("It should fail \"Item 3\", but fails no check. First error, on line "))
         #expect(found.contains("MongoServerError"))
     }
 
@@ -194,8 +198,8 @@ struct LabTestTests {
 struct TeachingTests {
     private func report(_ text: String) throws -> LabReport {
         var options = LabTest.Options()
-        options.continues = true
-        options.teaches = true
+        options.keepsGoing = true
+        options.isStrict = true
         return LabTest(LabEdition(lab: try Sample.lab(text), enhancements: []), options: options).run()
     }
 
@@ -218,11 +222,11 @@ struct TeachingTests {
         """
 
     @Test("One step may be followed line by line, a second one not")
-    func asleep() throws {
+    func shownCommandsOnly() throws {
         let first = Sample.head + Self.step.replacing("NAME", with: "a")
         let second = first + Self.step.replacing("NAME", with: "b")
         #expect(try report(first).failures == [])
-        #expect(try report(second).failures.map(\.kind) == [.asleep])
+        #expect(try report(second).failures.map(\.kind) == [.shownCommandsOnly])
         #expect(try report(second).failures.map(\.stepNumber) == [2])
     }
 }

@@ -23,14 +23,14 @@ struct TeachingLabsTests {
     }
 
     @Test("At most 10 steps pass for somebody who only runs the shown lines")
-    func asleep() throws {
+    func shownCommandsOnly() throws {
         #expect(Self.labs.count >= 26)
         var guided: [String] = []
         for lab in Self.labs {
             var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"))
             for step in session.plan.steps {
                 try session.solveSteps(before: step.number)
-                if !StepProof(entry: session).asleep().passed { guided.append("\(lab.id) \(step.number)") }
+                if !StepProof(entry: session).shownCommandsOnly().passed { guided.append("\(lab.id) \(step.number)") }
             }
         }
         #expect(guided.count <= 10, "\(guided)")
@@ -46,7 +46,7 @@ struct TeachingLabsTests {
             "## ${size} and ${other}\n\n```step\nminutes: 10\n```\n\n```quiz points=2\nask: How many?\n\(response)\n```\n"
         let session = try Session(
             Sample.lab(Sample.head + step), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
-        #expect(StepProof(entry: session).asleep().passed != isGuessed)
+        #expect(StepProof(entry: session).shownCommandsOnly().passed != isGuessed)
     }
 
     @Test("Tasks that are judged again only after a change show what a check finds")

@@ -20,29 +20,29 @@ struct Assertions {
     private func assignment(_ condition: Expression) -> SyntaxDiagnostic? {
         guard case .assign(.plain, _, let value) = condition.withoutParentheses.kind, truth.value(of: value) != nil
         else { return nil }
-        return SyntaxDiagnostic(condition.span, "An assignment stands in a condition.", remedy: "Write == to compare.")
+        return SyntaxDiagnostic(condition.span, "This condition is an assignment.", remedy: "Use == to compare.")
     }
 
     private func problem(in expression: Expression) -> SyntaxDiagnostic? {
         switch expression.withoutParentheses.kind {
         case .assign(.plain, _, _):
             return SyntaxDiagnostic(
-                expression.span, "An assignment stands where an assertion belongs.", remedy: "Write == to compare.")
+                expression.span, "This is an assignment, not an assertion.", remedy: "Use == to compare.")
         case .assign, .update:
             return SyntaxDiagnostic(
-                expression.span, "An assignment stands where an assertion belongs.",
-                remedy: "Write a line that is true once the step is done.")
+                expression.span, "This is an assignment, not an assertion.",
+                remedy: "Add an assertion that is true once the step is done.")
         default: break
         }
         if vocabulary?.type(of: expression, declared: declared) != nil || isArray(expression) {
             return SyntaxDiagnostic(
-                expression.span, "This is true even where nothing is found.",
+                expression.span, "This is true even when nothing is found.",
                 remedy: "Compare its length, its count or a field.")
         }
         guard truth.value(of: expression) == true else { return nil }
         return SyntaxDiagnostic(
-            expression.span, "This is true whatever the learner does.",
-            remedy: "Compare what the sandbox holds with what it should hold.")
+            expression.span, "This is always true.",
+            remedy: "Compare the state of the sandbox with the expected value.")
     }
 
     private func isArray(_ expression: Expression) -> Bool {

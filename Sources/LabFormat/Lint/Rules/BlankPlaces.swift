@@ -1,4 +1,4 @@
-/// No `{{...}}` stands in text, where learners would read the answer.
+/// Prose contains no `{{...}}`, where learners would read the answer.
 enum BlankPlaces: LabRule {
     static func check(_ linted: LintedLab) {
         let lab = linted.lab
@@ -56,11 +56,11 @@ enum BlankPlaces: LabRule {
             }
             if BlankSyntax(content, in: linted.source).hasSeparator {
                 linted.findings.report(
-                    .blank, at: at, "A blank can't stand in text: learners would read its answer",
-                    "Put it into a `shell` or `fill` block")
+                    .blank, at: at, "Blanks are not allowed in prose, where learners would see the answer",
+                    "Move it to a `shell` or `fill` block")
             } else if !isCode {
                 linted.findings.report(
-                    .blank, at: at, "`{{\(linted.source.text(content))}}` means nothing in text",
+                    .blank, at: at, "`{{\(linted.source.text(content))}}` has no effect in prose",
                     "Remove it, or write \\{{ for two braces")
             }
             at = end + 2

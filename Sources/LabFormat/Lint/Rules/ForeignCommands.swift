@@ -35,17 +35,17 @@ struct ForeignCommands {
         let offset = start + indent
         if let command = withoutPrompt(line) {
             if !isSystemCommand(command, problem: nil) {
-                return Finding(offset: offset, message: "A prompt stands before this command", remedy: "Remove it")
+                return Finding(offset: offset, message: "This command starts with a prompt", remedy: "Remove it")
             }
         } else if !isSystemCommand(line, problem: place - offset) {
             return nil
         }
         return Finding(
-            offset: offset, message: "A `shell` block holds commands of the lab's database shell",
-            remedy: "Commands of the operating system go into a `bash` block, which is shown and not run")
+            offset: offset, message: "A `shell` block can only contain database shell commands",
+            remedy: "Put operating system commands in a `bash` block, which is shown but not run")
     }
 
-    /// The command behind the database shell's prompt, or behind one such as `$ `, `~ % ` and `me@host:~$ `.
+    /// The command after the database shell's prompt, or after one such as `$ `, `~ % ` and `me@host:~$ `.
     private func withoutPrompt(_ line: String) -> String? {
         if let command = CopiedPrompt.removed(from: line, isVariable: isKnown) { return command }
         return line.prefixMatch(of: /(?:[\w.-]+@[\w.-]+[^ $#]*|~)? ?[$#%] +/).map {

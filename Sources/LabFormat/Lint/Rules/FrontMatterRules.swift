@@ -9,7 +9,7 @@ enum MinutesSum: LabRule {
         let sum = lab.steps.reduce(0) { $0 + $1.minutes }
         guard sum != lab.minutes else { return }
         linted.findings.report(
-            .minutes, at: lab.minutesPosition, "The lab's minutes are \(lab.minutes), but its steps add up to \(sum)",
+            .minutes, at: lab.minutesPosition, "The lab has `minutes: \(lab.minutes)`, but its steps add up to \(sum)",
             "Write `minutes: \(sum)`, or change the steps")
     }
 }
@@ -23,8 +23,8 @@ enum StepModes: LabRule {
             for mode in step.modes where !modes.contains(mode) {
                 linted.findings.report(
                     .stepModes, atLine: step.line,
-                    "This step is played in the mode `\(mode.rawValue)`, which the lab does not have",
-                    "Add it to the lab's `modes`, or take it from the step's")
+                    "This step uses the mode `\(mode.rawValue)`, which the lab does not list",
+                    "Add it to the lab's `modes`, or remove it from the step")
             }
         }
     }
@@ -37,9 +37,9 @@ enum SandboxKeys: LabRule {
         for parameter in linted.lab.sandbox where !known.contains(parameter.key) {
             let remedy =
                 nearest(parameter.key, in: known).map { "Did you mean `\($0)`?" }
-                ?? "It has \(listed(known.map { "`\($0)`" }))"
+                ?? "Valid keys are \(listed(known.map { "`\($0)`" }))"
             linted.findings.report(
-                .unknownKey, at: parameter.position, "`sandbox` has no key `\(parameter.key)`", remedy)
+                .unknownKey, at: parameter.position, "Unknown key `\(parameter.key)` in `sandbox`", remedy)
         }
     }
 }
@@ -52,8 +52,8 @@ enum Prerequisites: LabRule {
         }
         guard let known = linted.index?.labs else { return }
         for reference in linted.lab.prerequisites where !known.contains(reference.name) {
-            let remedy = nearest(reference.name, in: known).map { "Did you mean `\($0)`?" } ?? "Write it as topic/name"
-            linted.findings.report(.unknownLab, at: reference.position, "There is no lab `\(reference.name)`", remedy)
+            let remedy = nearest(reference.name, in: known).map { "Did you mean `\($0)`?" } ?? "Use the form topic/name"
+            linted.findings.report(.unknownLab, at: reference.position, "Unknown lab `\(reference.name)`", remedy)
         }
     }
 }
@@ -65,9 +65,9 @@ enum EnhancementReferences: LabRule {
         for reference in linted.lab.steps.compactMap(\.enhancement) where !known.contains(reference.name) {
             let remedy =
                 nearest(reference.name, in: known).map { "Did you mean `\($0)`?" }
-                ?? "Write it into the topic's enhancements.md under `## \(reference.name)`"
+                ?? "Add it to the topic's enhancements.md under `## \(reference.name)`"
             linted.findings.report(
-                .unknownEnhancement, at: reference.position, "There is no enhancement `\(reference.name)`", remedy)
+                .unknownEnhancement, at: reference.position, "Unknown enhancement `\(reference.name)`", remedy)
         }
     }
 }

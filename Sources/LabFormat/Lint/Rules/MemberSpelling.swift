@@ -57,6 +57,6 @@ struct MemberSpelling {
         guard !members.contains(name), let near = nearest(name, in: names), !isDefined(name),
             vocabulary.type(of: base, declared: declared) == nil
         else { return nil }
-        return SyntaxDiagnostic(span, "There is no \(name).", remedy: "Did you mean \(near)?")
+        return SyntaxDiagnostic(span, "Unknown member \(name).", remedy: "Did you mean \(near)?")
     }
 }

@@ -1,4 +1,4 @@
-/// No picture stands beside a lab: it is one file, and is read in a terminal.
+/// A lab has no images: it is a single file that must work in a terminal.
 enum Pictures: LabRule {
     static func check(_ linted: LintedLab) {
         let lab = linted.lab
@@ -15,8 +15,9 @@ enum Pictures: LabRule {
         for _ in 0..<count {
             while !linted.source.hasText("![", at: at), at < linted.source.bytes.count { at += 1 }
             linted.findings.report(
-                .picture, at: at, "A lab has no picture files: it is one file, and is read in a terminal",
-                "Draw it in a `text` block, show a `chart` or `topology`, or write a link without the !")
+                .picture, at: at,
+                "Images are not supported, because a lab is a single file that must work in a terminal",
+                "Draw it in a `text` block, use a `chart` or `topology` block, or link to the image")
             at += 2
         }
     }

@@ -8,7 +8,7 @@ enum RepeatedHints: LabRule {
             if let first = lines[words] {
                 linted.findings.report(
                     .repeatedHint, atLine: hint.line - 1, "This hint repeats the one on line \(first)",
-                    "Say what helps towards this step's goal, or remove it")
+                    "Make it specific to this step, or remove it")
             }
             lines[words, default: hint.line - 1] += 0
         }

@@ -106,7 +106,7 @@ private struct ShellReader {
             if script.assertions.isEmpty, !block.source.text.allSatisfy(\.isWhitespace) {
                 linted.findings.report(
                     .checkEmpty, atLine: block.line, "This check asserts nothing",
-                    "Write a line that is true once the step is done")
+                    "Add an assertion that is true once the step is done")
             }
             for problem in names(in: script.program, prepared) { report(.shellName, problem, text) }
             let assertions = Assertions(

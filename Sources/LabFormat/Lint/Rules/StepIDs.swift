@@ -5,12 +5,12 @@ enum StepIDs: LabRule {
         for step in linted.lab.steps {
             if step.id.isEmpty, !step.title.trimmed.isEmpty {
                 linted.findings.report(
-                    .duplicateID, atLine: step.line, "This heading gives no id: it has neither letters nor digits",
-                    "Write `id:` in the step")
+                    .duplicateID, atLine: step.line, "Cannot derive an id from a heading without letters or digits",
+                    "Add `id:` to the step")
             } else if let first = lines[step.id], !step.id.isEmpty {
                 linted.findings.report(
-                    .duplicateID, atLine: step.line, "The id `\(step.id)` is already that of the step on line \(first)",
-                    "Change the heading, or write another `id:` in the step")
+                    .duplicateID, atLine: step.line, "The id `\(step.id)` is already used by the step on line \(first)",
+                    "Change the heading, or set a different `id:` in the step")
             }
             lines[step.id, default: step.line] += 0
         }

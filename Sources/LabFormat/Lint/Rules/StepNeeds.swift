@@ -10,12 +10,12 @@ enum StepNeeds: LabRule {
             for need in step.needs where !earlier.contains(need.name) {
                 let message =
                     ids.contains(need.name)
-                    ? "The step `\(need.name)` does not come before this one" : "There is no step `\(need.name)`"
+                    ? "The step `\(need.name)` does not come before this one" : "Unknown step `\(need.name)`"
                 let remedy =
                     nearest(need.name, in: earlier).map { "Did you mean `\($0)`?" }
                     ?? (earlier.isEmpty
                         ? "Remove it: this is the first step"
-                        : "It may be \(listed(earlier.map { "`\($0)`" }, "or"))")
+                        : "Expected \(listed(earlier.map { "`\($0)`" }, "or"))")
                 linted.findings.report(.stepNeeds, at: need.position, message, remedy)
             }
         }

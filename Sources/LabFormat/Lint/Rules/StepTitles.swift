@@ -17,8 +17,8 @@ enum StepTitles: LabRule {
         for (title, position) in titles where !title.isEmpty {
             if let first = lines[title] {
                 findings.report(
-                    .duplicateTitle, at: position, "The \(what) on line \(first) has this title too",
-                    "Give one of the two another title")
+                    .duplicateTitle, at: position, "The \(what) on line \(first) has the same title",
+                    "Rename one of them")
             }
             lines[title, default: position.line] += 0
         }

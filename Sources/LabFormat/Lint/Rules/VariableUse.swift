@@ -6,7 +6,7 @@ enum VariableUse: LabRule {
         for variable in linted.lab.variables where !reader.used.contains(variable.name) {
             linted.findings.report(
                 .variableUnused, at: variable.position, "The variable `\(variable.name)` is not used",
-                "Write ${\(variable.name)} where its value belongs, or remove it")
+                "Use it as ${\(variable.name)}, or remove it")
         }
         checkDifference(linted)
     }
@@ -16,7 +16,7 @@ enum VariableUse: LabRule {
         for variable in linted.lab.variables where variable.not != nil && variable.valueCount < 2 {
             linted.findings.report(
                 .variableValue, at: variable.position,
-                "`\(variable.name)` has one value, and it may be that of the other variable",
+                "`\(variable.name)` has only one value, so it cannot always differ from the other variable",
                 "Give it at least two values")
         }
     }

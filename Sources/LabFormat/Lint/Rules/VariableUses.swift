@@ -106,8 +106,8 @@ struct VariableUses {
         guard !declared.contains(name), !linted.lab.isFrontMatterUnread, !linted.findings.isFull else { return }
         let remedy =
             nearest(name, in: declared.sorted()).map { "Did you mean ${\($0)}?" }
-            ?? "Declare it in the front matter's `variables`, or write \\${\(name)} if it is meant as it stands"
-        linted.findings.report(.variableUndeclared, at: offset, "There is no variable `\(name)`", remedy)
+            ?? "Declare it in the front matter's `variables`, or write \\${\(name)} to keep it literally"
+        linted.findings.report(.variableUndeclared, at: offset, "Unknown variable `\(name)`", remedy)
     }
 }
 

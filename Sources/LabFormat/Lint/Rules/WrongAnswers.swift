@@ -10,8 +10,8 @@ enum WrongAnswers: LabRule {
             let broken = Set(step.wrongs.flatMap { $0.fails.map(\.name) })
             for check in step.checks where check.kind == .keep && !broken.contains(check.title) {
                 linted.findings.report(
-                    .keepUnproven, atLine: check.line, "Nothing shows that this `check keep` can fail",
-                    "Write a `shell wrong` block that breaks it, with `fails=\"\(check.title)\"`")
+                    .keepUnproven, atLine: check.line, "No wrong answer breaks this `check keep`",
+                    "Add a `shell wrong` block with `fails=\"\(check.title)\"`")
             }
         }
     }
@@ -20,7 +20,7 @@ enum WrongAnswers: LabRule {
         if wrong.fails.isEmpty {
             findings.report(
                 .wrongFails, atLine: wrong.line, "This wrong answer does not say which checks it fails",
-                "Write `fails=\"check title\"`, once for each")
+                "Add `fails=\"check title\"` for each one")
         }
         var seen: Set<String> = []
         for title in wrong.fails {
@@ -30,7 +30,7 @@ enum WrongAnswers: LabRule {
                     ?? "The step's checks are \(listed(titles.map { "`\($0)`" }))"
                 findings.report(.wrongFails, at: title.position, "This step has no check `\(title.name)`", remedy)
             } else if !seen.insert(title.name).inserted {
-                findings.report(.wrongFails, at: title.position, "This check is named twice", "Remove one of the two")
+                findings.report(.wrongFails, at: title.position, "This check is listed twice", "Remove one of them")
             }
         }
     }

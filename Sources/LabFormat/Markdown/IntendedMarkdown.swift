@@ -1,12 +1,12 @@
 /// A file's Markdown with the structure that its author meant, where a character that looks like a space hides it.
 ///
 /// libcmark reads `bytes`, in which spaces stand for such characters. Their number is the same, so positions stay valid.
-struct MeantMarkdown {
+struct IntendedMarkdown {
     /// An invisible character beside a mark of Markdown's syntax.
     struct Mark: Hashable {
         /// UTF-8 offset in the file.
         let offset: Int
-        /// "behind ##"
+        /// "after ##"
         let place: String
     }
 
@@ -32,7 +32,7 @@ struct MeantMarkdown {
         case Byte.backtick, Byte.tilde: readFence(line, at: start)
         case Byte.hash where fence == nil: readHeading(number, line, at: start)
         case UInt8(ascii: "-"), Byte.star, UInt8(ascii: "+"), UInt8(ascii: ">"):
-            if fence == nil { report(behind: start..<(start + 1), in: line) }
+            if fence == nil { report(after: start..<(start + 1), in: line) }
         default: break
         }
     }
@@ -45,7 +45,7 @@ struct MeantMarkdown {
         if let open = fence {
             guard isBare, mark == open.mark, width >= open.width, indent(line, to: start) < 4 else { return }
             fence = nil
-            report(behind: start..<info.lowerBound, in: line)
+            report(after: start..<info.lowerBound, in: line)
             blank(info)
             return
         }
@@ -72,7 +72,7 @@ struct MeantMarkdown {
     private mutating func readHeading(_ number: Int, _ line: Range<Int>, at start: Int) {
         let level = source.bytes[start..<line.upperBound].prefix { $0 == Byte.hash }.count
         let text = (start + level)..<line.upperBound
-        guard level <= 6, report(behind: start..<text.lowerBound, in: line) else { return }
+        guard level <= 6, report(after: start..<text.lowerBound, in: line) else { return }
         guard level == 2, let next = (number..<source.lineCount).first(where: { !isEmpty($0 + 1) }) else { return }
         let below = source.line(next + 1)
         let width = source.bytes[below].prefix { $0 == Byte.backtick || $0 == Byte.tilde }.count
@@ -87,12 +87,12 @@ struct MeantMarkdown {
         return source.skippingWhitespace(line) == line.upperBound
     }
 
-    /// Notes an invisible character in the white space behind a mark; true if there is one.
+    /// Notes an invisible character in the white space after a mark; true if there is one.
     @discardableResult
-    private mutating func report(behind mark: Range<Int>, in line: Range<Int>) -> Bool {
+    private mutating func report(after mark: Range<Int>, in line: Range<Int>) -> Bool {
         let rest = mark.upperBound..<line.upperBound
         guard let offset = source.invisible(in: rest.lowerBound..<source.skippingWhitespace(rest)) else { return false }
-        marks.append(Mark(offset: offset, place: "behind \(source.text(mark))"))
+        marks.append(Mark(offset: offset, place: "after \(source.text(mark))"))
         return true
     }
 

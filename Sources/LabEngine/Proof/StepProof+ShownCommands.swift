@@ -1,7 +1,7 @@
 extension StepProof {
     /// Whether the step is left to the learner: somebody who reveals every blank and runs the shown commands in order, but
     /// decides nothing, must not get everything but the questions right.
-    func asleep() -> ProofResult {
+    func shownCommandsOnly() -> ProofResult {
         var session = entry
         session.playEach(step.quizzes.filter(\.predict).map(Move.answer))
         for node in step.nodes {
@@ -18,9 +18,9 @@ extension StepProof {
         let hasOnlyChoices = step.quizzes.allSatisfy { if case .options = $0.response { true } else { false } }
         let passes = tasks.isEmpty ? !step.quizzes.isEmpty && hasOnlyChoices : tasks.allSatisfy(\.holds)
         return result(
-            .asleep, "the shown commands", line: step.line,
+            .shownCommandsOnly, "the shown commands", line: step.line,
             failure: passes
-                ? "The shown commands alone do everything that the checks ask for, as in an earlier step. Leave the decision to the learner: show less, and write the rest into a `shell solution`."
+                ? "The shown commands alone pass this step, and an earlier step is already fully guided. Show fewer commands, and move the rest to a `shell solution`."
                 : nil)
     }
 }
