@@ -110,6 +110,7 @@ let package = Package(
         tests("LabEngineTests", ["LabEngine"]),
         tests("ProgressTests", ["Progress", grdb]),
         tests("LabLibraryTests", ["LabLibrary"]),
+        tests("AuthoringTests", ["Authoring"]),
         tests("LabTerminalTests", ["LabTerminal"]),
         tests("LabHostingTests", ["LabHosting", grdb]),
         tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),

@@ -1,12 +1,11 @@
 import Foundation
 import LabLibrary
-import SystemIO
 
-/// Which files of a folder that a call names are read: the same for `lint` and `test`.
+/// The files that `lint` and `test` read from a folder.
 package struct LabFolderFiles {
     /// The folder that holds the topics' folders.
     let root: String
-    /// The only topic that is meant, if the call names a topic's folder.
+    /// Set if the folder is a single topic's.
     let topic: String?
 
     /// - Parameter folder: a folder of topics such as `labs`, a topic's folder, or a folder that holds `labs`.
@@ -28,8 +27,8 @@ package struct LabFolderFiles {
             .filter { topic == nil || $0.hasPrefix("\(topic ?? "")/") }.map { Self.joined(root, $0 + ".md") }
     }
 
-    /// Markdown files that are no labs because of their place or name, sorted. READMEs are not meant as labs.
-    var leftOut: [String] {
+    /// Markdown files other than READMEs that are not read because of their location or name, sorted.
+    var skipped: [String] {
         let topics = topic.map { [$0] } ?? Self.folders(in: root)
         let loose = topic == nil ? Self.markdown(in: root) : []
         let inTopics = topics.flatMap { name -> [String] in
@@ -38,13 +37,6 @@ package struct LabFolderFiles {
             return Self.markdown(in: folder).filter { !$0.hasSuffix(".md") } + deeper
         }
         return (loose + inTopics).sorted()
-    }
-
-    /// Names the files that are left out on standard error.
-    func reportLeftOut() {
-        for path in leftOut {
-            Console.printError("\(path) is left out. A lab is a file topic/name.md in the folder labs.")
-        }
     }
 
     /// A folder in `labs`, or one whose own Markdown files are all there is.
@@ -75,7 +67,7 @@ package struct LabFolderFiles {
         ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).filter { !$0.hasPrefix(".") }
     }
 
-    private static func isFolder(_ path: String) -> Bool {
+    static func isFolder(_ path: String) -> Bool {
         var isFolder: ObjCBool = false
         return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && isFolder.boolValue
     }

@@ -18,17 +18,17 @@ package enum LabReportText {
             lines.append(line)
             // The same failure of other learners is played in the same way.
             guard shown.insert([result.kind.rawValue, result.step ?? "", result.subject]).inserted else { continue }
-            if let call = call(result, path: report.path, in: library) { lines.append("  Play it with: \(call)") }
+            if let command = command(result, path: report.path, in: library) {
+                lines.append("  To reproduce: \(command)")
+            }
         }
-        let count = "\(report.results.count) proofs at \(counted(report.seeds, "seed"))"
-        let end =
-            report.passed
-            ? "\(report.lab): \(count) hold." : "\(report.lab): \(report.failures.count) of \(count) fail."
-        return lines + [end]
+        let (tests, seeds) = (counted(report.results.count, "test"), counted(report.seeds, "seed"))
+        let outcome = report.passed ? "\(tests) passed" : "\(report.failures.count) of \(tests) failed"
+        return lines + ["\(report.lab): \(outcome) with \(seeds)."]
     }
 
     /// How to play the step as the learner for whom it fails; nil where that would show nothing.
-    private static func call(_ result: ProofResult, path: String, in library: LabSearchPath) -> String? {
+    private static func command(_ result: ProofResult, path: String, in library: LabSearchPath) -> String? {
         guard let step = result.stepNumber, result.step != nil, let mode = Mode(rawValue: result.mode) else {
             return nil
         }
@@ -41,7 +41,7 @@ package enum LabReportText {
         case .untouched: return "\(call), then :check"
         case .solution: return "\(call), then :solution run"
         case .blanks, .output: return call
-        case .begins, .keep, .repeats, .asleep, .mutant: return nil
+        case .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
         }
     }
 }

@@ -1,6 +1,30 @@
-/// The lab that `shardlab new` writes. It says what each part is for.
+import Foundation
+import LabLibrary
+import SystemIO
+import Wording
+
+/// The lab that `shardlab new` creates. Its text explains each part.
 package enum LabTemplate {
-    package static func text(title: String) -> String {
+    /// Creates `topic/name.md` in a labs folder without overwriting it, and returns its path.
+    package static func create(_ id: String, in folder: String) throws(AuthoringError) -> String {
+        let parts = id.split(separator: "/", omittingEmptySubsequences: false)
+        guard parts.count == 2,
+            parts.allSatisfy({ $0.wholeMatch(of: /[a-z0-9][a-z0-9-]*/.matchingSemantics(.unicodeScalar)) != nil }),
+            parts[0] != LabsFolder.courses, parts[1] != "enhancements"
+        else { throw .invalidLabName(id) }
+        let path = DisplayPath.relative("\(folder)/\(id).md")
+        let text = text(title: capitalised(String(parts[1]).replacing("-", with: " ")))
+        do {
+            try FileManager.default.createDirectory(
+                atPath: LabFolderFiles.parent(path), withIntermediateDirectories: true)
+            try Data(text.utf8).write(to: URL(filePath: path), options: .withoutOverwriting)
+        } catch {
+            throw FileManager.default.fileExists(atPath: path) ? .fileExists(path) : .cannotWrite(path)
+        }
+        return path
+    }
+
+    private static func text(title: String) -> String {
         """
         ---
         title: "\(title)"
@@ -13,7 +37,7 @@ package enum LabTemplate {
           count: { pick: [3, 5, 8] }
         ---
 
-        Say here what the lab is about. Each learner gets another value of a variable, such as ${count}.
+        Introduce the lab here. Variables, such as ${count}, get a different value for each learner.
 
         ## Insert documents
 
@@ -21,14 +45,14 @@ package enum LabTemplate {
         minutes: 5
         ```
 
-        Say here what to do: insert ${count} documents into `items`.
+        Describe the task here: insert ${count} documents into `items`.
 
         ```shell
         for (let i = 1; i <= {{${count} | how many documents}}; i++) db.items.insertOne({ _id: i })
         ```
 
         ```check points=4 "The documents are there"
-        db.items.countDocuments() == ${count}   // Learners read this while the line is false: items should have ${count} documents.
+        db.items.countDocuments() == ${count}   // Shown when this assertion fails: items should have ${count} documents.
         ```
 
         ```hint
@@ -40,7 +64,7 @@ package enum LabTemplate {
         ```
 
         ```passed
-        Say here what the learner has seen.
+        Explain here what the learner has just seen.
         ```
 
         """

@@ -1,41 +1,42 @@
 import Foundation
 package import LabEngine
+import LabFormat
+import LabLibrary
 import Synchronization
-import SystemIO
 
-/// Tests several labs on all cores. The reports are in the order of the labs.
-package enum LabTests {
-    package static func run(_ editions: [LabEdition], options: LabTest.Options, showsProgress: Bool) -> [LabReport] {
-        let tests = editions.map { LabTest($0, options: options) }
-        let parts = tests.indices.flatMap { test in (0..<tests[test].partCount).map { (test: test, index: $0) } }
-        let results = PartResults(count: parts.count)
-        let progress = { @Sendable in "\(results.done) of \(parts.count) runs done" }
-        ProgressLine.during(progress, isShown: showsProgress) {
-            DispatchQueue.concurrentPerform(iterations: parts.count) { place in
-                let part = parts[place]
-                results.note(tests[part.test].results(ofPart: part.index), at: place)
+/// Tests several labs on all cores.
+package final class LabTests: Sendable {
+    private let tests: [LabTest]
+    private let runs: [(test: Int, part: Int)]
+    /// Nil for the runs that have not finished.
+    private let results: Mutex<[[ProofResult]?]>
+
+    package init(_ labs: [LogicTexts], options: LabTest.Options) throws(AuthoringError) {
+        let tests = try labs.map { texts throws(AuthoringError) in
+            let edition = try fromLibrary(PlayableLab.edition(texts))
+            if let step = options.step, step > edition.lab.steps.count {
+                throw .noSuchStep(step, lab: edition.lab.id, stepCount: edition.lab.steps.count)
             }
+            return LabTest(edition, options: options)
         }
-        var left = results.all[...]
-        return tests.map { test in
-            defer { left = left.dropFirst(test.partCount) }
-            return test.report(left.prefix(test.partCount).map { $0 ?? [] })
-        }
+        self.tests = tests
+        runs = tests.indices.flatMap { test in (0..<tests[test].partCount).map { (test: test, part: $0) } }
+        results = Mutex(Array(repeating: nil, count: runs.count))
     }
 
-    /// The results of all parts; nil for those that are not done.
-    private final class PartResults: Sendable {
-        private let parts: Mutex<[[ProofResult]?]>
+    /// Can be read from another thread during `run`.
+    package var progress: (finished: Int, total: Int) { (results.withLock { $0.count { $0 != nil } }, runs.count) }
 
-        init(count: Int) {
-            parts = Mutex(Array(repeating: nil, count: count))
+    /// The reports are in the order of the labs.
+    package func run() -> [LabReport] {
+        DispatchQueue.concurrentPerform(iterations: runs.count) { index in
+            let found = tests[runs[index].test].results(ofPart: runs[index].part)
+            results.withLock { $0[index] = found }
         }
-
-        var all: [[ProofResult]?] { parts.withLock { $0 } }
-        var done: Int { parts.withLock { $0.count { $0 != nil } } }
-
-        func note(_ results: [ProofResult], at place: Int) {
-            parts.withLock { $0[place] = results }
+        var remaining = results.withLock { $0 }[...]
+        return tests.map { test in
+            defer { remaining = remaining.dropFirst(test.partCount) }
+            return test.report(remaining.prefix(test.partCount).map { $0 ?? [] })
         }
     }
 }

@@ -5,15 +5,12 @@ package import LabLibrary
 import LabShell
 import SystemIO
 
-/// Lints what a call names: files, folders, or without a name the folder labs.
+/// Lints files and folders; by default the nearest `labs` folder.
 package enum LintPaths {
     /// The diagnostics of all named files, sorted by file and line, without duplicates.
-    package static func diagnostics(_ names: [String], in library: LabSearchPath) throws -> [Diagnostic] {
-        guard !names.isEmpty else {
-            let folder = library.nearest
-            folder.diskPath.map(LabFolderFiles.init)?.reportLeftOut()
-            return lint(try folder.library())
-        }
+    package static func diagnostics(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [Diagnostic]
+    {
+        guard !names.isEmpty else { return lint(try fromLibrary(library.nearest.library())) }
         var found: [Diagnostic] = []
         for name in names {
             for diagnostic in try diagnostics(of: name) where !found.contains(diagnostic) { found.append(diagnostic) }
@@ -22,41 +19,27 @@ package enum LintPaths {
     }
 
     /// The diagnostics of a lab's file and of the enhancements beside it, sorted.
-    package static func diagnostics(ofLab path: String) throws -> [Diagnostic] {
+    package static func diagnostics(ofLab path: String) throws(AuthoringError) -> [Diagnostic] {
         let enhancements = LabFolderFiles.parent(path) + "/enhancements.md"
         return try lint(files: [path] + (FileFacts(enhancements) == nil ? [] : [enhancements]))
     }
 
-    /// The texts of the files that diagnostics name, by path; those that cannot be read are left out.
-    package static func sources(of diagnostics: [Diagnostic]) -> [String: LabSource] {
-        var sources: [String: LabSource] = [:]
-        for path in Set(diagnostics.map(\.path)) {
-            guard let data = FileManager.default.contents(atPath: path) else { continue }
-            sources[path] = try? LabSource.read(Array(data), path: path).get()
-        }
-        return sources
-    }
-
-    private static func diagnostics(of name: String) throws -> [Diagnostic] {
-        var isFolder: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: name, isDirectory: &isFolder) else {
-            throw Problem("There is no file or folder \(name). Name labs' files, or folders that hold them.")
-        }
-        guard isFolder.boolValue else {
-            try LabFileName.check(name)
+    private static func diagnostics(of name: String) throws(AuthoringError) -> [Diagnostic] {
+        guard FileManager.default.fileExists(atPath: name) else { throw .noSuchPath(name) }
+        guard LabFolderFiles.isFolder(name) else {
+            try fromLibrary(LabFileName.check(name))
             return try lint(files: [name])
         }
         let files = LabFolderFiles(name)
-        files.reportLeftOut()
-        return files.topic == nil
-            ? lint(try Library.load(folder: files.root)) : lint(try Library.load(folder: files.root), within: [name])
+        let library = try fromLibrary(Library.load(folder: files.root))
+        return files.topic == nil ? lint(library) : lint(library, within: [name])
     }
 
     /// Files of one folder. In a folder named labs they are linted together with the other files there.
-    private static func lint(files paths: [String]) throws -> [Diagnostic] {
+    private static func lint(files paths: [String]) throws(AuthoringError) -> [Diagnostic] {
         let root = LabFolderFiles.parent(LabFolderFiles.parent(paths[0]))
         if URL(filePath: root).standardizedFileURL.lastPathComponent == "labs" {
-            return lint(try Library.load(folder: root), within: paths)
+            return lint(try fromLibrary(Library.load(folder: root)), within: paths)
         }
         var files: [Library.File] = []
         for path in paths {
@@ -77,14 +60,14 @@ package enum LintPaths {
         }
     }
 
-    private static func lint(_ library: Library, isMeant: (String) -> Bool = { _ in true }) -> [Diagnostic] {
-        let found = library.lint(vocabulary: Shell.vocabulary).filter { isMeant($0.path) }
+    private static func lint(_ library: Library, isSelected: (String) -> Bool = { _ in true }) -> [Diagnostic] {
+        let found = library.lint(vocabulary: Shell.vocabulary).filter { isSelected($0.path) }
         let faulty = Set(found.lazy.filter { $0.severity == .error }.map(\.path))
-        let sound = library.labs.compactMap(\.lab).filter { isMeant($0.path) && !faulty.contains($0.path) }
+        let sound = library.labs.compactMap(\.lab).filter { isSelected($0.path) && !faulty.contains($0.path) }
         return (found + sound.flatMap(obstacles)).sorted()
     }
 
-    /// What keeps a lab in the right format from running.
+    /// Problems that keep a well-formed lab from running.
     package static func obstacles(of lab: Lab) -> [Diagnostic] {
         lab.obstacles.map { obstacle in
             let (remedy, rule) = obstacle.isInSandbox ? ("", "value") : ("Split the block", "shell-syntax")

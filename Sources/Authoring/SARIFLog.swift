@@ -8,9 +8,16 @@ package struct SARIFLog: Encodable {
     private let schema = "https://json.schemastore.org/sarif-2.1.0.json"
     private let runs: [Run]
 
-    /// - Parameter sources: the files that the diagnostics name, by path; a column of any other file counts characters.
-    package init(_ diagnostics: [Diagnostic], sources: [String: LabSource]) {
-        runs = [Run(results: diagnostics.map { Result($0, in: sources[$0.path]) })]
+    /// Reads the files that the diagnostics refer to, for their columns. URIs are relative to `workingDirectory`.
+    package init(
+        _ diagnostics: [Diagnostic], workingDirectory: String = FileManager.default.currentDirectoryPath
+    ) {
+        var sources: [String: LabSource] = [:]
+        for path in Set(diagnostics.map(\.path)) {
+            guard let file = try? Library.file(path).get() else { continue }
+            sources[path] = try? LabSource.read(file.bytes, path: path).get()
+        }
+        runs = [Run(results: diagnostics.map { Result($0, in: sources[$0.path], base: workingDirectory) })]
     }
 
     private enum CodingKeys: String, CodingKey {
@@ -41,6 +48,11 @@ package struct SARIFLog: Encodable {
 
     private struct Message: Encodable {
         let text: String
+
+        /// Section 3.11.5: a single brace would start a placeholder.
+        init(text: String) {
+            self.text = text.unicodeScalars.map { $0 == "{" || $0 == "}" ? "\($0)\($0)" : "\($0)" }.joined()
+        }
     }
 
     private struct Result: Encodable {
@@ -49,21 +61,21 @@ package struct SARIFLog: Encodable {
         let message: Message
         let locations: [Location]
 
-        init(_ diagnostic: Diagnostic, in source: LabSource?) {
+        init(_ diagnostic: Diagnostic, in source: LabSource?, base: String) {
             ruleId = diagnostic.rule
             level = diagnostic.severity.rawValue
             message = Message(text: diagnostic.sentences)
-            locations = [Location(diagnostic, in: source)]
+            locations = [Location(diagnostic, in: source, base: base)]
         }
     }
 
     private struct Location: Encodable {
         let physicalLocation: PhysicalLocation
 
-        init(_ diagnostic: Diagnostic, in source: LabSource?) {
+        init(_ diagnostic: Diagnostic, in source: LabSource?, base: String) {
             let position = SourcePosition(line: diagnostic.line, column: diagnostic.column)
             physicalLocation = PhysicalLocation(
-                artifactLocation: Artifact(path: diagnostic.path),
+                artifactLocation: Artifact(path: diagnostic.path, base: base),
                 region: Region(
                     startLine: diagnostic.line, startColumn: source?.utf16Column(of: position) ?? diagnostic.column))
         }
@@ -78,9 +90,17 @@ package struct SARIFLog: Encodable {
         let uri: String
 
         /// RFC 3986: a colon in the first segment would end a scheme.
-        init(path: String) {
+        init(path: String, base: String) {
+            let path = path.hasPrefix("/") ? Self.relative(path, to: base) : path
             let allowed = CharacterSet.urlPathAllowed.subtracting(CharacterSet(charactersIn: ":"))
             uri = path.addingPercentEncoding(withAllowedCharacters: allowed) ?? path
+        }
+
+        private static func relative(_ path: String, to base: String) -> String {
+            let (target, start) = (path.split(separator: "/"), base.split(separator: "/"))
+            let shared = zip(target, start).prefix { $0 == $1 }.count
+            return (Array(repeating: "..", count: start.count - shared) + target.dropFirst(shared)).joined(
+                separator: "/")
         }
     }
 

@@ -14,7 +14,7 @@ extension CommandLineTests {
         func newLab() throws {
             try withShardlab { shardlab in
                 let new = try shardlab("new", "web/first-steps")
-                #expect(new.output.hasPrefix("labs/web/first-steps.md is written."))
+                #expect(new.output.hasPrefix("Created labs/web/first-steps.md."))
                 #expect(try shardlab("lint").output == "")
                 #expect(try shardlab("test", "web/first-steps", "--seeds", "3", "--mutants").status == 0)
                 let before = try shardlab.read("labs/web/first-steps.md")
@@ -87,7 +87,7 @@ extension CommandLineTests {
                     try shardlab.write("broken", to: "labs/\(name)")
                 }
                 let leftOut = ["labs/loose.md", "labs/sample/de/deep.md", "labs/sample/upper.MD"].map {
-                    "shardlab: \($0) is left out. A lab is a file topic/name.md in the folder labs.\n"
+                    "shardlab: Skipping \($0). Labs must be named topic/name.md inside the labs folder.\n"
                 }
                 for command in ["lint", "test"] {
                     let result = try shardlab(command, "labs")
@@ -111,7 +111,7 @@ extension CommandLineTests {
                 let output = try shardlab("test", "labs/sample/shop.md").output
                 #expect(
                     output.contains(
-                        "  Play it with: shardlab run labs/sample/shop.md --learner learner-1 --step 1, then :wrong \"two items\"\n"
+                        "  To reproduce: shardlab run labs/sample/shop.md --learner learner-1 --step 1, then :wrong \"two items\"\n"
                     ))
             }
         }
@@ -120,7 +120,7 @@ extension CommandLineTests {
         func watching() throws {
             try withShardlab { shardlab in
                 let terminal = try Terminal(shardlab, "test", "sample/shop", "--watch")
-                let end = "Waiting until a file is saved."
+                let end = "Watching for changes."
                 #expect(terminal.shows(end), "\(terminal.text)")
                 try shardlab.write("broken", to: "labs/sample/shop.md")
                 #expect(terminal.shows(end, times: 2), "\(terminal.text)")
@@ -129,7 +129,7 @@ extension CommandLineTests {
                 let (new, old) = (shardlab.folder.appending(path: "new.txt"), "labs/sample/shop.md")
                 #expect(rename(new.path, shardlab.folder.appending(path: old).path) == 0)
                 #expect(terminal.shows(end, times: 3), "\(terminal.text)")
-                #expect(terminal.shows("sample/shop: 6 proofs at 1 seed hold.", times: 2), "\(terminal.text)")
+                #expect(terminal.shows("sample/shop: 6 tests passed with 1 seed.", times: 2), "\(terminal.text)")
                 terminal.type("\u{3}")
                 #expect(terminal.status() != 0)
             }

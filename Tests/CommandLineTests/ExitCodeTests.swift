@@ -23,7 +23,7 @@ extension CommandLineTests {
                 ),
                 (
                     ["lint", "nofile"],
-                    "shardlab: There is no file or folder nofile. Name labs' files, or folders that hold them.\n"
+                    "shardlab: No such file or folder: nofile. Pass a lab file or a folder of labs.\n"
                 ),
                 (
                     ["show", "sample/shp"],

@@ -7,9 +7,9 @@ import SystemIO
 /// Finds mistakes in labs, enhancements and courses.
 struct Lint: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Find mistakes in labs, enhancements and courses: file, line, column, and what to do.")
+        abstract: "Check labs, enhancements and courses for mistakes.")
 
-    @Argument(help: "Files, or folders of labs; by default the folder labs.", completion: .file())
+    @Argument(help: "Files or folders to check. Defaults to the nearest labs folder.", completion: .file())
     var paths: [String] = []
 
     @Flag(help: "Print a JSON array of diagnostics.")
@@ -19,40 +19,29 @@ struct Lint: ParsableCommand {
     var sarif = false
 
     func validate() throws {
-        if json && sarif { throw ValidationError("--json and --sarif exclude each other.") }
+        if json && sarif { throw ValidationError("--json and --sarif cannot be used together.") }
     }
 
     func run() throws {
+        Self.printSkippedFiles(paths)
         let diagnostics = try LintPaths.diagnostics(paths, in: .current)
         if json {
             try Console.print(try JSONText.pretty(diagnostics.map(DiagnosticRecord.init)))
         } else if sarif {
-            try Console.print(
-                try JSONText.pretty(SARIFLog(diagnostics, sources: LintPaths.sources(of: diagnostics))))
+            try Console.print(try JSONText.pretty(SARIFLog(diagnostics)))
         } else {
-            for diagnostic in diagnostics { try Console.print(TerminalText.cleanLine(diagnostic.rendered)) }
+            try Self.printText(diagnostics)
         }
         if diagnostics.contains(where: { $0.severity == .error }) { throw ExitStatus.failed }
     }
-}
 
-/// A diagnostic for programs.
-struct DiagnosticRecord: Encodable {
-    let path: String
-    let line: Int
-    let column: Int
-    let message: String
-    let remedy: String
-    let rule: String
-    let severity: String
+    static func printText(_ diagnostics: [Diagnostic]) throws {
+        for diagnostic in diagnostics { try Console.print(TerminalText.cleanLine(diagnostic.rendered)) }
+    }
 
-    init(_ diagnostic: Diagnostic) {
-        path = diagnostic.path
-        line = diagnostic.line
-        column = diagnostic.column
-        message = diagnostic.message
-        remedy = diagnostic.remedy
-        rule = diagnostic.rule
-        severity = diagnostic.severity.rawValue
+    static func printSkippedFiles(_ paths: [String]) {
+        for path in LabPaths.skippedFiles(paths, in: .current) {
+            Console.printError("Skipping \(path). Labs must be named topic/name.md inside the labs folder.")
+        }
     }
 }

@@ -1,43 +1,37 @@
 import ArgumentParser
 import Authoring
+import Foundation
 import LabEngine
 import LabFormat
 import LabLibrary
 import LabTerminal
 import LabViews
 import SystemIO
-import Wording
 
-/// Tests labs.
 struct Test: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Prove labs: untouched they fail, solutions pass, wrong answers fail where they say.")
+        abstract: "Test labs: solutions must pass, and untouched steps and wrong answers must fail.")
 
-    @Argument(help: "Labs as topic/name, files, or folders of labs; by default the folder labs.", completion: .file())
+    @Argument(help: "Lab ids (topic/name), files or folders. Defaults to the nearest labs folder.", completion: .file())
     var paths: [String] = []
 
-    @Option(help: "How many learners' seeds each lab is tried with.")
+    @Option(help: "The number of seeds to test each lab with.")
     var seeds = 1
 
-    @Option(help: "Test only this step; those before it are solved.")
+    @Option(help: "Test only this step, after solving the earlier ones.")
     var step: Int?
 
     @Flag(
-        help:
-            "Then leave out each command of the solutions and each assertion of the checks in turn, and name those that nobody misses."
-    )
+        help: "Also remove each solution command and assertion in turn, and report those whose removal breaks nothing.")
     var mutants = false
 
-    @Flag(
-        help:
-            "Hold the lab to what makes it teach: like --mutants, and the shown commands alone may pass one step at most."
-    )
+    @Flag(help: "Like --mutants, and also fail if the shown commands alone pass more than one step.")
     var strict = false
 
-    @Flag(help: "Try everything. Without it a learner's run ends at its first failure.")
+    @Flag(help: "Do not stop at the first failure for each seed.")
     var keepGoing = false
 
-    @Flag(help: "Lint and test again whenever a file is saved, until Ctrl-C.")
+    @Flag(help: "Lint and test again whenever a file changes.")
     var watch = false
 
     @Flag(help: "Print a JSON array of reports.")
@@ -47,33 +41,52 @@ struct Test: ParsableCommand {
     var junit: String?
 
     func validate() throws {
-        guard (1...10_000).contains(seeds) else {
-            throw ValidationError("--seeds must be from 1 to 10000.")
-        }
-        if let step, step < 1 { throw ValidationError("--step must be the number of a step, from 1.") }
-        if watch && json { throw ValidationError("--watch and --json exclude each other.") }
+        guard (1...10_000).contains(seeds) else { throw ValidationError("--seeds must be between 1 and 10000.") }
+        if let step, step < 1 { throw ValidationError("--step must be 1 or greater.") }
+        if watch && json { throw ValidationError("--watch and --json cannot be used together.") }
     }
 
     func run() throws {
-        if watch { try TestWatch(names: paths, library: .current, test: passes).run() }
-        guard try passes(LabPaths.texts(paths, in: .current)) else { throw ExitStatus.failed }
+        Lint.printSkippedFiles(paths)
+        if watch { try watchFiles() }
+        guard try runTests() else { throw ExitStatus.failed }
     }
 
-    /// Tests labs and prints what was found.
-    private func passes(_ texts: [LogicTexts]) throws -> Bool {
-        let editions = try texts.map(PlayableLab.edition)
-        if let step, let short = editions.first(where: { $0.lab.steps.count < step }) {
-            throw Problem("\(short.lab.id) has \(counted(short.lab.steps.count, "step")), and no step \(step).")
+    private func watchFiles() throws -> Never {
+        var watch = FileWatch(try LabPaths.watchedFiles(paths, in: .current))
+        while true {
+            do {
+                let diagnostics = try LintPaths.diagnostics(LabPaths.files(paths, in: .current), in: .current)
+                try Lint.printText(diagnostics)
+                if !diagnostics.contains(where: { $0.severity == .error }) { _ = try runTests() }
+            } catch let error as AuthoringError {
+                Console.printError(error.message)
+            }
+            try Console.print("Watching for changes. Press Ctrl-C to stop.")
+            while !watch.hasChange((try? LabPaths.watchedFiles(paths, in: .current)) ?? []) {
+                Thread.sleep(forTimeInterval: 0.1)
+            }
+            try Console.print("")
         }
+    }
+
+    /// Prints the reports, and returns whether all labs passed.
+    private func runTests() throws -> Bool {
         var options = LabTest.Options()
         options.seeds = seeds
         options.step = step
         options.mutants = mutants || strict
-        options.teaches = strict
-        options.continues = keepGoing
-        let reports = LabTests.run(
-            editions, options: options, showsProgress: TerminalFacts.now().canRedraw(isPlain: false) && !json)
-        if let junit { try write(JUnitText.xml(reports), to: junit) }
+        options.isStrict = strict
+        options.keepsGoing = keepGoing
+        let tests = try LabTests(LabPaths.texts(paths, in: .current), options: options)
+        let reports = ProgressLine.during(
+            { "\(tests.progress.finished) of \(tests.progress.total) runs finished" },
+            isShown: TerminalFacts.now().canRedraw(isPlain: false) && !json, tests.run)
+        if let junit {
+            do { try OutputFile.write(JUnitText.xml(reports), to: junit) } catch {
+                throw AuthoringError.cannotWrite(junit)
+            }
+        }
         if json {
             try Console.print(try JSONText.pretty(reports))
         } else {
@@ -82,13 +95,5 @@ struct Test: ParsableCommand {
             }
         }
         return reports.allSatisfy(\.passed)
-    }
-
-    private func write(_ text: String, to path: String) throws {
-        do {
-            try OutputFile.write(text, to: path)
-        } catch {
-            throw Problem("\(path) cannot be written. Choose another file with --junit.")
-        }
     }
 }

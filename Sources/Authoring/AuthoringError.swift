@@ -1,0 +1,40 @@
+package import LabLibrary
+package import SystemIO
+import Wording
+
+/// Why labs cannot be linted, tested, watched or created.
+package enum AuthoringError: UserError, Equatable {
+    case noSuchPath(String)
+    case noLabs(folder: String)
+    case noSuchStep(Int, lab: String, stepCount: Int)
+    case cannotWatchBundledLabs
+    case invalidLabName(String)
+    case fileExists(String)
+    case cannotWrite(String)
+    case library(LibraryError)
+
+    package var message: String {
+        switch self {
+        case .noSuchPath(let path): "No such file or folder: \(path). Pass a lab file or a folder of labs."
+        case .noLabs(let folder): "No labs found in \(folder). Pass a lab file or a folder of labs."
+        case .noSuchStep(let step, let lab, let count): "\(lab) has no step \(step). It has \(counted(count, "step"))."
+        case .cannotWatchBundledLabs: "Cannot watch labs that are bundled with the program. Pass a lab file."
+        case .invalidLabName(let name):
+            "\"\(name)\" is not a valid lab name. Use topic/name with lowercase letters, digits and hyphens."
+        case .fileExists(let path): "\(path) already exists. Choose another name."
+        case .cannotWrite(let path): "Cannot write \(path). Check the path and its permissions."
+        case .library(let error): error.message
+        }
+    }
+
+    package var kind: UserErrorKind { if case .library(let error) = self { error.kind } else { .invalidInput } }
+}
+
+/// Runs `body`, and rethrows its error as one of this target.
+func fromLibrary<T>(_ body: @autoclosure () throws(LibraryError) -> T) throws(AuthoringError) -> T {
+    do {
+        return try body()
+    } catch {
+        throw .library(error)
+    }
+}

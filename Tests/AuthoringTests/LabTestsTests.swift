@@ -1,0 +1,45 @@
+import Authoring
+import LabEngine
+import Testing
+
+@Suite("Testing labs, and the reports")
+struct LabTestsTests {
+    private let workspace: Workspace
+
+    init() throws {
+        workspace = try Workspace()
+        try workspace.save(
+            "web/second.md", replacing: "\"one document\" fails=\"The documents are there\"",
+            with: "\"a <b>\" fails=\"Other\"")
+    }
+
+    private func tests(step: Int? = nil) throws -> LabTests {
+        var options = LabTest.Options()
+        options.step = step
+        return try LabTests(LabPaths.texts([], in: workspace.library), options: options)
+    }
+
+    @Test("Each lab gets its own report, as text and as JUnit XML")
+    func reports() throws {
+        let tests = try tests()
+        #expect(tests.progress == (0, 2))
+        let reports = tests.run()
+        #expect(tests.progress == (2, 2))
+        #expect(
+            reports.flatMap { LabReportText.lines($0, in: workspace.library) } == [
+                "shop/first: 6 tests passed with 1 seed.",
+                "\(workspace.labs)/web/second.md:34: Insert documents: wrong answer \"a <b>\" (learner-1): "
+                    + "It should fail \"Other\", but fails \"The documents are there\".",
+                "  To reproduce: shardlab run web/second --learner learner-1 --step 1, then :wrong \"a <b>\"",
+                "web/second: 1 of 4 tests failed with 1 seed.",
+            ])
+        let xml = JUnitText.xml(reports)
+        #expect(xml.contains("<testsuite name=\"web/second\" tests=\"4\" failures=\"1\">"))
+        #expect(xml.contains("a &lt;b&gt;: learner-1\"><failure message=\"It should fail &quot;Other&quot;"))
+    }
+
+    @Test("A step that a lab does not have is refused")
+    func missingStep() {
+        #expect(throws: AuthoringError.noSuchStep(2, lab: "shop/first", stepCount: 1)) { try tests(step: 2) }
+    }
+}
