@@ -23,7 +23,7 @@ extension Linter {
         }
         // Variables of the lab that shows an enhancement are not known here, nor what its learner declared.
         let linted = LintedLab(
-            lab: Lab(file), findings: findings, vocabulary: nil, index: nil, sandboxKeys: nil)
+            lab: Lab(file), findings: findings, vocabulary: nil, spelling: nil, index: nil, sandboxKeys: nil)
         VariableUse.check(linted)
         ShellText.check(linted)
         BlankPlaces.check(linted)

@@ -2,6 +2,7 @@
 enum InvisibleMarks {
     /// `reported` are the diagnostics of reading the file, which may name some of them.
     static func check(_ source: LabSource, beside reported: [Diagnostic], _ findings: Findings) {
+        guard source.invisible(in: source.bytes.indices) != nil else { return }
         var known = Set(reported.map { SourcePosition(line: $0.line, column: $0.column) })
         let end = source.frontMatterEnd ?? 0
         let rules = [1, end].compactMap { number -> IntendedMarkdown.Mark? in
@@ -25,7 +26,6 @@ enum InvisibleMarks {
 
     private static func accidental(in bytes: [UInt8]) -> [Int] {
         let leading: Set<UInt8> = [0xD8, 0xE2, 0xEF]
-        guard bytes.contains(where: { $0 >= 0x80 }) else { return [] }
         return bytes.indices.filter { index in
             leading.contains(bytes[index])
                 && InvisibleCharacter.isAlwaysAccidental(Unicode.Scalar(decoding: bytes, at: index))

@@ -11,6 +11,7 @@ struct LintedLab {
     let findings: Findings
     /// What the shell knows; nil leaves names unchecked.
     let vocabulary: Vocabulary?
+    let spelling: MemberSpelling?
     /// What else is in the labs folder; nil leaves references to it unchecked.
     let index: LibraryIndex?
     /// The keys that a sandbox takes; nil leaves them unchecked.

@@ -3,7 +3,8 @@ package import ShellSyntax
 /// Finds everything that is wrong with a lab, an enhancement file or a course.
 package struct Linter: Sendable {
     /// The shell's namespaces and methods; nil leaves names unchecked.
-    package var vocabulary: Vocabulary?
+    private let vocabulary: Vocabulary?
+    private let spelling: MemberSpelling?
     /// What a file may refer to; nil leaves references unchecked.
     package var index: LibraryIndex?
 
@@ -12,6 +13,7 @@ package struct Linter: Sendable {
 
     package init(vocabulary: Vocabulary? = nil, index: LibraryIndex? = nil, sandboxKeys: [String]? = nil) {
         self.vocabulary = vocabulary
+        spelling = vocabulary.map(MemberSpelling.init)
         self.index = index
         self.sandboxKeys = sandboxKeys
     }
@@ -27,7 +29,8 @@ package struct Linter: Sendable {
         guard let lab = parsed.lab, let source = parsed.source else { return parsed.diagnostics }
         let findings = Findings(source: source)
         let linted = LintedLab(
-            lab: lab, findings: findings, vocabulary: vocabulary, index: index, sandboxKeys: sandboxKeys)
+            lab: lab, findings: findings, vocabulary: vocabulary, spelling: spelling, index: index,
+            sandboxKeys: sandboxKeys)
         for rule in Self.rules { rule.check(linted) }
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()

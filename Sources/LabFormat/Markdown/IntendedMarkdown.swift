@@ -50,8 +50,8 @@ struct IntendedMarkdown {
             return
         }
         guard width >= 3 else { return }
-        let isOurs = BlockKind(InfoString(source, info)) != nil
-        if isOurs {
+        let mayNeedRepair = start > line.lowerBound || source.bytes[info].contains(Byte.backtick)
+        if mayNeedRepair, BlockKind(InfoString(source, info)) != nil {
             blank(line.lowerBound..<start)
             // A backtick in the title would make the line text; a row of them as long as the fence makes it code.
             let runs = source.bytes[info].split { $0 != Byte.backtick }

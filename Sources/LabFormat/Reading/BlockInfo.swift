@@ -13,7 +13,7 @@ struct BlockInfo {
     init(_ fence: Fence, kind: BlockKind, findings: Findings) {
         self.kind = kind
         let info = fence.info
-        let isVariant = kind.rawValue.contains(" ")
+        let isVariant = kind.rawValue.utf8.contains(Byte.space)
         var words = info.words.dropFirst(isVariant ? 1 : 0)
         file = kind.hasFile ? words.popFirst() : nil
         flags = words.map(\.text)

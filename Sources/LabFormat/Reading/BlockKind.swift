@@ -57,8 +57,12 @@ enum BlockKind: String, CaseIterable, Sendable {
     /// The kind that an info string names; nil for a foreign language.
     init?(_ info: InfoString) {
         guard let kind = Self(rawValue: info.language.text) else { return nil }
+        guard kind == .shell else {
+            self = kind
+            return
+        }
         let variant = info.words.first.flatMap { Self(rawValue: "shell \($0.text)") }
-        self = kind == .shell ? variant ?? .shell : kind
+        self = variant ?? .shell
     }
 
     static let languages = allCases.map(\.rawValue).filter { !$0.contains(" ") }

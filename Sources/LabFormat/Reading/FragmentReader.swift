@@ -18,7 +18,7 @@ struct FragmentReader {
         let end = content.offset + content.text.utf8.count
         var at = content.offset
         while at < end {
-            let lineEnd = reader.source.bytes[at..<end].firstIndex(of: Byte.newline) ?? end
+            let lineEnd = reader.source.bytes[at..<end].offset(of: Byte.newline) ?? end
             let cut = notes ? reader.takeNote(at..<lineEnd) : lineEnd
             reader.read(at..<cut, blanks: blanks)
             if cut < lineEnd { reader.flush() }
@@ -52,6 +52,7 @@ struct FragmentReader {
 
     /// A `wait` that is longer than needed is as good, without a note that says so.
     private mutating func noteWait(_ line: Range<Int>) {
+        guard source.contains("wait", in: line) else { return }
         var command = source.text(line).trimmed[...]
         // The wait may stand in a blank: `{{challenge: wait("1m") | hint}}`.
         if command.hasPrefix("{{") {
@@ -66,7 +67,7 @@ struct FragmentReader {
     /// Removes the note at the end of a line; returns the new end of the line.
     private mutating func takeNote(_ line: Range<Int>) -> Int {
         let mark = Self.noteMark
-        if !source.hasText(Self.noteMark, in: line) {
+        if !source.contains("// mutant ok:", in: line) {
             noteWait(line)
             return line.upperBound
         }
@@ -85,6 +86,10 @@ struct FragmentReader {
     }
 
     private mutating func read(_ line: Range<Int>, blanks: Bool) {
+        guard source.contains("{{", in: line) else {
+            if literal.isEmpty { literalOffset = line.lowerBound }
+            return literal.append(contentsOf: source.bytes[line])
+        }
         var at = line.lowerBound
         while at < line.upperBound {
             guard source.bytes[at] == Byte.openBrace, at + 1 < line.upperBound,

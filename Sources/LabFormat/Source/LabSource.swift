@@ -13,8 +13,8 @@ package struct LabSource: Sendable {
         self.bytes = bytes
         var starts = [0]
         bytes.withUnsafeBufferPointer { buffer in
-            for index in buffer.indices where buffer[index] == Byte.newline && index + 1 < buffer.count {
-                starts.append(index + 1)
+            while let end = buffer.offset(of: Byte.newline, from: starts[starts.count - 1]), end + 1 < buffer.count {
+                starts.append(end + 1)
             }
         }
         lineStarts = starts
@@ -73,12 +73,8 @@ package struct LabSource: Sendable {
         bytes[line(number)].allSatisfy(Byte.isSpaceOrTab)
     }
 
-    /// Whether a range contains a text.
-    func hasText(_ text: [UInt8], in range: Range<Int>) -> Bool {
-        guard range.count >= text.count, let first = text.first else { return false }
-        return (range.lowerBound...(range.upperBound - text.count)).contains {
-            bytes[$0] == first && bytes[$0..<($0 + text.count)].elementsEqual(text)
-        }
+    func contains(_ text: StaticString, in range: Range<Int>) -> Bool {
+        bytes[range].withUnsafeBufferPointer { $0.containsBytes(of: text) }
     }
 
     /// The offset of a text's first occurrence at or after `start`.
@@ -87,9 +83,13 @@ package struct LabSource: Sendable {
     }
 
     func hasText(_ text: String, at offset: Int) -> Bool {
-        let wanted = text.utf8
-        guard offset >= 0, offset + wanted.count <= bytes.count else { return false }
-        return bytes[offset..<(offset + wanted.count)].elementsEqual(wanted)
+        var text = text
+        return text.withUTF8 { wanted in
+            guard offset >= 0, offset + wanted.count <= bytes.count else { return false }
+            return bytes.withUnsafeBufferPointer { bytes in
+                wanted.indices.allSatisfy { bytes[offset + $0] == wanted[$0] }
+            }
+        }
     }
 }
 

@@ -31,7 +31,7 @@ extension LabSource {
 
     private static func normalized(_ raw: [UInt8]) -> [UInt8] {
         let body = raw.starts(with: [0xEF, 0xBB, 0xBF]) ? raw.dropFirst(3) : raw[...]
-        guard body.contains(Byte.carriageReturn) else { return Array(body) }
+        guard body.offset(of: Byte.carriageReturn) != nil else { return Array(body) }
         var bytes: [UInt8] = []
         bytes.reserveCapacity(body.count)
         var afterReturn = false
@@ -47,7 +47,7 @@ extension LabSource {
     }
 
     private static func firstUnreadable(_ bytes: [UInt8]) -> (offset: Int, isNul: Bool)? {
-        let nul = bytes.firstIndex(of: 0)
+        let nul = bytes[...].offset(of: 0)
         if String(validating: bytes, as: UTF8.self) != nil { return nul.map { ($0, true) } }
         var valid = 0
         var decoder = UTF8()

@@ -16,7 +16,7 @@ struct ShellVariables {
     private var found: [VariableSyntax.Occurrence] = []
 
     static func occurrences(in bytes: [UInt8]) -> [VariableSyntax.Occurrence] {
-        guard bytes.contains(Byte.dollar) else { return [] }
+        guard bytes.withUnsafeBufferPointer({ $0.containsBytes(of: "${") }) else { return [] }
         var scanner = ShellVariables(bytes: bytes)
         while scanner.at < bytes.count { scanner.step() }
         return scanner.found

@@ -8,13 +8,22 @@ package enum TextValues {
 
     /// An opening without an end is text.
     package static func pieces(_ text: String) -> [Piece] {
-        var pieces: [Piece] = []
-        var rest = text[...]
-        while let start = rest.firstRange(of: "{{="), let end = rest[start.upperBound...].firstRange(of: "}}") {
-            if start.lowerBound > rest.startIndex { pieces.append(.text(String(rest[..<start.lowerBound]))) }
-            pieces.append(.value(rest[start.upperBound..<end.lowerBound].trimmed))
-            rest = rest[end.upperBound...]
+        guard text.containsBytes(of: "{{=") else { return text.isEmpty ? [] : [.text(text)] }
+        let bytes = Array(text.utf8)
+        func find(_ mark: [UInt8], from start: Int) -> Int? {
+            (start..<bytes.count).first { bytes[$0] == mark[0] && bytes[$0...].starts(with: mark) }
         }
-        return rest.isEmpty ? pieces : pieces + [.text(String(rest))]
+        func string(_ range: Range<Int>) -> String { String(decoding: bytes[range], as: UTF8.self) }
+        var pieces: [Piece] = []
+        var at = 0
+        while let start = find(opening, from: at), let end = find(closing, from: start + opening.count) {
+            if start > at { pieces.append(.text(string(at..<start))) }
+            pieces.append(.value(string((start + opening.count)..<end).trimmed))
+            at = end + closing.count
+        }
+        return at == bytes.count ? pieces : pieces + [.text(string(at..<bytes.count))]
     }
+
+    private static let opening = Array("{{=".utf8)
+    private static let closing = Array("}}".utf8)
 }

@@ -45,9 +45,11 @@ struct HiddenText {
 
     /// Hides the unquoted values of keys at the margin, with the indented lines that continue them; false if there is none.
     mutating func hideValues(of keys: [String]) -> Bool {
-        let count = text.split(separator: "\n", omittingEmptySubsequences: false).count
+        let starts = keys.map { "\($0):".utf8 }
+        let candidates = text.utf8.split(separator: Byte.newline, omittingEmptySubsequences: false).enumerated()
+            .filter { _, line in starts.contains { line.starts(with: $0) } }
         var hasHidden = false
-        for number in 0..<count {
+        for (number, _) in candidates {
             let isHidden = edit { lines in
                 let line = YAMLLine(lines[number])
                 guard line.indent == 0, let key = line.key, keys.contains(key), let value = line.value,
@@ -70,7 +72,7 @@ struct HiddenText {
 
     /// Hides the ranges that `choose` finds in the lines, as one text.
     private mutating func edit(_ choose: ([[Unicode.Scalar]]) -> [(line: Int, range: Range<Int>)]?) -> Bool {
-        var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map { Array($0.unicodeScalars) }
+        var lines = Array(text.unicodeScalars).split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
         guard originals.count < maximum, let mark = Unicode.Scalar(Self.firstMark + UInt32(originals.count)),
             let parts = choose(lines), let first = parts.first
         else { return false }

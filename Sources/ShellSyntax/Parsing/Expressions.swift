@@ -134,12 +134,18 @@ extension Parser {
     }
 
     private func logicalOperator() -> LogicalOperator? {
-        guard case .punctuator(let mark) = token.kind else { return nil }
-        return LogicalOperator(rawValue: mark.rawValue)
+        switch token.kind {
+        case .punctuator(.logicalAnd): .and
+        case .punctuator(.logicalOr): .or
+        case .punctuator(.coalesce): .coalesce
+        default: nil
+        }
     }
 
     private func binaryOperator() -> BinaryOperator? {
         switch token.kind {
+        // Most operands are followed by one of these, and a lookup by raw value is slow.
+        case .punctuator(.comma), .punctuator(.rightParen), .punctuator(.rightBrace), .punctuator(.rightBracket): nil
         case .punctuator(let mark): BinaryOperator(rawValue: mark.rawValue)
         case .keyword(.in) where context.allowsIn: .in
         case .keyword(.instanceof): .instanceof

@@ -15,7 +15,9 @@ package struct SourceText: Sendable {
         copy.makeContiguousUTF8()
         self.text = copy
         var starts = [0]
-        for (offset, byte) in copy.utf8.enumerated() where byte == 0x0A { starts.append(offset + 1) }
+        copy.withUTF8 { bytes in
+            for offset in bytes.indices where bytes[offset] == 0x0A { starts.append(offset + 1) }
+        }
         lineStarts = starts
     }
 

@@ -8,7 +8,9 @@ struct Assertions {
     let truth: AssertionTruth
 
     var problems: [SyntaxDiagnostic] {
-        let conditions = script.program.statements.flatMap(\.parts).flatMap(\.conditions).compactMap(assignment)
+        var tests: [Expression] = []
+        for part in script.program.statements.flatMap(\.parts) { part.collectConditions(into: &tests) }
+        let conditions = tests.compactMap(assignment)
         let places = Set(conditions.map(\.span.start))
         let assertions = script.assertions.filter { assertion in
             !places.contains { assertion.span.start <= $0 && $0 < assertion.span.end }

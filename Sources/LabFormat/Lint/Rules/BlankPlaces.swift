@@ -25,6 +25,7 @@ enum BlankPlaces: LabRule {
 
     /// Code blocks inside lists and quotations may hold any braces.
     private static func prose(_ block: Prose, _ linted: LintedLab, mayHoldValues: Bool = false) {
+        guard block.markdown.containsBytes(of: "{{") else { return }
         var isCode = false
         for number in block.line...(block.line + block.markdown.utf8.dropLast().count { $0 == Byte.newline }) {
             let line = linted.source.line(number)
@@ -38,6 +39,7 @@ enum BlankPlaces: LabRule {
     }
 
     private static func report(in range: Range<Int>, _ linted: LintedLab, mayHoldValues: Bool = false) {
+        guard linted.source.contains("{{", in: range) else { return }
         let bytes = linted.source.bytes
         var at = range.lowerBound
         var isCode = false

@@ -1,18 +1,33 @@
 import ShellSyntax
 
 extension Expression {
-    /// All nested expressions that are evaluated as conditions.
-    var conditions: [Expression] {
-        let own: [Expression] =
-            switch kind {
-            case .logical(_, let left, _): [left]
-            case .conditional(let test, _, _): [test]
-            case .unary(.not, let operand): [operand]
-            case .call(let callee, let arguments, _): callee.isSearch ? arguments.compactMap(\.expression.answer) : []
-            case .function(let function): function.conditions
-            default: []
-            }
-        return own + parts.flatMap(\.conditions)
+    /// Adds all nested expressions that are evaluated as conditions.
+    func collectConditions(into conditions: inout [Expression]) {
+        switch kind {
+        case .logical(_, let test, _), .conditional(let test, _, _), .unary(.not, let test): conditions.append(test)
+        case .call(let callee, let arguments, _) where callee.isSearch:
+            conditions += arguments.compactMap(\.expression.answer)
+        case .function(let function): conditions += function.conditions
+        default: break
+        }
+        forEachPart { $0.collectConditions(into: &conditions) }
+    }
+
+    /// Visits `parts`, without building an array for the most common kinds.
+    func forEachPart(_ visit: (Expression) -> Void) {
+        switch kind {
+        case .number, .string, .identifier: break
+        case .member(let base, _, _, _): visit(base)
+        case .binary(_, let left, let right), .logical(_, let left, let right):
+            visit(left)
+            visit(right)
+        case .call(let callee, let arguments, _):
+            visit(callee)
+            for argument in arguments { visit(argument.expression) }
+        case .object(let properties) where properties.allSatisfy(\.hasPlainKey):
+            for case .keyed(_, let value) in properties { visit(value) }
+        default: for part in parts { visit(part) }
+        }
     }
 
     /// Whether the callee is an array method that takes a predicate.
@@ -26,6 +41,10 @@ extension Expression {
         guard case .function(let function) = kind, case .expression(let expression) = function.body else { return nil }
         return expression
     }
+}
+
+extension Expression.Property {
+    fileprivate var hasPlainKey: Bool { if case .keyed(.name, _) = self { true } else { false } }
 }
 
 extension FunctionNode {

@@ -1,62 +1,57 @@
 import ShellSyntax
 
 /// Finds misspelt members of values whose type is not known, such as `.lenght` of what a call returns.
-struct MemberSpelling {
+struct MemberSpelling: Sendable {
     private let vocabulary: Vocabulary
     /// Every member of every type, JavaScript's included.
     private let members: Set<String>
     private let candidates: [String]
-    /// Whether the lab itself defines a member of this name.
-    private let isDefined: (String) -> Bool
 
-    init(_ vocabulary: Vocabulary, isDefined: @escaping (String) -> Bool) {
+    init(_ vocabulary: Vocabulary) {
         self.vocabulary = vocabulary
-        self.isDefined = isDefined
         members = vocabulary.types.values.reduce(into: ["length"]) { $0.formUnion($1.members.keys) }
         candidates = members.sorted()
     }
 
-    func problems(in expressions: [Expression], declared: Set<String>) -> [SyntaxDiagnostic] {
-        expressions.flatMap { expression in
-            [problem(in: expression, declared)].compactMap(\.self)
-                + problems(in: expression.parts.filter { !isCallee($0, of: expression) }, declared: declared)
-                + calleeProblems(in: expression, declared)
-        }
+    /// `declared` is only evaluated for a suspicious name. A member that `source` defines anywhere is not reported.
+    func problems(
+        in expressions: [Expression], declared: @autoclosure () -> Set<String>, source: LabSource
+    ) -> [SyntaxDiagnostic] {
+        var suspects: [Suspect] = []
+        for expression in expressions { collect(from: expression, into: &suspects) }
+        return suspects.filter { suspect in
+            vocabulary.type(of: suspect.base, declared: declared()) == nil
+                && source.offset(of: Array("\(suspect.name):".utf8)[...], from: 0) == nil
+        }.map { SyntaxDiagnostic($0.span, "Unknown member \($0.name).", remedy: "Did you mean \($0.nearest)?") }
     }
 
-    private func isCallee(_ part: Expression, of expression: Expression) -> Bool {
-        guard case .call(let callee, _, _) = expression.kind, case .member = callee.kind else { return false }
-        return part.span == callee.span
-    }
+    private typealias Suspect = (base: Expression, name: String, span: SourceSpan, nearest: String)
 
-    /// The base of a called member; the member itself is read with its call.
-    private func calleeProblems(in expression: Expression, _ declared: Set<String>) -> [SyntaxDiagnostic] {
-        guard case .call(let callee, _, _) = expression.kind, case .member(let base, _, _, _) = callee.kind else {
-            return []
-        }
-        return problems(in: [base], declared: declared)
-    }
-
-    private func problem(in expression: Expression, _ declared: Set<String>) -> SyntaxDiagnostic? {
+    private func collect(from expression: Expression, into suspects: inout [Suspect]) {
         switch expression.kind {
-        case .call(let callee, _, _):
+        case .call(let callee, let arguments, _):
             // A document has no functions, so any method must be one that the shell has.
-            guard case .member(let base, let name, let span, _) = callee.kind else { return nil }
-            return misspelt(name, among: candidates, of: base, at: span, declared)
+            if case .member(let base, let name, let span, _) = callee.kind {
+                if let near = correction(of: name, among: candidates) { suspects.append((base, name, span, near)) }
+                collect(from: base, into: &suspects)
+            } else {
+                collect(from: callee, into: &suspects)
+            }
+            for argument in arguments { collect(from: argument.expression, into: &suspects) }
         case .member(let base, let name, let span, _):
             // Any other name may be that of a field.
-            guard name.lowercased().hasPrefix("l"), !name.hasSuffix("s") else { return nil }
-            return misspelt(name, among: ["length"], of: base, at: span, declared)
-        default: return nil
+            if name.utf8.first.map({ $0 | 0x20 }) == UInt8(ascii: "l"), !name.hasSuffix("s"),
+                let near = correction(of: name, among: ["length"])
+            {
+                suspects.append((base, name, span, near))
+            }
+            collect(from: base, into: &suspects)
+        default:
+            expression.forEachPart { collect(from: $0, into: &suspects) }
         }
     }
 
-    private func misspelt(
-        _ name: String, among names: [String], of base: Expression, at span: SourceSpan, _ declared: Set<String>
-    ) -> SyntaxDiagnostic? {
-        guard !members.contains(name), let near = nearest(name, in: names), !isDefined(name),
-            vocabulary.type(of: base, declared: declared) == nil
-        else { return nil }
-        return SyntaxDiagnostic(span, "Unknown member \(name).", remedy: "Did you mean \(near)?")
+    private func correction(of name: String, among names: [String]) -> String? {
+        members.contains(name) ? nil : nearest(name, in: names)
     }
 }

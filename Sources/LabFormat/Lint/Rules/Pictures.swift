@@ -6,7 +6,7 @@ enum Pictures: LabRule {
         for step in lab.steps {
             texts += step.nodes.compactMap(\.prose) + step.hints + [step.passed].compactMap(\.self)
         }
-        for text in texts where text.markdown.contains("![") { check(text, linted) }
+        for text in texts where text.markdown.containsBytes(of: "![") { check(text, linted) }
     }
 
     private static func check(_ text: Prose, _ linted: LintedLab) {

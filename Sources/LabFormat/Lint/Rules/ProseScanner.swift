@@ -9,6 +9,7 @@ struct ProseScanner {
     }
 
     private var problems: [Problem] = []
+    private static let markers: [StaticString] = ["|", "&", "~~", "^", "[!", "!!!", ":::"]
     private static let calloutRemedy = "Use a block quote, such as `> **Warning:** ...`"
 
     /// In text order.
@@ -26,20 +27,7 @@ struct ProseScanner {
 
     /// Most texts have none of the characters in question, and need not be parsed.
     private static func mayHaveProblems(_ markdown: String) -> Bool {
-        var markdown = markdown
-        return markdown.withUTF8 { bytes in
-            var previous: UInt8 = 0
-            for byte in bytes {
-                switch byte {
-                case Byte.bar, Byte.ampersand, Byte.tilde, UInt8(ascii: "^"): return true
-                case UInt8(ascii: "!"), UInt8(ascii: ":"):
-                    if previous == byte || previous == UInt8(ascii: "[") { return true }
-                default: break
-                }
-                previous = byte
-            }
-            return false
-        }
+        markers.contains(where: markdown.containsBytes)
     }
 
     private mutating func scan(_ lines: [MarkdownLine], _ text: [UInt8]) {

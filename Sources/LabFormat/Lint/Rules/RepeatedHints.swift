@@ -1,10 +1,9 @@
 /// No hint repeats another one of the lab.
 enum RepeatedHints: LabRule {
     static func check(_ linted: LintedLab) {
-        var lines: [String: Int] = [:]
+        var lines: [[UInt8]: Int] = [:]
         for hint in linted.lab.steps.flatMap(\.hints) {
-            // Case, white space and punctuation are ignored.
-            let words = hint.markdown.lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: " ")
+            let words = words(of: hint.markdown)
             if let first = lines[words] {
                 linted.findings.report(
                     .repeatedHint, atLine: hint.line - 1, "This hint repeats the one on line \(first)",
@@ -12,5 +11,24 @@ enum RepeatedHints: LabRule {
             }
             lines[words, default: hint.line - 1] += 0
         }
+    }
+
+    /// The text without case, white space and punctuation: each word followed by a space.
+    private static func words(of text: String) -> [UInt8] {
+        let bytes = Array(text.utf8)
+        guard bytes.allSatisfy({ $0 < 0x80 }) else {
+            return text.lowercased().split { !$0.isLetter && !$0.isNumber }.flatMap { $0.utf8 + [Byte.space] }
+        }
+        // The same for ASCII, without the cost of Unicode's character properties.
+        var words: [UInt8] = []
+        words.reserveCapacity(bytes.count + 1)
+        for byte in bytes + [Byte.space] {
+            if VariableSyntax.isNameByte(byte), byte != UInt8(ascii: "_") {
+                words.append(byte | 0x20)
+            } else if let last = words.last, last != Byte.space {
+                words.append(Byte.space)
+            }
+        }
+        return words
     }
 }

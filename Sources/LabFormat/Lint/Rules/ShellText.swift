@@ -17,17 +17,12 @@ private struct ShellReader {
     private var prepared: Set<String>
     /// Names declared by the set-ups and by learners' commands.
     private var declared: Set<String>
-    private let spelling: MemberSpelling?
 
     init(_ linted: LintedLab) {
         self.linted = linted
         samples = Dictionary(linted.lab.variables.map { ($0.name, $0.value(at: 0) ?? $0.name) }) { first, _ in first }
         prepared = Set(samples.keys).union(linted.lab.unreadVariables)
         declared = prepared
-        spelling = linted.vocabulary.map { vocabulary in
-            MemberSpelling(vocabulary) { name in linted.source.text(0..<linted.source.bytes.count).contains("\(name):")
-            }
-        }
     }
 
     mutating func commands(_ fragment: Fragment) {
@@ -88,7 +83,7 @@ private struct ShellReader {
         case .success(let expression):
             let problems =
                 (linted.vocabulary?.problems(in: expression, declared: declared) ?? [])
-                + (spelling?.problems(in: [expression], declared: declared) ?? [])
+                + (linted.spelling?.problems(in: [expression], declared: declared, source: linted.source) ?? [])
             for problem in problems { report(.shellName, problem) }
             if problems.isEmpty, let plainRemedy,
                 let message = PlainAnswer.misreading(of: excerpt.text, parsed: expression)
@@ -136,9 +131,10 @@ private struct ShellReader {
 
     /// Names and members that the shell does not know.
     private func names(in program: Program, _ declared: Set<String>) -> [SyntaxDiagnostic] {
-        let known = declared.union(program.declaredNames)
-        return (linted.vocabulary?.problems(in: program, declared: declared) ?? [])
-            + (spelling?.problems(in: program.statements.flatMap(\.parts), declared: known) ?? [])
+        let misspelled = linted.spelling?.problems(
+            in: program.statements.flatMap(\.parts), declared: declared.union(program.declaredNames),
+            source: linted.source)
+        return (linted.vocabulary?.problems(in: program, declared: declared) ?? []) + (misspelled ?? [])
     }
 
     /// Reports problems in commands; of a line that is no command of the database shell, only that.

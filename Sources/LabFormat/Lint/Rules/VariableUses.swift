@@ -54,6 +54,7 @@ struct VariableUses {
     }
 
     private mutating func prose(_ block: Prose) {
+        guard block.markdown.containsBytes(of: "${") else { return }
         let breaks = block.markdown.utf8.dropLast().count { $0 == Byte.newline }
         plain(linted.source.lines(block.line, block.line + breaks))
     }
@@ -77,6 +78,7 @@ struct VariableUses {
     }
 
     private mutating func plain(_ range: Range<Int>) {
+        guard linted.source.contains("${", in: range) else { return }
         let bytes = Array(linted.source.bytes[range])
         for occurrence in VariableSyntax.occurrences(in: bytes) {
             use(occurrence.name, at: range.lowerBound + occurrence.range.lowerBound)
@@ -120,8 +122,8 @@ extension LabSource {
     }
 
     private func isFence(_ number: Int) -> Bool {
-        let line = bytes[line(number)]
-        return line.starts(with: "```".utf8) || line.starts(with: "~~~".utf8)
+        let start = line(number).lowerBound
+        return hasText("```", at: start) || hasText("~~~", at: start)
     }
 
     /// The lines between the file's first `---` and the next.
