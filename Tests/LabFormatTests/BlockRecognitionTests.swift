@@ -101,7 +101,7 @@ struct BlockRecognitionTests {
     @Test(arguments: [
         "```json output\n{}\n```", "```js\nload\n```", "``` js\nload\n```", "```shell-session\n$ ls\n```",
         "```table.csv\na,b\n```", "```text\nhint\n```", "``check`` looks at the outcome.", "```check``` too.",
-        "``check this`` first.", "~~check this~~", "    # A lab\n    ```check \"x\"", "    ~/bin/load",
+        "``check this`` first.", "~~check this", "    # A lab\n    ```check \"x\"", "    ~/bin/load",
         "```text\n``` is a fence.\n~~~ check\n```",
     ])
     func whatIsTextOrForeignCodeStaysSo(_ text: String) {

@@ -74,7 +74,7 @@ struct GarbledTextTests {
         "About ~5 or ~~ 6 ~~, R&D; &amp; &#233;", "- ```\n  > [!NOTE]\n  ```", "Stop!!! Now", "[![x]",
         "Text:\n\n    ~~~~~~\n\nText.", "Text:\n\n    ```js\n    a()\n    ```\n\nText.", "```\n    ```\n```",
         option("text: b\n    right: true # both\n    # a note\n    why: 'It matches /\\bb/, see #2'"),
-        quiz("ask: \"Two\\nlines\\t\\\"quoted\\\"?\"\nanswer: 10 - 3 # seven"), quiz("ask: Which?\nanswer: 1/2"),
+        quiz("ask: \"Two\\nlines\\t\\\"quoted\\\"?\"\nanswer: 10 - 3"), quiz("ask: Which?\nanswer: 1/2 # half"),
         quiz("ask: Which?\nanswer: -5"), quiz("ask: When?\ntext: 2026-10-15"),
     ])
     func isAccepted(_ text: String) {

@@ -59,7 +59,7 @@ enum BlankPlaces: LabRule {
             if BlankSyntax(content, in: linted.source).hasSeparator {
                 linted.findings.report(
                     .blank, at: at, "Blanks are not allowed in prose, where learners would see the answer",
-                    "Move it to a `shell` or `fill` block")
+                    "Move the blank to a `shell` or `fill` block")
             } else if !isCode {
                 linted.findings.report(
                     .blank, at: at, "`{{\(linted.source.text(content))}}` has no effect in prose",

@@ -17,7 +17,7 @@ enum Pictures: LabRule {
             linted.findings.report(
                 .picture, at: at,
                 "Images are not supported, because a lab is a single file that must work in a terminal",
-                "Draw it in a `text` block, use a `chart` or `topology` block, or link to the image")
+                "Draw the diagram in a `text` block, use a `chart` or `topology` block, or link to the image")
             at += 2
         }
     }

@@ -73,11 +73,12 @@ struct ProseScanner {
     }
 
     private mutating func scanDelimiterRow(_ line: MarkdownLine, _ visible: ArraySlice<UInt8>) {
+        let cells = visible.split(separator: Byte.bar, omittingEmptySubsequences: false).dropFirst().dropLast()
         if PipeTable.alignments(of: line) != nil {
             report(
                 .table, visible, "This table is shown as plain text",
                 "Put a header row above this line, with the same number of cells (at most \(PipeTable.maxColumns))")
-        } else if let dashes = visible.split(separator: Byte.bar).dropFirst().dropLast().first(where: Self.isDashes) {
+        } else if let dashes = cells.first(where: Self.isDashes) {
             report(
                 .table, dashes, "This table is shown as plain text",
                 "Put each row on its own line, with only dashes and colons in the second. In YAML, write `ask: |`")
