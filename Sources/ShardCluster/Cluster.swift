@@ -83,6 +83,7 @@ package struct Cluster: Sendable {
     var expiryIsScheduled = false
     /// The size of all writes so far, from which the growth of the stored data can be estimated.
     package internal(set) var writtenBytes: Int64 = 0
+    package var rules = ClusterRules()
     /// Only set by tests.
     package var injectedBugs: Set<InjectedBug> = []
 

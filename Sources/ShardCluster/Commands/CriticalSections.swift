@@ -88,8 +88,7 @@ extension Cluster {
                 return (try? table.pattern.key(of: document)).map { [table.shard(owning: $0)] } ?? []
             }
             guard let matcher = try? Matcher(document) else { return [] }
-            guard let bounds = matcher.keyBounds(for: table.pattern.shape) else { return table.chunks.shards }
-            return table.shards(owning: bounds.ranges)
+            return table.shards(matching: matcher, rules: rules)
         }
     }
 }

@@ -59,16 +59,16 @@ struct ChunkChoice {
 }
 
 extension Cluster {
-    /// The chunk given by `find` (a document's shard key) or by `bounds` (exactly both).
+    /// The chunk given by `find` (a query that fixes the shard key) or by `bounds` (exactly both).
     func chunkIndex(
         _ arguments: CommandArguments, of entry: CollectionEntry, for choice: ChunkChoice
     ) throws(CommandError) -> Int {
         switch (try choice.document("find", arguments), try choice.bounds(arguments)) {
         case (let find?, nil):
-            for field in entry.pattern.fields where find.value(at: field.path) == nil && find[field.name] == nil {
+            guard let key = try shardKey(find, entry.pattern) else {
                 throw choice.error(choice.keyCode, "no shard key found in chunk query \(find.serverText)")
             }
-            return entry.chunks.index(containing: try entry.pattern.key(of: find))
+            return entry.chunks.index(containing: key)
         case (nil, let bounds?):
             guard let range = entry.pattern.range(bounds) else {
                 throw choice.error(choice.boundsCode, entry.pattern.invalidBounds(bounds))
@@ -80,6 +80,12 @@ extension Cluster {
         case (nil, nil): throw choice.none
         case (.some, .some): throw choice.both
         }
+    }
+
+    private func shardKey(_ find: BSONDocument, _ pattern: ShardKeyPattern) throws(CommandError) -> KeyString? {
+        if rules.readsFindAsQuery { return pattern.key(fixedBy: try Matcher(find)) }
+        let hasKey = pattern.fields.allSatisfy { find.value(at: $0.path) != nil || find[$0.name] != nil }
+        return hasKey ? try pattern.key(of: find) : nil
     }
 }
 

@@ -44,11 +44,7 @@ extension Cluster {
     mutating func shardsOwning(
         _ name: Namespace, matching matcher: Matcher, router: Int
     ) throws(CommandError) -> [ShardID] {
-        try shardsOwning(name, router: router) { table in
-            if let key = matcher.equalities.flatMap(table.pattern.key(in:)) { return [table.shard(owning: key)] }
-            return (matcher.keyBounds(for: table.pattern.shape)?.ranges).map(table.shards(owning:))
-                ?? table.chunks.shards
-        }
+        try shardsOwning(name, router: router) { [rules] in $0.shards(matching: matcher, rules: rules) }
     }
 
     private mutating func shardsOwning(

@@ -98,7 +98,7 @@ package struct ShardKeyPattern: Sendable, Hashable {
         return true
     }
 
-    /// The unhashed shard key of a document, for `find` of split and moveChunk.
+    /// The unhashed shard key of a document.
     package func extract(from document: BSONDocument) throws(CommandError) -> BSONDocument {
         var key = BSONDocument()
         for field in fields { key.append(field.name, try raw(field, of: document)) }

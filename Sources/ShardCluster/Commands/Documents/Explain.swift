@@ -41,11 +41,12 @@ extension Cluster {
     /// The query by which a command finds its documents.
     private func explainedQuery(_ request: CommandRequest) throws(CommandError) -> FindQuery {
         let document = request.document
+        let constants = try constants(evaluating: document["let"]?.document)
         switch request.definition?.target {
         case .filter where request.name == "find": return try findQuery(try Self.findArguments(request))
         case .filter(let field):
             var query = try FindQuery(
-                firstOf: try Matcher(document[field]?.document ?? [:], constants: constants()),
+                firstOf: try Matcher(document[field]?.document ?? [:], constants: constants),
                 sort: document["sort"]?.document, hint: document["hint"])
             if request.name == "distinct" {
                 query.answer = .distinct(FieldPath(document["key"]?.string ?? ""))
@@ -56,14 +57,13 @@ extension Cluster {
             }
             return query
         case .pipeline:
-            let constants = try constants(evaluating: document["let"]?.document)
             let pipeline = try Pipeline(
                 document["pipeline"]?.array ?? [], variables: constants.variables.keys, constants: constants)
             return pipeline.query(try Matcher(pipeline.leadingFilter, constants: constants), hint: document["hint"])
         case .statements(let field):
             let statement = document[field]?.array?.first?.document
             var query = try FindQuery(
-                firstOf: try Matcher(statement?["q"]?.document ?? [:], constants: constants()),
+                firstOf: try Matcher(statement?["q"]?.document ?? [:], constants: constants),
                 sort: statement?["sort"]?.document, hint: statement?["hint"])
             if statement?["limit"]?.int64 == 1 || statement?["multi"]?.truthy == false { query.limit = 1 }
             return query

@@ -109,7 +109,7 @@ extension Cluster {
             return
         }
         let pattern = entry.pattern
-        if let equalities = statement.matcher.equalities, pattern.key(in: equalities) != nil { return }
+        if rules.targetsLikeMongos, pattern.key(fixedBy: statement.matcher) != nil { return }
         let fixed = statement.matcher.fixedPaths().map(\.path.text)
         guard pattern.fields.allSatisfy({ fixed.contains($0.name) }) else {
             throw .shardKeyNotFound(

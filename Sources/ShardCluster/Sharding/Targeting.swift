@@ -1,0 +1,36 @@
+import BSON
+import QueryLanguage
+
+extension RoutingTable {
+    /// The shards that a router sends a filter to.
+    ///
+    /// As in mongos, a filter that is always false has no bounds and goes to all shards, and one whose bounds are empty goes
+    /// to the first chunk's shard.
+    func shards(matching matcher: Matcher, rules: ClusterRules) -> [ShardID] {
+        if let key = matcher.equalities.flatMap(pattern.key(in:)) { return [shard(owning: key)] }
+        guard rules.targetsLikeMongos else {
+            return (matcher.keyBounds(for: pattern.shape)?.ranges).map(shards(owning:)) ?? chunks.shards
+        }
+        if matcher.root.isAlwaysFalse { return chunks.shards }
+        if let key = pattern.key(fixedBy: matcher) { return [shard(owning: key)] }
+        guard let ranges = matcher.shardKeyRanges(for: pattern.shape) else { return chunks.shards }
+        return ranges.isEmpty ? [shard(owning: pattern.globalMin.key)] : shards(owning: ranges)
+    }
+}
+
+extension ShardKeyPattern {
+    /// The one shard key that a filter can match; nil unless it has an equality on each field or on a parent of it.
+    ///
+    /// Both `{"home.zip": 700}` and `{home: {zip: 700}}` fix the key `{"home.zip": 1}`.
+    func key(fixedBy matcher: Matcher) -> KeyString? {
+        let fixed = matcher.fixedPaths()
+        var values: [BSONValue] = []
+        for (place, field) in fields.enumerated() {
+            guard let (path, given) = fixed.first(where: { field.path.starts(with: $0.path.parts) }) else { return nil }
+            let inner = field.path.dropFirst(path.parts.count).reduce(Optional(given)) { $0?.document?[$1] }
+            guard let value = inner, value.array == nil else { return nil }
+            values.append(routed(value, at: place))
+        }
+        return KeyString(values, directions: [])
+    }
+}
