@@ -12,9 +12,7 @@ package struct Platform: Sendable {
     package internal(set) var trace = TraceHash()
     /// False before Atlas has created the cluster and after it was deleted: nothing answers then.
     package internal(set) var hasCluster: Bool
-    /// Whether a probe, run or test may take the name of one that has ended. It is off while work is replayed in which
-    /// that was refused.
-    package var reusesNames: Bool = true
+    package internal(set) var rules = SimulationRules()
 
     var queue = EventQueue<PlatformEvent>()
     var generator: Generator
@@ -49,7 +47,7 @@ package struct Platform: Sendable {
         nodes = NodeBook(generator: Generator(seed: Self.seed(of: self.generator, for: 0x60_55_1B)))
         ec2 = EC2(generator: self.generator.split())
         atlas = Atlas(generator: self.generator.split())
-        hardware = Hardware(standard: Volume(tier: configuration.tier))
+        hardware = Hardware(standard: Volume(tier: configuration.tier, model: rules.tierModel))
         files.provide(ProofSource.fileName, ProofSource.text)
         files.provide(InserterSource.fileName, InserterSource.text)
         queue.schedule(.sample, at: MetricStore.interval)

@@ -1,4 +1,7 @@
+import CloudPlatform
+import LabFormat
 import LabShell
+import ShardCluster
 
 /// The version of everything that affects the result of a replay.
 ///
@@ -19,11 +22,28 @@ struct InputRules: Sendable {
     var refusesUnreadable: Bool { behaviour >= 9 }
     /// Whether the answer 21,400 is a number.
     var readsGroupedDigits: Bool { behaviour >= 9 }
-    /// Whether a probe, run or test may take the name of one that has ended.
-    var reusesNames: Bool { behaviour >= 9 }
     /// Whether only solutions that pass their step set the value that a goal asks for.
     var parNeedsPassing: Bool { behaviour >= 9 }
     /// Whether `:reveal` also fills the blank.
     var revealFills: Bool { behaviour >= 9 }
     var shell: ShellRules { ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10) }
+
+    /// The rules of the sandbox in which a lab runs.
+    func simulation(for lab: Lab) -> SimulationRules {
+        var rules = SimulationRules()
+        rules.tierModel = behaviour <= 7 || behaviour >= 10 && lab.checksSelfManagedTiers ? .selfManaged : .atlas
+        rules.reusesNames = behaviour >= 9
+        rules.cluster.targetsLikeMongos = behaviour >= 10
+        rules.cluster.readsFindAsQuery = behaviour >= 10
+        return rules
+    }
+}
+
+extension Lab {
+    /// Whether this is scale-up/overview as released in 0.1.0, under any name. Its checks contain the cache sizes of that
+    /// release, so it cannot be solved with others.
+    fileprivate var checksSelfManagedTiers: Bool {
+        database == "scale_test"
+            && LabDigest.logic(self, steps: steps.count, id: "scale-up/overview").hasPrefix("6710220757ba")
+    }
 }

@@ -1,4 +1,29 @@
-/// The version of this program.
-package enum Release {
+/// A version of shardlab, and the behaviour under which it records work.
+package struct Release: Sendable, Hashable {
+    package let version: String
+    package let behaviour: Int
+
+    /// The version of this program.
     package static let version = "0.3.0"
+    package static let current = Release(version: version, behaviour: Behaviour.current)
+
+    /// Oldest first. Each has a folder of its name in `Sources/CLabs/released` and in `Tests/CommandLineTests/Released`.
+    package static let earlier = [
+        Release(version: "0.1.0", behaviour: 7),
+        // A build between two releases; it reported its version as 0.1.0.
+        Release(version: "0.1.0+202612230745", behaviour: 8),
+        Release(version: "0.2.0", behaviour: 9),
+    ]
+
+    /// Oldest first.
+    package static let all = earlier + [current]
+
+    /// The program that has a behaviour, for messages: "shardlab 0.2.0".
+    package static func name(withBehaviour behaviour: Int) -> String {
+        if let release = all.last(where: { $0.behaviour == behaviour }) { return "shardlab \(release.version)" }
+        return "\(behaviour > Behaviour.current ? "a newer" : "an older") shardlab (behaviour \(behaviour))"
+    }
+
+    /// Follows a message that asks for another release.
+    package static let versionHint = "Run \"shardlab version\" to see which one you have."
 }

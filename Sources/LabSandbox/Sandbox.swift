@@ -19,10 +19,9 @@ package struct Sandbox: Sendable {
     package let configuration: SandboxConfiguration
     package internal(set) var cluster: Cluster
     package private(set) var platform: Platform
-    /// See `Platform.reusesNames`.
-    package var reusesNames: Bool {
-        get { platform.reusesNames }
-        set { platform.reusesNames = newValue }
+    package var rules: SimulationRules {
+        get { platform.rules }
+        set { platform.setRules(newValue, cluster: &cluster) }
     }
     package private(set) var now: Micros = 0
     var memory = MemoryUse()

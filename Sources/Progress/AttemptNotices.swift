@@ -7,7 +7,7 @@ extension Attempt {
         let kept = session.unreplayedSteps.map { "\($0.step)" }
         if let offer = replayed, !kept.isEmpty {
             lines.append(
-                "Some rules of the sandbox have changed since you began. Step \(kept.joined(separator: ", ")) would not pass like this any more; it stays passed. Anyone who verifies it needs a shardlab with behaviour \(offer.recorded)."
+                "Some rules of the sandbox have changed since you began. Step \(kept.joined(separator: ", ")) would not pass like this any more; it stays passed. Verifying it needs \(Release.name(withBehaviour: offer.recorded)). \(Release.versionHint)"
             )
         }
         switch change {

@@ -19,7 +19,7 @@ package struct ReplayOffer: Sendable, Hashable, CustomStringConvertible {
     }
 
     package var description: String {
-        "Your work on \(lab) was recorded by a shardlab with behaviour \(recorded), and this one has behaviour \(Behaviour.current): some rules differ. Your \(Self.counted(inputs, "input")) can be replayed under the present rules. \(kept)"
+        "Your work on \(lab) was recorded by \(Release.name(withBehaviour: recorded)), and some rules are different in \(Release.version). Your \(Self.counted(inputs, "input")) can be replayed under the current rules. \(kept)"
     }
 
     private var kept: String {

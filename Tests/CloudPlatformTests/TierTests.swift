@@ -21,13 +21,13 @@ import Testing
 
     /// Atlas, Customize Cluster Storage: at least 3,000, three a gigabyte from a terabyte on, at most 16,000.
     @Test func disksHaveAtlasStandardIOPS() {
-        #expect(Tier.all.allSatisfy { $0.iops == 3_000 })
-        #expect([1_000, 2_000, 6_000].map { Tier.iops(diskGB: $0) } == [3_000, 6_000, 16_000])
+        #expect(Tier.all.allSatisfy { TierModel.atlas.iops(diskGB: $0.diskGB) == 3_000 })
+        #expect([1_000, 2_000, 6_000].map { TierModel.atlas.iops(diskGB: $0) } == [3_000, 6_000, 16_000])
     }
 
     /// Atlas, Cluster Sizing: a quarter of the memory up to M30, half of it from M40 on.
     @Test func cachesAsAtlasDoes() {
-        #expect(Tier.all.map { $0.cacheBytes / 1_073_741_824 } == [0.5, 1, 2, 8, 16, 32])
+        #expect(Tier.all.map { TierModel.atlas.cacheBytes(of: $0) / 1_073_741_824 } == [0.5, 1, 2, 8, 16, 32])
     }
 
     @Test func insertsFasterOnMoreProcessorsAndShallowerIndexes() throws {

@@ -68,7 +68,7 @@ extension CommandLineTests {
                 #expect(refused.output == "")
                 #expect(
                     refused.error.hasPrefix(
-                        "shardlab: Your work on sample/shop was recorded by a shardlab with behaviour 0, and this one has behaviour "
+                        "shardlab: Your work on sample/shop was recorded by an older shardlab (behaviour 0), and some rules are different in "
                     ))
                 #expect(refused.error.hasSuffix("Nothing has changed yet. Add --replay to continue.\n"))
             }
@@ -90,12 +90,12 @@ extension CommandLineTests {
                 try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "me.jsonl").output
                     == """
                     me.jsonl: sample/shop, 4 of 4 points, 1 of 1 steps passed.
-                    Some rules of the sandbox have changed: step 1 passed with 4 points, and now does not pass. verify accepts it only with a shardlab that has behaviour 0.
+                    Some rules of the sandbox have changed: step 1 passed with 4 points, and now does not pass. verify accepts it only with an older shardlab (behaviour 0). Run "shardlab version" to see which one you have.
 
                     """)
             let verify = try shardlab("verify", "me.jsonl")
             #expect(verify.status == 1)
-            #expect(verify.output.contains("Verify it with a shardlab that has behaviour 0."))
+            #expect(verify.output.contains("Verify it with an older shardlab (behaviour 0)."))
         }
 
         @Test(

@@ -123,7 +123,7 @@ extension CommandLineTests {
             try shardlab.write(Shardlab.sealed(rows), to: "me.jsonl")
             #expect(
                 try shardlab("verify", "me.jsonl").output
-                    == "me.jsonl: refused. There is no lab ./own/sample/shop.md here. Call verify where its labs are, or name their folder with --labs.\n"
+                    == "me.jsonl: refused. There is no lab ./own/sample/shop.md here. Run verify in the folder that contains the labs, or pass that folder with --labs.\n"
             )
         }
 

@@ -76,7 +76,7 @@ extension Platform {
         let disk = Int(try options.integer("diskGB") ?? Int64(tier.diskGB))
         let operations = Int(try options.integer("iops") ?? 0)
         let extraDisk = Prices.diskPerHour(gigabytes: Double(max(0, disk - tier.diskGB)))
-        let extraOperations = Prices.operationsPerHour(Double(max(0, operations - Tier.iops(diskGB: disk))))
+        let extraOperations = Prices.operationsPerHour(Double(max(0, operations - rules.tierModel.iops(diskGB: disk))))
         var document = Self.amount(shards * members * (price + extraDisk + extraOperations))
         document.append("machines", .dollars(shards * members * price))
         document.append("storage", .dollars(shards * members * (extraDisk + extraOperations)))

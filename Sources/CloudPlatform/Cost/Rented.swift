@@ -82,7 +82,7 @@ extension Platform {
                     kind: .storage, resource: shard.name, item: Prices.disk.item, quantity: extra,
                     perHour: Prices.diskPerHour(gigabytes: extra)))
         }
-        let operations = Double(max(0, volume.iops - Tier.iops(diskGB: volume.diskGB))) * members
+        let operations = Double(max(0, volume.iops - rules.tierModel.iops(diskGB: volume.diskGB))) * members
         if operations > 0 {
             rentals.append(
                 Rental(

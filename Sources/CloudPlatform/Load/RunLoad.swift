@@ -126,7 +126,7 @@ extension Platform {
         let present = cluster.shardReadings
         // A reading visits every collection of its shard.
         WorkMeter.spend(present.count / 4 + present.reduce(0) { $0 + $1.collections } / 8)
-        for shard in present { hardware[shard.name].expand(used: shard.diskUsedGB) }
+        for shard in present { hardware[shard.name].expand(used: shard.diskUsedGB, model: rules.tierModel) }
         if let full = present.first(where: { hardware[$0.name].isFull(used: $0.diskUsedGB) }) {
             throw CommandError(
                 code: 14_031, codeName: "OutOfDiskSpace",

@@ -50,7 +50,7 @@ extension Platform {
     mutating func sampleShards(_ cluster: Cluster) {
         let readings = cluster.shardReadings
         for reading in readings {
-            hardware[reading.name].expand(used: reading.diskUsedGB)
+            hardware[reading.name].expand(used: reading.diskUsedGB, model: rules.tierModel)
             sample(reading)
         }
         LoadBook.meter.sample(loads, at: now, into: &metrics)

@@ -73,7 +73,8 @@ extension Platform {
         }
         let tier = Tier.standard
         let request = ClusterRequest(
-            name: properties.clusterName, region: region, tier: tier, diskGB: tier.diskGB, iops: tier.iops,
+            name: properties.clusterName, region: region, tier: tier, diskGB: tier.diskGB,
+            iops: rules.tierModel.iops(diskGB: tier.diskGB),
             autoExpand: true, shards: ProofPlan.firstShards)
         do {
             _ = try beginCluster(request, inProject: try atlas.project(project.id))

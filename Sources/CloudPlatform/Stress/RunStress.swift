@@ -12,7 +12,8 @@ extension Platform {
         guard stress.tests.count < StressBook.limit else {
             throw .badValue("The sandbox remembers at most \(StressBook.limit) stress tests; it takes no more.")
         }
-        guard !stress.tests.contains(where: { $0.plan.name == plan.name && (!reusesNames || !$0.hasEnded) }) else {
+        guard !stress.tests.contains(where: { $0.plan.name == plan.name && (!rules.reusesNames || !$0.hasEnded) })
+        else {
             throw Names.inUse("stress test", plan.name)
         }
         let busy = stress.tests.filter { !$0.hasEnded }.map(\.client)

@@ -14,17 +14,17 @@ package struct Volume: Sendable, Hashable {
         self.autoExpand = autoExpand
     }
 
-    package init(tier: Tier) {
-        self.init(tier: tier, diskGB: tier.diskGB, iops: tier.iops, autoExpand: true)
+    package init(tier: Tier, model: TierModel) {
+        self.init(tier: tier, diskGB: tier.diskGB, iops: model.iops(diskGB: tier.diskGB), autoExpand: true)
     }
 
     package static let bytesPerGB = 1_073_741_824.0
 
     /// Atlas enlarges a disk at 90 % used, so that 70 % of the new one are.
-    mutating func expand(used: Double) {
+    mutating func expand(used: Double, model: TierModel) {
         guard autoExpand, used > 0.9 * Double(diskGB) else { return }
         diskGB = Int((used / 0.7).rounded(.up))
-        iops = max(iops, Tier.iops(diskGB: diskGB))
+        iops = max(iops, model.iops(diskGB: diskGB))
     }
 
     /// The server stops writing with less than 500 MB left.
@@ -54,19 +54,19 @@ package struct Hardware: Sendable, Hashable {
         }
     }
 
-    mutating func setTier(_ tier: Tier) {
-        standard.tier = tier
-        for index in volumes.indices { volumes[index].volume.tier = tier }
-    }
+    mutating func setTier(_ tier: Tier) { changeVolumes { $0.tier = tier } }
 
     mutating func resize(diskGB: Int, iops: Int, autoExpand: Bool) {
-        let resized: (inout Volume) -> Void = { volume in
+        changeVolumes { volume in
             volume.diskGB = max(volume.diskGB, diskGB)
             volume.iops = max(volume.iops, iops)
             volume.autoExpand = autoExpand
         }
-        resized(&standard)
-        for index in volumes.indices { resized(&volumes[index].volume) }
+    }
+
+    mutating func changeVolumes(_ change: (inout Volume) -> Void) {
+        change(&standard)
+        for index in volumes.indices { change(&volumes[index].volume) }
     }
 
     package static func == (left: Hardware, right: Hardware) -> Bool {

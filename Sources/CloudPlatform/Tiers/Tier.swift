@@ -5,18 +5,6 @@ package struct Tier: Sendable, Hashable {
     package let memoryGB: Int
     /// The disk that comes with the tier unless another is asked for.
     package let diskGB: Int
-
-    /// The standard IOPS of a disk of the default size.
-    package var iops: Int { Tier.iops(diskGB: diskGB) }
-
-    /// Atlas' standard IOPS on AWS: 3,000, and from a terabyte on three a gigabyte up to 16,000.
-    package static func iops(diskGB: Int) -> Int { min(max(3_000, 3 * diskGB), 16_000) }
-
-    /// The storage engine's cache: a quarter of the memory up to M30, half of it from M40 on (Atlas, Cluster Sizing).
-    package var cacheBytes: Double { Double(memoryGB) * (memoryGB < 16 ? 0.25 : 0.5) * 1_073_741_824 }
-
-    /// Atlas offers smaller tiers as replica sets only.
-    package var canBeSharded: Bool { memoryGB >= 8 }
 }
 
 extension Tier {

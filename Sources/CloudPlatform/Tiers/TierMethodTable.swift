@@ -8,8 +8,8 @@ extension Platform {
     package static let clusterNamespace = PlatformNamespace(
         "cluster", "Facts about the cluster, and the tier of its machines",
         [
-            .reads("tiers", [], "Lists the tiers that machines come in.") { (_, _, _) throws(CommandError) in
-                .array(Tier.all.map { .document(TierDocuments.tier($0)) })
+            .reads("tiers", [], "Lists the available tiers.") { (platform, _, _) throws(CommandError) in
+                .array(Tier.all.map { .document(TierDocuments.tier($0, model: platform.rules.tierModel)) })
             },
             .reads("members", [.string("shard")], "Lists a shard's members with state and tier.", #""shard-01""#) {
                 (_, call, cluster) throws(CommandError) in

@@ -28,11 +28,13 @@ extension Platform {
 }
 
 enum TierDocuments {
-    static func tier(_ tier: Tier) -> BSONDocument {
+    static func tier(_ tier: Tier, model: TierModel) -> BSONDocument {
         [
             "name": .string(tier.name), "vCPUs": .int32(Int32(clamping: tier.vCPUs)),
-            "memoryGB": .int32(Int32(clamping: tier.memoryGB)), "cacheGB": .double(tier.cacheBytes / Volume.bytesPerGB),
-            "diskGB": .int32(Int32(clamping: tier.diskGB)), "diskIOPS": .int32(Int32(clamping: tier.iops)),
+            "memoryGB": .int32(Int32(clamping: tier.memoryGB)),
+            "cacheGB": .double(model.cacheBytes(of: tier) / Volume.bytesPerGB),
+            "diskGB": .int32(Int32(clamping: tier.diskGB)),
+            "diskIOPS": .int32(Int32(clamping: model.iops(diskGB: tier.diskGB))),
         ]
     }
 

@@ -9,9 +9,9 @@ package enum LabDigest {
     package static func logic(_ lab: Lab) -> String { logic(lab, steps: lab.steps.count) }
 
     /// The same over the first steps only: how the step behind them begins depends on nothing else of the lab.
-    static func logic(_ lab: Lab, steps count: Int) -> String {
+    static func logic(_ lab: Lab, steps count: Int, id: String? = nil) -> String {
         var digest = DigestBuilder("logic 2")
-        digest.add("lab", lab.id, lab.database)
+        digest.add("lab", id ?? lab.id, lab.database)
         digest.add("modes", lab.modes.map(\.rawValue))
         for parameter in lab.sandbox {
             switch parameter.value {

@@ -13,10 +13,10 @@ package enum Replay {
     /// Rebuilds the session that a journal records.
     ///
     /// Lines that an earlier behaviour recorded are run again; only the steps that they pass and their points are
-    /// compared, which `Session.unreplayedSteps` tells. Lines of the present behaviour must give their record.
+    /// compared, which `Session.unreplayedSteps` tells. Lines of the current behaviour must reproduce their record.
     /// `watch` sees the session as it begins and after every line.
     ///
-    /// The lab may have changed since, as long as every line still gives its record: a corrected typo costs nobody work.
+    /// The lab may have changed since, as long as every line still reproduces its record: correcting a typo does not invalidate work.
     package static func session(
         _ lab: Lab, enhancements: [Enhancement] = [], header: JournalHeader, lines: [JournalLine],
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
@@ -45,16 +45,16 @@ package enum Replay {
             try carryOver(lines[...], header, in: &session, watch: watch)
             return session
         }
-        let turns = lines.indices.filter { if case .replay = lines[$0].input { true } else { false } }
+        let switches = lines.indices.filter { if case .replay = lines[$0].input { true } else { false } }
         var next = 0
         if own > 0 {
-            next = turns[own - 1]
+            next = switches[own - 1]
             try carryOver(lines[..<next], header, in: &session, watch: watch)
-            try turn(lines[next], in: &session)
+            try switchBehaviour(lines[next], in: &session)
             watch(session, .done(lines[next], []))
             next += 1
         }
-        let end = own < turns.count ? turns[own] : lines.count
+        let end = own < switches.count ? switches[own] : lines.count
         for line in lines[next..<end] {
             let effects = try play(line, in: &session)
             watch(session, .done(line, effects))
@@ -107,10 +107,11 @@ package enum Replay {
             watch(session, .done(line, effects))
             if case .replay(let next) = line.input { behaviour = next }
         }
+        session.rules = InputRules()
     }
 
-    /// The line behind which this behaviour is in force: the inputs before it must have led where it says.
-    private static func turn(_ line: JournalLine, in session: inout Session) throws(ReplayError) {
+    /// Replays the line after which the current behaviour applies. The inputs before it must lead to its record.
+    private static func switchBehaviour(_ line: JournalLine, in session: inout Session) throws(ReplayError) {
         try compareArrival(line, session)
         session.noteReplay(clock: line.clock)
         try compare(line, session)
@@ -127,7 +128,8 @@ package enum Replay {
         let expected = session.journal.lines.count + 1
         guard line.n == expected else { throw .differs(line: expected, what: "its number is \(line.n)") }
         guard line.at == session.state.now else {
-            throw .differs(line: line.n, what: "it arrived at \(line.at), the sandbox stands at \(session.state.now)")
+            throw .differs(
+                line: line.n, what: "virtual time of arrival: recorded \(line.at), replayed \(session.state.now)")
         }
     }
 

@@ -11,6 +11,10 @@ struct RouteCommand: Sendable, Hashable {
     /// What the lab says that the command's block prints.
     let output: ExpectedOutput?
 
+    var isWait: Bool { text.hasPrefix("wait(") }
+    /// Whether it adds a listener and has a `// mutant ok:` note, which also allows the listener to fail.
+    var isNotedListener: Bool { note != nil && text.hasPrefix("events.on(") }
+
     /// Whether the lab says that the command fails, by `// mutant ok: it fails` or by an `output` that names the error.
     func mayFail(with error: String) -> Bool {
         if note?.hasPrefix("it fails") == true { return true }

@@ -42,6 +42,8 @@ struct StepProof {
 
     private func isExpected(_ failure: MoveFailure, _ commands: [RouteCommand]) -> Bool {
         guard let place = failure.command, commands.indices.contains(place) else { return false }
+        // A listener runs, and so fails, during a later wait.
+        if commands[place].isWait, commands[..<place].contains(where: \.isNotedListener) { return true }
         return commands[place].mayFail(with: failure.text)
     }
 

@@ -1,14 +1,23 @@
+import CloudPlatform
+import LabSandbox
+
 /// Continuing work that was recorded under another behaviour of the engine.
 extension Session {
-    /// Runs the input of a recorded line under the present behaviour, and keeps the line as it was recorded.
+    /// Passes `rules` on to the sandboxes on which commands and checks run.
+    mutating func applyRules() {
+        let wanted = rules.simulation(for: plan.lab)
+        if state.sandbox.rules != wanted { state.sandbox.rules = wanted }
+        if stepStart.sandbox.rules != wanted { stepStart.sandbox.rules = wanted }
+    }
+
+    /// Runs the input of a recorded line under the rules of its behaviour, and keeps the line as it was recorded.
     ///
     /// Refused inputs are skipped. A step that had passed with this line stays passed and keeps its points.
     mutating func carryOver(_ line: JournalLine, from behaviour: Int) throws(ReplayError) -> [Effect] {
         let expected = journal.lines.count + 1
         guard line.n == expected else { throw .differs(line: expected, what: "its number is \(line.n)") }
-        rules = InputRules(behaviour: behaviour)
+        if rules.behaviour != behaviour { rules = InputRules(behaviour: behaviour) }
         let effects = line.effectsIfUndone ?? (isRepeated(line) ? perform(line.input) : [])
-        rules = InputRules()
         guard current + 1 == line.record.step else {
             let reasons = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }
             let place = "step \(line.record.step) is not entered"

@@ -8,11 +8,9 @@ extension Session {
     mutating func run(_ text: String, eachSecond: ((borrowing Sandbox) -> Void)? = nil) -> [Effect] {
         let before = state
         state.sandbox.setMemory(undo: Int64(undoHistory.bytes))
-        state.sandbox.reusesNames = rules.reusesNames
         state.shell.rules = rules.shell
         let (effects, ran) = state.run(text, stepStart: stepStart, eachSecond: eachSecond)
         state.shell.rules = ShellRules()
-        state.sandbox.reusesNames = true
         if effects.contains(where: \.undoesInput) {
             state = before
             return effects

@@ -10,6 +10,7 @@ extension Session {
             ]
         }
         state = earlier.state
+        applyRules()
         return [.undone(inputs: earlier.inputs)]
     }
 }

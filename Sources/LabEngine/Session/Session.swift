@@ -28,8 +28,10 @@ package struct Session: Sendable {
     var current = 0
     /// States before each input of this step that changed something.
     var undoHistory = UndoHistory()
-    /// The present rules, except while a line of an earlier behaviour is replayed.
-    var rules = InputRules()
+    /// The current rules, except while lines of an earlier behaviour are replayed.
+    var rules = InputRules() {
+        didSet { applyRules() }
+    }
 
     private let planBox: CopyOnWrite<LabPlan>
     private let identityBox: CopyOnWrite<SessionIdentity>
@@ -52,10 +54,12 @@ package struct Session: Sendable {
         var generator = Generator(seed: identity.seed)
         let plan = try LabPlan(
             lab, enhancements: enhancements, mode: mode, generator: &generator, optionSeed: identity.optionSeed)
+        let rules = InputRules(behaviour: header.behaviour)
+        self.rules = rules
         planBox = CopyOnWrite(plan)
         identityBox = CopyOnWrite(identity)
         journalBox = CopyOnWrite(Journal(header: header))
-        stateBox = CopyOnWrite(try SessionState(plan, seed: generator.next()))
+        stateBox = CopyOnWrite(try SessionState(plan, seed: generator.next(), rules: rules.simulation(for: lab)))
         stepStartBox = stateBox
         records = plan.steps.map(StepRecord.init)
         try enter(0)

@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import LabFormat
 import LabSandbox
 import LabShell
@@ -8,7 +9,7 @@ import SimKernel
 
 extension SessionState {
     /// The sandbox that the front matter asks for, after the lab's own set-up.
-    init(_ plan: LabPlan, seed: UInt64) throws(SessionError) {
+    init(_ plan: LabPlan, seed: UInt64, rules: SimulationRules) throws(SessionError) {
         do throws(CommandError) {
             sandboxBox = CopyOnWrite(
                 Sandbox(try SandboxConfiguration(parameters: plan.lab.sandboxDocument), seed: seed))
@@ -18,6 +19,7 @@ extension SessionState {
         let constants = plan.variables.map { ($0.name, BSONValue.string($0.value)) }
         checkerBox = CopyOnWrite(Shell(database: plan.lab.database, constants: constants))
         shellBox = checkerBox
+        sandbox.rules = rules
         try setUp(plan.setup, of: plan.lab.id)
     }
 

@@ -87,20 +87,20 @@ extension Grading {
             first
             ?? Grading(
                 verification: .refused(
-                    "There is no lab \(submission.header.lab) here. Call verify where its labs are, or name their folder with --labs.",
+                    "There is no lab \(submission.header.lab) here. Run verify in the folder that contains the labs, or pass that folder with --labs.",
                     submission))
     }
 }
 
 extension Submission {
     fileprivate var reasonNotToCount: String? {
-        if header.practice { return "It is practice: its seed was chosen with --seed. Hand in a run without --seed." }
+        if header.practice { return "It is a practice run, started with --seed. Hand in a run without --seed." }
         if Mode(rawValue: header.mode)?.counts == false {
-            return "It is a demonstration, which earns nothing. Hand in a run in another mode."
+            return "It is a demonstration, which earns no points. Hand in a run in another mode."
         }
         if let recordedAs, recordedAs != SessionIdentity.unnamed {
             return
-                "It was recorded by \(recordedAs) and is handed in by \(learner): it was renamed. Hand in your own work."
+                "It was recorded by \(recordedAs) but handed in by \(learner). Hand in your own work."
         }
         return nil
     }
@@ -134,7 +134,7 @@ extension Submission {
             ? "it claims \(seal.points) of \(seal.of) points, and now earns \(session.points) of \(session.plan.points)"
             : differences.map(\.description).joined(separator: "; ")
         return
-            "It was recorded with behaviour \(behaviour), and some rules differ in behaviour \(Behaviour.current), which this engine has: \(what). Verify it with a shardlab that has behaviour \(behaviour)."
+            "Some rules have changed since it was recorded: \(what). Verify it with \(Release.name(withBehaviour: behaviour)). \(Release.versionHint)"
     }
 
     private func differences(of played: Lab, from graded: Lab) -> String {
@@ -146,7 +146,7 @@ extension Submission {
             default: "steps \(steps.joined(separator: ", ")) differ"
             }
         return
-            "It was made with another edition of \(header.lab), where its inputs lead to other results: \(place). If you gave that edition out, name its folder with --labs."
+            "It was made with another edition of \(header.lab), where its inputs lead to other results: \(place). If you distributed that edition, pass its folder with --labs."
     }
 
     private func result(_ session: Session) -> Verification {

@@ -1,4 +1,6 @@
+import CloudPlatform
 import LabFormat
+import LabSandbox
 import Testing
 
 @testable import LabEngine
@@ -85,13 +87,13 @@ struct CarryingOverTests {
         let unearned = try verify(header, Array(altered.prefix(2)))
         #expect(
             unearned.reason?.contains(
-                "behaviour 0, and some rules differ in behaviour \(Behaviour.current), which this engine has: it claims 9 of "
+                "Some rules have changed since it was recorded: it claims 9 of "
             ) == true)
     }
 
-    @Test("A step that would not pass any more stays passed with its points, and verify names the engine for it")
+    @Test("A step that would not pass any more stays passed with its points, and verify names the release for it")
     func unreplayed() throws {
-        var (header, lines) = foreign(try recorded())
+        var (header, lines) = foreign(try recorded(), behaviour: 9)
         lines[1].input = .command("db.items.findOne()")
         let session = try resumed(header, lines)
         #expect(session.hasPassed(step: 1))
@@ -102,7 +104,7 @@ struct CarryingOverTests {
         #expect(!verification.accepted)
         #expect(
             verification.reason
-                == "It was recorded with behaviour 0, and some rules differ in behaviour \(Behaviour.current), which this engine has: step 1 passed with 9 points, and now does not pass. Verify it with a shardlab that has behaviour 0."
+                == "Some rules have changed since it was recorded: step 1 passed with 9 points, and now does not pass. Verify it with shardlab 0.2.0. Run \"shardlab version\" to see which one you have."
         )
     }
 
@@ -157,7 +159,7 @@ struct CarryingOverTests {
             try Replay.session(
                 Sample.lab(Shop.text), header: session.journal.header, lines: session.journal.lines)
         }
-        #expect(try verify(session).reason?.hasSuffix("Use a shardlab with behaviour 77 for the rest.") == true)
+        #expect(try verify(session).reason?.contains("The rest needs a newer shardlab (behaviour 77).") == true)
     }
 
     @Test("An undo of behaviour 8 takes back the read before it; the next one follows the present rules")
@@ -172,6 +174,48 @@ struct CarryingOverTests {
         #expect(
             session.type(.command("db.items.findOne()"), .undo(1))
                 == [.undone(inputs: ["db.items.insertOne({ _id: 2 })"])])
+    }
+
+    /// The output of commands, replayed as lines of a behaviour, and then of the last one typed again.
+    private func outputs(of commands: [String], behaviour: Int) throws -> (replayed: String?, typed: String?) {
+        func output(_ effects: [Effect]) -> String? {
+            effects.lazy.compactMap { if case .output(let text, _) = $0 { text } else { nil } }.first
+        }
+        var old = try Shop.session()
+        old.type(commands.map(Input.command))
+        let (header, lines) = foreign(old, behaviour: behaviour)
+        var replayed: String?
+        var session = try Replay.session(Sample.lab(Shop.text), header: header, lines: lines) { _, event in
+            if case .done(_, let effects) = event { replayed = output(effects) }
+        }
+        return (replayed, output(session.type(.command(try #require(commands.last)))))
+    }
+
+    @Test("Lines of behaviour 7 see the tiers of 0.1.0; later lines see the current ones")
+    func tiers() throws {
+        let commands = ["cluster.tiers()[2].cacheGB + cluster.tiers()[2].diskIOPS"]
+        #expect(try outputs(of: commands, behaviour: 7) == ("123.5", "3002"))
+        #expect(try outputs(of: commands, behaviour: 9) == ("3002", "3002"))
+    }
+
+    @Test("Lines of behaviour 9 are routed as they were then")
+    func routing() throws {
+        let commands = [
+            #"sh.shardCollection("shop.c", { n: 1 })"#,
+            #"sh.moveRange("shop.c", "shard-02", { n: 5 }, { n: MaxKey() })"#,
+            #"db.getSiblingDB("shop").c.find({ n: { $lt: 5 } }).explain().queryPlanner.winningPlan.shards.length"#,
+        ]
+        #expect(try outputs(of: commands, behaviour: 9) == ("1", "2"))
+    }
+
+    @Test("An undo to a state from before the replay does not bring the old rules back")
+    func undoneReplay() throws {
+        var old = try Shop.session()
+        old.type(Shop.items)
+        let (header, lines) = foreign(old, behaviour: 7)
+        var session = try resumed(header, lines)
+        session.type(.undo(1))
+        #expect(session.state.sandbox.rules == SimulationRules())
     }
 
     @Test("A learner cannot type it")

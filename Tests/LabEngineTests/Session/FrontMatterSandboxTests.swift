@@ -1,3 +1,4 @@
+import CloudPlatform
 import LabSandbox
 import Testing
 
@@ -17,7 +18,7 @@ import Testing
 
                 Do it.
                 """
-        return try SessionState(Sample.plan(text), seed: 1).sandbox.configuration
+        return try SessionState(Sample.plan(text), seed: 1, rules: .init()).sandbox.configuration
     }
 
     @Test func truthValuesAndNumbersAreRead() throws {

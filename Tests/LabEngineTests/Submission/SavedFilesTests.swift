@@ -66,6 +66,6 @@ struct SavedFilesTests {
         #expect(verification.learner == "Ada Lovelace")
         #expect(verification.recordedAs == "me")
         let renamed = try Submission.text(of: Shop.session(learner: "ann"), name: "Ada Lovelace")
-        #expect(try verify(Array(renamed.utf8)).reason?.contains("it was renamed") == true)
+        #expect(try verify(Array(renamed.utf8)).reason?.contains("but handed in by") == true)
     }
 }

@@ -71,7 +71,8 @@ struct SubmissionTests {
         let renamed = try resealed(text.replacing("\"learner\":\"ann\"", with: "\"learner\":\"bob\""))
         #expect(
             try verify(renamed).reason
-                == "Its seed is not that of learner \"bob\" in sample/sample: it was renamed. Hand in your own work.")
+                == "Its seed does not belong to learner \"bob\" in sample/sample, so the name was changed. Hand in your own work."
+        )
         let seed = Hex64(SessionIdentity(lab: "sample/sample", learner: "bob").seed).description
         let own = Hex64(SessionIdentity(lab: "sample/sample", learner: "ann").seed).description
         #expect(try !verify(resealed(renamed.replacing(own, with: seed))).accepted)
@@ -89,14 +90,15 @@ struct SubmissionTests {
 
     @Test("Practice, demonstrations and unknown labs are refused")
     func notCounting() throws {
-        #expect(try verify(Submission.text(of: Shop.session(seed: 5))).reason?.hasPrefix("It is practice") == true)
+        #expect(
+            try verify(Submission.text(of: Shop.session(seed: 5))).reason?.hasPrefix("It is a practice run") == true)
         #expect(
             try verify(Submission.text(of: Shop.session(mode: .demo))).reason?.hasPrefix("It is a demonstration")
                 == true)
         let text = try Submission.text(of: session())
         #expect(
             Sample.verification(of: text, by: nil).reason
-                == "There is no lab sample/sample here. Call verify where its labs are, or name their folder with --labs."
+                == "There is no lab sample/sample here. Run verify in the folder that contains the labs, or pass that folder with --labs."
         )
     }
 

@@ -33,11 +33,11 @@ package struct AtlasCluster: Sendable, Hashable {
     package var wantedTier: Tier
 
     /// - Throws: INVALID_ATTRIBUTE for what Atlas does not offer: shards of a replica set, or of a tier below M30.
-    func checkKind() throws(CommandError) {
+    func checkKind(_ model: TierModel) throws(CommandError) {
         guard wantedShards == 1 || kind == .sharded else {
             throw .atlasInvalid("numShards", "A REPLICASET has one shard. Create the cluster as SHARDED.")
         }
-        guard wantedTier.canBeSharded || kind == .replicaSet else {
+        guard model.canShard(wantedTier) || kind == .replicaSet else {
             throw .atlasInvalid(
                 "instanceSize", "\(wantedTier.name) is for a REPLICASET only. A SHARDED cluster needs M30 or larger.")
         }

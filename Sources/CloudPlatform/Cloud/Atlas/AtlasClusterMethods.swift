@@ -22,10 +22,10 @@ extension Platform {
         let shards = Int(try options.integer("numShards") ?? 1)
         let request = ClusterRequest(
             name: try options.required("name"), region: region, tier: tier, diskGB: disk,
-            iops: try options.integer("diskIOPS").map { Int($0) } ?? Tier.iops(diskGB: disk),
+            iops: try options.integer("diskIOPS").map { Int($0) } ?? rules.tierModel.iops(diskGB: disk),
             autoExpand: try options.options("autoScaling")?.bool("diskGBEnabled") ?? true,
             shards: shards,
-            kind: try kind(options) ?? (tier.canBeSharded || shards > 1 ? .sharded : .replicaSet))
+            kind: try kind(options) ?? (rules.tierModel.canShard(tier) || shards > 1 ? .sharded : .replicaSet))
         return .document(try beginCluster(request, inProject: index).document)
     }
 

@@ -47,7 +47,7 @@ extension Platform {
             replicas: configuration.replicas, tier: request.tier, diskGB: request.diskGB, iops: request.iops,
             autoExpand: request.autoExpand, shards: request.shards, kind: request.kind,
             wantedShards: request.shards, wantedTier: request.tier)
-        try cluster.checkKind()
+        try cluster.checkKind(rules.tierModel)
         atlas.cluster = cluster
         queue.schedule(.clusterCreated, at: now + .seconds(generator.int(in: Self.creationSeconds)))
         return cluster
@@ -61,6 +61,7 @@ extension Platform {
             routers: configuration.routers, tier: made.tier.name, region: made.region.atlasName)
         trace.combine(cluster.trace.value)
         cluster = Cluster(topology, generator: generator.split(), at: now)
+        cluster.rules = rules.cluster
         hardware = Hardware(
             standard: Volume(tier: made.tier, diskGB: made.diskGB, iops: made.iops, autoExpand: made.autoExpand))
         hasCluster = true
@@ -90,10 +91,10 @@ extension Platform {
         }
         changed.wantedTier = tier ?? changed.wantedTier
         changed.diskGB = diskGB ?? changed.diskGB
-        changed.iops = iops ?? diskGB.map { Tier.iops(diskGB: $0) } ?? changed.iops
+        changed.iops = iops ?? diskGB.map { rules.tierModel.iops(diskGB: $0) } ?? changed.iops
         changed.autoExpand = autoExpand ?? changed.autoExpand
         if changed.wantedShards > 1 { changed.kind = .sharded }
-        try changed.checkKind()
+        try changed.checkKind(rules.tierModel)
         hardware.resize(diskGB: changed.diskGB, iops: changed.iops, autoExpand: changed.autoExpand)
         atlas.cluster = changed
         scheduleUpdate()
@@ -158,7 +159,8 @@ extension Platform {
         hasCluster = false
         trace.combine(cluster.trace.value)
         cluster = Cluster(Topology(shards: [], routers: 0), generator: generator.split(), at: now)
-        hardware = Hardware(standard: Volume(tier: configuration.tier))
+        cluster.rules = rules.cluster
+        hardware = Hardware(standard: Volume(tier: configuration.tier, model: rules.tierModel))
     }
 }
 

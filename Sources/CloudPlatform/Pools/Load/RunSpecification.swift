@@ -58,7 +58,7 @@ extension Platform {
         let name = try options.string("name") ?? "run-\(pools.runs.count + 1)"
         guard
             !pools.runs.contains(where: {
-                $0.specification.name == name && (!reusesNames || now < $0.ends || $0.open > 0)
+                $0.specification.name == name && (!rules.reusesNames || now < $0.ends || $0.open > 0)
             })
         else {
             throw Names.inUse("run", name)

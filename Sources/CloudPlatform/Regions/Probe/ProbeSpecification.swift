@@ -40,7 +40,8 @@ struct ProbeSpecification: Sendable, Hashable {
 extension Platform {
     func probeSpecification(_ options: Options) throws(CommandError) -> ProbeSpecification {
         let name = try options.required("name")
-        guard !regions.probes.contains(where: { $0.specification.name == name && (!reusesNames || now < $0.ends) })
+        guard
+            !regions.probes.contains(where: { $0.specification.name == name && (!rules.reusesNames || now < $0.ends) })
         else {
             throw Names.inUse("probe", name)
         }

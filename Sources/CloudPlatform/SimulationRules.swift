@@ -1,0 +1,26 @@
+package import ShardCluster
+
+/// Rules of the cluster and the platform that have changed between releases. The defaults are the current ones.
+package struct SimulationRules: Sendable, Hashable {
+    package var cluster = ClusterRules()
+    /// Whether a probe, run or test may take the name of one that has ended.
+    package var reusesNames = true
+    package var tierModel = TierModel.atlas
+
+    package init() {}
+}
+
+extension Platform {
+    /// Changes the rules. Disks with the standard IOPS of the old tier model get those of the new one.
+    package mutating func setRules(_ new: SimulationRules, cluster: inout Cluster) {
+        let old = rules.tierModel
+        rules = new
+        cluster.rules = new.cluster
+        guard old != new.tierModel else { return }
+        let converted = { (iops: Int, diskGB: Int) in
+            iops == old.iops(diskGB: diskGB) ? new.tierModel.iops(diskGB: diskGB) : iops
+        }
+        hardware.changeVolumes { $0.iops = converted($0.iops, $0.diskGB) }
+        if let managed = atlas.cluster { atlas.cluster?.iops = converted(managed.iops, managed.diskGB) }
+    }
+}
