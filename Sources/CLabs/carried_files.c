@@ -275,6 +275,10 @@ static const unsigned char file_67[] = {
 #embed "released/0.1.0/scale-up/setup.md"
 };
 
+static const unsigned char file_68[] = {
+#embed "released/0.2.0/elastic/transactions.md"
+};
+
 static const struct carried_file files[] = {
     {"labs/courses/elastic-scaling.md", file_0, sizeof file_0},
     {"labs/courses/mongodb-at-scale.md", file_1, sizeof file_1},
@@ -344,6 +348,7 @@ static const struct carried_file files[] = {
     {"released/0.1.0/scale-up/execute.md", file_65, sizeof file_65},
     {"released/0.1.0/scale-up/overview.md", file_66, sizeof file_66},
     {"released/0.1.0/scale-up/setup.md", file_67, sizeof file_67},
+    {"released/0.2.0/elastic/transactions.md", file_68, sizeof file_68},
 };
 
 size_t carried_file_count(void) { return sizeof files / sizeof files[0]; }

@@ -1,4 +1,5 @@
 import Foundation
+import LabEngine
 import Testing
 
 extension CommandLineTests {
@@ -77,7 +78,7 @@ extension CommandLineTests {
             #expect(try shardlab("list").output.contains("scale-out/overview"))
         }
 
-        @Test("Every released edition of a lab can still be graded", arguments: ["0.1.0", "0.1.0+202612230745"])
+        @Test("Every released edition of a lab can still be graded", arguments: Release.earlier.map(\.version))
         func released(version: String) throws {
             let release = Recording.folder.appending(path: "Released/\(version)/editions.json")
             let editions = try JSONDecoder().decode([String: String].self, from: Data(contentsOf: release))
@@ -88,7 +89,7 @@ extension CommandLineTests {
             for (lab, edition) in editions {
                 #expect(
                     kept.contains { $0[lab] == edition },
-                    "\(lab) decides points in another way than in \(version). Copy its released file to \(archive)/\(version)."
+                    "\(lab) is scored differently than in \(version). Copy its released file to \(archive)/\(version)."
                 )
             }
         }

@@ -1,19 +1,22 @@
 import Foundation
 import GRDB
+import LabEngine
 import Testing
 
 extension CommandLineTests {
     /// Files that released versions wrote, with what they said of them.
     ///
-    /// The second version's learners rely on rules that have changed since: they undo a read and a failed command, improve
+    /// The learners of 0.1.0+202612230745 rely on rules that have changed since: they undo a read and a failed command, improve
     /// a step that has passed, type a word where a number is wanted, and fill a blank with what cannot be read.
     @Suite("Work that a released version stored opens whole")
     struct ReleasedTests {
         private typealias Record = [String: NSObject]
 
         private static let data = "data/shardlab"
-        private static let first = "0.1.0"
-        private static let versions = [first, "0.1.0+202612230745"]
+        /// The folders with submissions and a progress file from real use.
+        private static let versions = ["0.1.0", "0.1.0+202612230745", "0.2.0"]
+        /// The folders that `Tests/Release/record` wrote; builds between releases have none.
+        private static let typed = Release.earlier.map(\.version).filter { !$0.contains("+") }.map { "\($0)/typed" }
 
         private func file(_ name: String, of version: String) -> URL {
             Recording.folder.appending(path: "Released/\(version)/\(name)")
@@ -42,14 +45,29 @@ extension CommandLineTests {
             try records(Data(contentsOf: file(name, of: version)))
         }
 
-        /// Later versions may say more of a record, but nothing else.
+        /// Later versions may add fields to a record, but not change any.
         private func expect(_ record: Record, toHold recorded: Record) {
-            for (key, value) in recorded { #expect(record[key] == value, "\(key)") }
+            for (key, value) in recorded {
+                if let inner = value as? Record, let found = record[key] as? Record {
+                    expect(found, toHold: inner)
+                } else {
+                    #expect(record[key] == value, "\(key)")
+                }
+            }
+        }
+
+        /// The attempts that `run` continues: no practice, and the last of each learner, course, lab and mode.
+        private func resumable(_ rows: [Record]) -> [Int] {
+            rows.indices.filter { index in
+                let keys = ["learner", "course", "lab", "mode", "practice"]
+                let last = rows.lastIndex { other in keys.allSatisfy { other[$0] == rows[index][$0] } }
+                return last == index && rows[index]["practice"] as? Bool != true
+            }
         }
 
         @Test(
             "Each learner has the same steps passed and the same points, and continues where the attempt stood",
-            arguments: versions)
+            arguments: versions + typed)
         func progress(version: String) throws {
             let shardlab = try shardlab(version)
             defer { shardlab.remove() }
@@ -57,10 +75,13 @@ extension CommandLineTests {
             let records = try records(Data(shardlab("progress", "--json").output.utf8))
             try #require(records.count == recorded.count)
             for (record, recorded) in zip(records, recorded) { expect(record, toHold: recorded) }
-            for row in recorded {
+            let resumed = resumable(recorded)
+            for row in resumed.map({ recorded[$0] }) {
                 let text = { (key: String) in "\(row[key] ?? NSNull())" }
                 let run = try shardlab(
-                    "run", text("lab"), "--learner", text("learner"), "--mode", text("mode"), "--script", "-",
+                    "run", text("lab"), "--learner", text("learner"), "--mode", text("mode"), "--course",
+                    text("course"),
+                    "--script", "-",
                     input: ":undo\n")
                 let place =
                     row["passed"] == row["steps"]
@@ -74,7 +95,8 @@ extension CommandLineTests {
             let after = try self.records(Data(shardlab("progress", "--json").output.utf8))
             #expect(after.map { $0["points"] } == recorded.map { $0["points"] })
             #expect(
-                after.map { $0["inputs"] as? Int } == recorded.map { ($0["inputs"] as? Int).map { $0 + 1 } },
+                resumed.map { after[$0]["inputs"] as? Int }
+                    == resumed.map { (recorded[$0]["inputs"] as? Int).map { $0 + 1 } },
                 "what is typed now is added to the same journals")
         }
 
@@ -99,11 +121,85 @@ extension CommandLineTests {
             }
         }
 
-        @Test("Work on a lab that decides points in another way since is graded by the released edition")
-        func olderEdition() throws {
-            let shardlab = try shardlab(Self.first)
+        @Test("A typed solution of every lab verifies with the same points, step by step", arguments: typed)
+        func typedSolutions(folder: String) throws {
+            let shardlab = try shardlab(folder)
             defer { shardlab.remove() }
-            try copy(file("eve-tier.submission", of: Self.first), to: ".", of: shardlab)
+            try copy(file("submissions.tar.xz", of: folder), to: ".", of: shardlab)
+            var points: [String: [Int]] = [:]
+            for record in try records(Data(shardlab("verify", "submissions.tar.xz", "--json").output.utf8)) {
+                let result = try #require(record["result"] as? Record)
+                #expect(result["reason"] == nil, "\(record["file"] ?? NSNull())")
+                points[try #require(result["lab"] as? String)] =
+                    (result["steps"] as? [Record])?.compactMap { $0["points"] as? Int }
+            }
+            let recorded = try Data(contentsOf: file("points.json", of: folder))
+            #expect(try points == JSONDecoder().decode([String: [Int]].self, from: recorded))
+        }
+
+        @Test(
+            "Unfinished work verifies with the same points, before and after it is continued with --replay",
+            arguments: typed)
+        func unfinished(folder: String) throws {
+            let shardlab = try shardlab(folder)
+            defer { shardlab.remove() }
+            for row in try recorded("progress.json", of: folder) {
+                let (lab, learner) = (try #require(row["lab"] as? String), try #require(row["learner"] as? String))
+                for _ in 1...2 {
+                    #expect(try verified(lab, learner, shardlab)["points"] == row["points"])
+                    _ = try shardlab("run", lab, "--learner", learner, "--replay", "--script", "-", input: "db\n")
+                }
+            }
+        }
+
+        @Test("An attempt of 0.1.0 on scale-up/overview can be finished with the cache sizes that its text describes")
+        func finishing() throws {
+            let shardlab = try shardlab("0.1.0/typed")
+            defer { shardlab.remove() }
+            let rest = "cluster.tiers()[2].cacheGB\n:solution run\n:check\n:next\n:solution run\n:check\n"
+            let run = try shardlab("run", "scale-up/overview", "--learner", "one-step", "--script", "-", input: rest)
+            #expect(run.output.contains("\n3.5\n"), "\(run.output)\(run.error)")
+            let steps = try verified("scale-up/overview", "one-step", shardlab)["steps"] as? [Record]
+            #expect(steps?.map { $0["passed"] as? Bool } == [true, true, true])
+        }
+
+        @Test("Work that 0.1.0 began and 0.2.0 continued with --replay is accepted")
+        func continued() throws {
+            let shardlab = try shardlab("0.2.0")
+            defer { shardlab.remove() }
+            try copy(file("one-step-continued.submission", of: "0.2.0"), to: ".", of: shardlab)
+            let verify = try shardlab("verify", "one-step-continued.submission")
+            #expect(verify.output.contains("25 of 25 points, 3 of 3 steps passed."), "\(verify.output)")
+        }
+
+        /// Submits a learner's work, and returns the result of verifying it.
+        private func verified(_ lab: String, _ learner: String, _ shardlab: Shardlab) throws -> Record {
+            let name = "\(UUID().uuidString).submission"
+            #expect(try shardlab("submit", lab, "--learner", learner, "-o", name).status == 0)
+            let verify = try shardlab("verify", name, "--json")
+            #expect(verify.status == 0, "\(verify.output)")
+            return try #require(try records(Data(verify.output.utf8)).first?["result"] as? Record)
+        }
+
+        @Test(
+            "Labs of 0.1.0 that depend on its rules still pass test, under any name",
+            arguments: ["scale-up/overview", "elastic/resource-scaling"])
+        func releasedLabs(lab: String) throws {
+            let shardlab = try Shardlab()
+            defer { shardlab.remove() }
+            let released = Recording.project.appending(path: "Sources/CLabs/released/0.1.0/\(lab).md")
+            // The enhancements of that release are not kept.
+            let text = try String(contentsOf: released, encoding: .utf8).replacing(/\nenhancement: .*/, with: "")
+            try shardlab.write(text, to: "labs/sample/copy.md")
+            let test = try shardlab("test", "sample/copy")
+            #expect(test.status == 0, "\(test.output)\(test.error)")
+        }
+
+        @Test("Work on a lab whose scoring has changed since is graded by the released edition")
+        func olderEdition() throws {
+            let shardlab = try shardlab("0.1.0")
+            defer { shardlab.remove() }
+            try copy(file("eve-tier.submission", of: "0.1.0"), to: ".", of: shardlab)
             let verify = try shardlab("verify", "eve-tier.submission")
             #expect(verify.status == 0)
             #expect(
@@ -116,7 +212,10 @@ extension CommandLineTests {
         func tables(version: String) throws {
             let shardlab = try shardlab(version)
             defer { shardlab.remove() }
-            #expect(try shardlab("learners", "list").output == "cam  3 attempts\ndee  3 attempts\n")
+            let listed = try shardlab("learners", "list").output
+            for row in try recorded("progress.json", of: version) {
+                #expect(listed.contains(try #require(row["learner"] as? String)))
+            }
             #expect(try shardlab("run", "scale-out/overview", "--script", "-", "--data-dir", "new").status == 0)
             let tables = try [Self.data, "new"].map { folder in
                 let file = shardlab.folder.appending(path: folder).appending(path: "progress.sqlite")
