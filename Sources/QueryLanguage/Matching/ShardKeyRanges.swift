@@ -42,6 +42,7 @@ extension Matcher {
 
     private func intervals(of key: IndexedField, in expression: Expression) -> [ValueInterval]? {
         switch expression {
+        case .metered(let inner, _): return intervals(of: key, in: inner)
         case .and(let operands): return Self.intersection(operands.map { intervals(of: key, in: $0) })
         case .or(let operands): return Self.union(operands.map { intervals(of: key, in: $0) })
         case .call(let function, let operands) where operands.count == 2:
