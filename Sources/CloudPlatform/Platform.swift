@@ -74,7 +74,7 @@ package struct Platform: Sendable {
         observeChanges(cluster)
     }
 
-    /// A seed for what has chance of its own without moving anybody else's.
+    /// A seed for a separate generator, derived without advancing this one.
     private static func seed(of generator: Generator, for part: UInt64) -> UInt64 {
         var copy = generator
         return copy.next() ^ part

@@ -6,16 +6,16 @@ enum PlatformEvent: Sendable, Hashable {
     case batchDue(load: Int, client: Int)
     /// The answer to a client's batch arrives.
     case batchDone(load: Int, client: Int)
-    /// A script goes on.
+    /// A script continues.
     case script(Int)
-    /// An inserter goes on.
+    /// An inserter continues.
     case inserter(Int)
     case instanceRunning(Int)
     case instanceTerminated(Int)
     case clusterCreated
     case shardReady
     case tierReady
-    /// All replicated databases go on by a tick.
+    /// All replicated databases advance by one tick.
     case databaseTick
     case clusterDeleted
     /// A leader's message to another one arrives.
@@ -32,21 +32,21 @@ enum PlatformEvent: Sendable, Hashable {
     case stressTick(test: Int)
     /// Something around connection pools.
     case pool(PoolEvent)
-    /// Silent nodes are looked for.
+    /// Checks for silent nodes.
     case nodeMonitor
     /// Nodes exchange whom they know.
     case gossip
-    /// A node's heartbeat; with what follows it holds for one life of its process.
+    /// A node's heartbeat; like the following events, it is valid for one incarnation of its process.
     case nodeBeats(node: Int, life: Int)
     /// A node that was ended is started again.
     case nodeStarts(node: Int, life: Int)
     /// A node's process has started.
     case nodeUp(node: Int, life: Int)
-    /// A paused node goes on.
+    /// A paused node continues.
     case nodeResumes(node: Int, life: Int)
-    /// A scaler looks again; it holds for one life of its configuration.
+    /// A scaler's next evaluation; valid for one incarnation of its configuration.
     case scalerDue(scaler: Int, life: Int)
-    /// The elastic manager looks again; it holds for one run of it.
+    /// The elastic manager's next tick; valid for one run.
     case elasticLook(life: Int)
     /// A node that a scaler ordered runs.
     case nodeLaunched(launch: Int)

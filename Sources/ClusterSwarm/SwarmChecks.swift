@@ -28,7 +28,7 @@ extension Swarm {
         }
         let stored = held(Self.items)
         for item in items where model.items[item].removed == nil {
-            if !stored.has(item, key: model.items[item].key) { note(["item \(item), acknowledged, is not there"]) }
+            if !stored.has(item, key: model.items[item].key) { note(["item \(item) was acknowledged but is missing"]) }
         }
     }
 
@@ -117,7 +117,7 @@ private struct HeldCollection {
         if let place = owner(of: key), let record = stores[place].record(withID: .integer(key)) {
             count = stores[place].document(record)?.count(of: token) ?? 0
         }
-        return count == 1 ? [] : ["\(name) \(key): write \(token), acknowledged, is there \(count) times"]
+        return count == 1 ? [] : ["\(name) \(key): write \(token), acknowledged, exists \(count) times"]
     }
 
     /// The owner's index into `stores`.

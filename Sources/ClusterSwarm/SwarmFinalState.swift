@@ -17,7 +17,7 @@ extension Swarm {
         var last = Array(repeating: SwarmModel.absent, count: SwarmModel.registerCount)
         for document in owned(Self.registers) {
             guard let key = document["key"]?.int64 else { continue }
-            if last[Int(key)] != SwarmModel.absent { note(["register \(key) is there twice"]) }
+            if last[Int(key)] != SwarmModel.absent { note(["register \(key) exists twice"]) }
             last[Int(key)] = document["v"]?.int64 ?? 0
         }
         for key in last.indices {
@@ -59,7 +59,7 @@ extension Swarm {
                 case .unknown: times == 0 || times == expected
                 }
             if !isRight {
-                note(["\(name): write \(token), \(model.tokens[token].fate), is there \(times) times, not \(expected)"])
+                note(["\(name): write \(token), \(model.tokens[token].fate), exists \(times) times, not \(expected)"])
             }
         }
     }
@@ -69,11 +69,11 @@ extension Swarm {
         for document in owned(Self.items) { found[Int(document["_id"]?.int64 ?? 0)] += 1 }
         for (item, times) in found.enumerated() {
             let record = model.items[item]
-            if times > 1 { note(["item \(item) is there \(times) times"]) }
+            if times > 1 { note(["item \(item) exists \(times) times"]) }
             if record.inserted == .acknowledged, record.removed == nil, times == 0 {
-                note(["item \(item), acknowledged, is lost"])
+                note(["item \(item) was acknowledged but is lost"])
             }
-            if record.removed == .acknowledged, times > 0 { note(["item \(item), removed, is there"]) }
+            if record.removed == .acknowledged, times > 0 { note(["item \(item) was removed but still exists"]) }
         }
     }
 }

@@ -53,13 +53,13 @@ extension Swarm {
 
     private func text(of unhealedProblem: UnhealedProblem) -> String {
         switch unhealedProblem {
-        case .client(let place): "a client waits for the answer to \(clients[place].state)"
+        case .client(let place): "a client is still waiting for the answer to \(clients[place].state)"
         case .set(let set):
             "\(cluster[set].name) has not settled: \(cluster.disturbanceReason(of: set) ?? "it has, but not for long enough")"
         case .members(let shard): "members of \(cluster[shard].name) are behind"
-        case .adminOperation: "a command of an administrator waits"
-        case .migration: "a migration is under way"
-        case .operation: "an operation waits: \(cluster.operations.all)"
+        case .adminOperation: "an admin command is still waiting"
+        case .migration: "a migration is still in progress"
+        case .operation: "an operation is still waiting: \(cluster.operations.all)"
         }
     }
 

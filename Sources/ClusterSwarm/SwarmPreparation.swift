@@ -70,7 +70,7 @@ extension Swarm {
             }
         }
         if let reply, SwarmOutcome(reply) != .acknowledged {
-            note(["the preparation fails: \(reply["errmsg"]?.string ?? "")"])
+            note(["the preparation failed: \(reply["errmsg"]?.string ?? "")"])
         }
     }
 }

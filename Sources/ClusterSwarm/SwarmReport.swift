@@ -43,7 +43,7 @@ package struct SwarmReport: Sendable {
 
     package var text: String {
         "seed \(seed): \(topology); \(operations) operations (\(acknowledged) acknowledged) in \(commands) commands, \(faults) faults, "
-            + "\(adminOperations) administrators' commands, \(elections) elections, \(rollbacks) rollbacks, \(migrations) migrations, "
+            + "\(adminOperations) admin commands, \(elections) elections, \(rollbacks) rollbacks, \(migrations) migrations, "
             + "\(events) events in \(time / 1_000_000) virtual seconds, trace \(String(traceHash, radix: 16))"
     }
 }

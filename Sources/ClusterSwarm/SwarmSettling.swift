@@ -93,12 +93,12 @@ extension Swarm {
     /// A linearizable read is kept for the check of the register's history; others must show a value that was written.
     private mutating func checkRead(_ reply: BSONDocument, _ key: Int, _ level: ReadConcern.Level, since: Micros) {
         let batch = reply.value(at: ["cursor", "firstBatch"])?.array ?? []
-        if batch.count > 1, level != .available { note(["register \(key) is there \(batch.count) times"]) }
+        if batch.count > 1, level != .available { note(["register \(key) exists \(batch.count) times"]) }
         let value = batch.first.map { $0.document?["v"]?.int64 ?? 0 } ?? SwarmModel.absent
         if level == .linearizable {
             model.registers[key].append(RegisterOperation(kind: .read(value), call: since, end: cluster.now))
         }
-        if value >= model.nextValue { note(["register \(key) shows \(value), which nobody wrote"]) }
+        if value >= model.nextValue { note(["register \(key) shows \(value), which was never written"]) }
     }
 
     /// In a snapshot the accounts' sum is what it was at the beginning.

@@ -62,7 +62,7 @@ extension ElasticSwarm {
         }
         settlePools()
         for node in platform.nodes.nodes where !node.isActive && !hasLostAllSeeds(node) {
-            violate("\(node.name) does not come back")
+            violate("\(node.name) never restarts")
         }
         for scaler in platform.scaling.scalers where !scaler.isSuspended {
             guard let sight = platform.sight(of: scaler.target) else { continue }

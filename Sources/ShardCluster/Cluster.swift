@@ -71,7 +71,7 @@ package struct Cluster: Sendable {
     var shardsToRetry: [ShardID] = []
     /// Processes that the learner has started.
     package internal(set) var servers: ServerBook
-    /// The databases of replica sets that are no shards yet.
+    /// The databases of replica sets that are not shards yet.
     var independentCatalogs: [ShardID: Catalog] = [:]
     /// The set among them whose command is being run.
     var independentSet: ShardID?

@@ -177,9 +177,9 @@ import Testing
                 == "Store s has no leader in us-east-1. It has leaders in us-east1, us-west1, europe-west1.")
         #expect(
             world.error("regions.put", "s", "mars", "k", 1)?.message
-                == "There is no region \"mars\". regions.list() names those there are.")
+                == "There is no region \"mars\". regions.list() lists the regions.")
         #expect(world.error("regions.increment", "s", "us-east1", "k")?.code == 20)
-        #expect(world.error("regions.heal")?.message == "Nothing is cut. regions.partitions() lists what is.")
+        #expect(world.error("regions.heal")?.message == "No link is cut. regions.partitions() lists cuts.")
         #expect(world.error("regions.store", ["name": "u", "regions": ["us-east1"], "policy": "counter"])?.code == 2)
         #expect(
             world.error("regions.store", ["name": "u", "regions": ["us-east1", "us-west1"], "policy": "first"])?.message

@@ -26,7 +26,7 @@ import Testing
     @Test func secondariesFirstThenThePrimary() throws {
         var world = World(shards: 1, tier: "M20")
         let same = world.error("cluster.changeTier", "M20")?.message
-        #expect(same == "All members are M20 already. There is nothing to change.")
+        #expect(same == "All members are already M20.")
         #expect(world.cluster.tierUpdate == nil)
         let seen = try update(&world)
         #expect(world.cluster.tierUpdate?.isUnderWay == false)

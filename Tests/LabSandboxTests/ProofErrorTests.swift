@@ -85,7 +85,7 @@ import Testing
     @Test func aRunMayBeKilled() throws {
         var run = try ProofRun()
         try run.start()
-        #expect(try run.start().contains("already under way"))
+        #expect(try run.start().contains("already in progress"))
         try run.sandbox.wait(.minutes(15))
         #expect(try run.call("load.running") == true)
         try run.call("ec2.exec", "load-host", "pkill -f shard_test.py")

@@ -83,7 +83,7 @@ import Testing
         ("show nothing", 0, "show doesn't know nothing. Use dbs, collections, users or roles."),
         (
             "wait('soon')", 0,
-            "wait: \"soon\" is no span of time. Write a number and ms, s, m, h or d, such as \"90s\", \"15m\" or \"1h30m\"."
+            "wait: \"soon\" is not a valid duration. Write a number and ms, s, m, h or d, such as \"90s\", \"15m\" or \"1h30m\"."
         ),
         ("1 +", 3, "Unexpected end of input. Complete the expression."),
     ]) func errorsPointAndAdvise(_ source: String, _ offset: Int, _ text: String) {

@@ -7,10 +7,10 @@ extension Platform {
     mutating func addAlert(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let rule = try AlertRule(try arguments.options(0))
         guard !alerts.rules.contains(where: { $0.rule.name == rule.name }) else {
-            throw .illegalOperation("There is an alert \(rule.name) already. Remove it first, or choose another name.")
+            throw .illegalOperation("Alert \(rule.name) already exists. Remove it first, or choose another name.")
         }
         guard alerts.rules.count < AlertBook.ruleLimit else {
-            throw .badValue("A sandbox keeps at most \(AlertBook.ruleLimit) rules. Remove one first.")
+            throw .badValue("A sandbox can have at most \(AlertBook.ruleLimit) rules. Remove one first.")
         }
         let watched = AlertBook.Watched(rule: rule)
         alerts.rules.append(watched)

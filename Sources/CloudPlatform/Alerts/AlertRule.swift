@@ -35,7 +35,7 @@ struct AlertRule: Sendable, Hashable {
 
     func isBeyond(_ value: Double) -> Bool { isOver ? value > bound : value < bound }
 
-    /// What the rule compares at `now`; nil where there is no sample to go by.
+    /// What the rule compares at `now`; nil if there is no sample.
     func value(of entry: LabelledSeries, at now: Micros) -> Double? {
         switch reading {
         case .value: return entry.value(at: now)

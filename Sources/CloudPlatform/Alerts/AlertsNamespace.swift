@@ -28,7 +28,7 @@ extension Platform {
                 let index = try platform.alerts.index(of: try call.named(0, "name"))
                 return .document(platform.status(of: platform.alerts.rules[index]))
             },
-            .reads("firing", [], "Names the rules that fire.") { (platform, _, _) throws(CommandError) in
+            .reads("firing", [], "Lists the rules that are firing.") { (platform, _, _) throws(CommandError) in
                 .array(platform.alerts.rules.filter { $0.worst.name == "firing" }.map { .string($0.rule.name) })
             },
             .reads(
@@ -41,8 +41,8 @@ extension Platform {
 extension AlertRule {
     static let options = [
         MethodOption("name", .text, "The rule's name."),
-        MethodOption("metric", .text, "What it watches; metrics.list() has them all."),
-        MethodOption("label", .text, "The one series that it watches; all of them if left out."),
+        MethodOption("metric", .text, "The metric to watch; see metrics.list()."),
+        MethodOption("label", .text, "The one series that it watches; all of them by default."),
         MethodOption("over", .number(-1e15...1e15), "Fires above this value."),
         MethodOption("under", .number(-1e15...1e15), "Fires below this value."),
         MethodOption(
@@ -51,6 +51,6 @@ extension AlertRule {
         MethodOption("percentile", .number(0...100), "The percentile of a summary.", default: "95"),
         MethodOption("for", .span(0...holdLimit), "How long the value must stay beyond the bound.", default: "0"),
         MethodOption(
-            "severity", .choice(Severity.allCases.map(\.rawValue)), "How serious it is.", default: "\"warning\""),
+            "severity", .choice(Severity.allCases.map(\.rawValue)), "The alert's severity.", default: "\"warning\""),
     ]
 }

@@ -5,10 +5,10 @@ extension AlertBook.Watched {
     static let meter = Meter<AlertBook.Watched>(
         by: "alert", rhythm: .evaluation,
         [
-            .gauge("alerts_pending", .of("alerts"), "Alerts of a rule that wait for their time.") {
+            .gauge("alerts_pending", .of("alerts"), "Pending alerts of a rule.") {
                 $0.count(in: "pending")
             },
-            .gauge("alerts_firing", .of("alerts"), "Alerts of a rule that fire.") { $0.count(in: "firing") },
+            .gauge("alerts_firing", .of("alerts"), "Firing alerts of a rule.") { $0.count(in: "firing") },
         ])
 
     private func count(in state: String) -> Double { Double(alerts.count { $0.state.name == state }) }
@@ -39,7 +39,7 @@ extension Platform {
         return alerts.rules[index].alerts.count - 1
     }
 
-    /// Writes a change down, and tells of it unless the alert only ceased to be pending.
+    /// Records a change, and publishes it unless the alert only ceased to be pending.
     private mutating func tell(
         _ rule: AlertRule, _ label: String?, from old: AlertBook.State, to new: AlertBook.State, value: Double?
     ) {

@@ -35,7 +35,7 @@ extension AlertRule {
             throw .badValue("\(options.owner) needs over or under, such as over: 80.")
         }
         guard over == nil || under == nil else {
-            throw .badValue("\(options.owner): over and under contradict each other. Make two rules.")
+            throw .badValue("\(options.owner): over and under cannot be combined. Create two rules.")
         }
         if let top = metric.unit.top, metric.kind == .gauge, over.map({ $0 >= top }) ?? (bound > top) {
             throw .badValue(
@@ -55,7 +55,7 @@ extension AlertRule {
         }
         guard (window ?? holdLimit) >= MetricStore.interval, window ?? 0 <= holdLimit else {
             throw .badValue(
-                "\(options.owner): window must be from 10 s, which is between two samples, to a day."
+                "\(options.owner): window must be between 10 s (the sampling interval) and one day."
                     + Span.remedy(for: options.value("window") ?? .null, in: MetricStore.interval...holdLimit))
         }
         let percent = try options.number("percentile")
@@ -72,7 +72,7 @@ extension AlertRule {
             return .rate(window ?? .minutes(1))
         case .summary: return .percentile(percent ?? 95, window ?? .minutes(5))
         case .histogram:
-            throw .badValue("\(options.owner): \(metric.name) is a histogram; take a gauge of its percentiles.")
+            throw .badValue("\(options.owner): \(metric.name) is a histogram; use one of its percentile gauges.")
         }
     }
 }

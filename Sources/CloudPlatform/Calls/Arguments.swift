@@ -19,7 +19,7 @@ struct Arguments {
     func atMost(_ count: Int) throws(CommandError) {
         guard values.count <= count else {
             throw .badValue(
-                "\(method) takes \(count == 0 ? "nothing" : "at most \(count)"), not \(values.count) values.")
+                "\(method) takes \(count == 0 ? "no arguments" : count == 1 ? "at most 1 argument" : "at most \(count) arguments"), but got \(values.count).")
         }
     }
 

@@ -9,7 +9,7 @@ enum Names {
 
     /// Why something that measures cannot begin: its name is free again when the one before has ended.
     static func inUse(_ what: String, _ name: String) -> CommandError {
-        .illegalOperation("The \(what) \(name) is still running. Wait for its end, or choose another name.")
+        .illegalOperation("The \(what) \(name) is still running. Wait for it to finish, or choose another name.")
     }
 
     /// The name that was most likely meant: the fewest letters to change, at most a third of them, or else the first in

@@ -39,7 +39,7 @@ struct Options {
 
     func refuseUnknown(_ known: [String]) throws(CommandError) {
         for key in document.keys where !known.contains(key) {
-            throw .badValue("\(owner) has no option \"\(key)\". It knows \(known.joined(separator: ", ")).")
+            throw .badValue("\(owner) has no option \"\(key)\". Valid options: \(known.joined(separator: ", ")).")
         }
     }
 
@@ -204,7 +204,7 @@ struct Options {
         var elements: [Element] = []
         for value in array {
             guard let element = convert(value) else {
-                throw .typeMismatch("\(owner): \(key) must not hold a \(value.typeName).")
+                throw .typeMismatch("\(owner): \(key) must not contain a \(value.typeName).")
             }
             elements.append(element)
         }

@@ -3,7 +3,7 @@ import QueryLanguage
 package import ShardCluster
 import SimKernel
 
-/// A chart as it was built: what it draws, and how. Its points are read anew each time.
+/// A chart as it was built: what it draws, and how. Its points are read again each time.
 package struct Chart: Sendable, Hashable {
     package enum Source: Sendable, Hashable {
         case documents(DocumentSource)
@@ -57,7 +57,7 @@ struct ChartBook: Sendable {
 
     func chart(_ title: String) throws(CommandError) -> Chart {
         guard let chart = charts.first(where: { $0.title == title }) else {
-            throw .badValue("There is no chart \"\(title)\". charts.list() shows those that there are.")
+            throw .badValue("There is no chart \"\(title)\". charts.list() lists the charts.")
         }
         return chart
     }
@@ -69,7 +69,7 @@ struct ChartBook: Sendable {
             return
         }
         guard charts.count < Self.limit else {
-            throw .badValue("The sandbox keeps at most \(Self.limit) charts. Remove one first.")
+            throw .badValue("A sandbox can have at most \(Self.limit) charts. Remove one first.")
         }
         charts.append(chart)
     }

@@ -30,7 +30,7 @@ extension Platform {
             found += batch?.array?.compactMap(\.document) ?? []
             guard let id = cursor["id"]?.int64, id != 0 else { return found }
             guard found.count <= Chart.pointLimit else {
-                throw .badValue("The filter matches more than \(Chart.pointLimit) documents. Filter further.")
+                throw .badValue("The filter matches more than \(Chart.pointLimit) documents. Use a narrower filter.")
             }
             reply = execute(
                 ["getMore": .int64(id), "collection": .string(source.collection), "batchSize": 1_000],
@@ -40,7 +40,7 @@ extension Platform {
 }
 
 extension CommandError {
-    /// The error that a command's reply tells of.
+    /// The error in a command's reply.
     init(reply: BSONDocument) {
         self.init(
             code: Int32(clamping: reply["code"]?.int64 ?? 8), codeName: reply["codeName"]?.string ?? "UnknownError",
@@ -57,7 +57,7 @@ extension Chart {
             )
         }
         guard !isOfMetric || options.value("source") == nil else {
-            throw .badValue("charts.create takes source or metric. Leave one out.")
+            throw .badValue("charts.create takes source or metric, not both.")
         }
         source =
             isOfMetric ? .metric(try MetricSource(options)) : .documents(try DocumentSource(options))

@@ -13,7 +13,7 @@ extension Chart {
     func points(of documents: [BSONDocument], _ source: DocumentSource) throws(CommandError) -> [BSONDocument] {
         guard !documents.isEmpty else {
             throw problem(
-                "no document of \(source.namespace.text) matches its filter. Look with db.\(source.namespace.collection).find()."
+                "no document of \(source.namespace.text) matches its filter. Check with db.\(source.namespace.collection).find()."
             )
         }
         var rows = documents.map { ChartRow($0) }
@@ -21,7 +21,7 @@ extension Chart {
             rows = rows.flatMap { $0.unwound(Self.steps(path)) }
             guard !rows.isEmpty else { throw problem("there is no \(path) to unwind in those documents.") }
             guard rows.count <= Self.pointLimit else {
-                throw problem("it would have more than \(Self.pointLimit) points. Filter further.")
+                throw problem("it would have more than \(Self.pointLimit) points. Use a narrower filter.")
             }
         }
         var points: [(x: BSONValue, series: BSONValue?, document: BSONDocument)] = []

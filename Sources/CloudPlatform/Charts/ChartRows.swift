@@ -19,7 +19,7 @@ struct ChartRow {
         return document.value(at: path)
     }
 
-    /// A row for each element of the array at the path; none where nothing is there; itself where it is no array.
+    /// A row for each element of the array at the path; none where nothing is there; itself if it is not an array.
     func unwound(_ path: [String]) -> [ChartRow] {
         guard let value = value(at: path) else { return [] }
         guard let array = value.array else { return [self] }

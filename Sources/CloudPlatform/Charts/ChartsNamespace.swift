@@ -43,8 +43,8 @@ extension Chart {
 
     /// What every chart takes, and `own`.
     static func options(_ own: [MethodOption]) -> [MethodOption] {
-        [MethodOption("title", .text, "The title, by which it is found again.")] + own
-            + [MethodOption("type", .choice(types), "How it is drawn.", default: "\"line\"")]
+        [MethodOption("title", .text, "The title, which also identifies the chart.")] + own
+            + [MethodOption("type", .choice(types), "The chart type.", default: "\"line\"")]
     }
 }
 
@@ -56,7 +56,7 @@ extension DocumentSource {
             "unwind", .other("a path or an array of at most eight"), "Arrays of which each element is a point."),
         MethodOption("x", .text, "The path of the horizontal value."),
         MethodOption("y", .text, "The path of the vertical value."),
-        MethodOption("series", .text, "The path by which points form several lines."),
+        MethodOption("series", .text, "The path that groups points into lines."),
     ]
 }
 
@@ -64,7 +64,7 @@ extension MetricSource {
     static let options =
         [
             MethodOption("metric", .text, "The metric that is drawn."),
-            MethodOption("label", .text, "The one series that is drawn; all of them if left out."),
+            MethodOption("label", .text, "The one series that is drawn; all of them by default."),
         ] + Parameter.windowOptions + [
             MethodOption("rate", .flag, "Draws how much a counter rises per second.", default: "false")
         ]

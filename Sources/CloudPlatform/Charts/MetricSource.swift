@@ -76,9 +76,9 @@ extension Platform {
         let name = selector.metric.name
         let labels = series(named: name).compactMap(\.label)
         guard let label = selector.label, !labels.isEmpty else {
-            return "\(name) has no sample yet. Begin what it measures, and wait 10 s."
+            return "\(name) has no sample yet. Start what it measures, then wait 10 s."
         }
         let near = Names.nearest(label, in: labels).map { "Did you mean \($0)? " } ?? ""
-        return "\(name) has no series of \"\(label)\". \(near)There are \(Names.list(labels))."
+        return "\(name) has no series of \"\(label)\". \(near)Available: \(Names.list(labels))."
     }
 }

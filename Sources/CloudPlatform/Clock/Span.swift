@@ -13,7 +13,7 @@ package enum Span {
         if let text = value.string { return try parse(text, named: name) }
         guard let ms = value.double, ms >= 0, ms <= Double(limit / 1_000) else {
             throw .badValue(
-                "\(name) must be a span of time such as \"10s\", or milliseconds. Write it as text with a unit.")
+                "\(name) must be a duration such as \"10s\", or milliseconds. Write it as text with a unit.")
         }
         return .seconds(ms / 1_000)
     }
@@ -36,12 +36,12 @@ package enum Span {
             let letters = rest.dropFirst(digits.count).prefix { $0.isASCII && $0.isLetter }
             guard let amount = Double(digits), let unit = self.seconds(unit: letters) else {
                 throw .badValue(
-                    "\(name): \"\(text)\" is no span of time. Write a number and ms, s, m, h or d, such as \"90s\", \"15m\" or \"1h30m\"."
+                    "\(name): \"\(text)\" is not a valid duration. Write a number and ms, s, m, h or d, such as \"90s\", \"15m\" or \"1h30m\"."
                 )
             }
             guard unit < last, !isFraction else {
                 throw .badValue(
-                    "\(name): \"\(text)\" is no span of time. "
+                    "\(name): \"\(text)\" is not a valid duration. "
                         + (isFraction
                             ? "Only its last number may have a fraction, as in \"1m2.5s\"."
                             : "Write each unit once, the larger ones first, as in \"1h30m\"."))
@@ -51,7 +51,7 @@ package enum Span {
             rest = rest.dropFirst(digits.count + letters.count)
         } while !rest.isEmpty
         guard seconds <= limit.inSeconds else {
-            throw .badValue("\(name): \"\(text)\" is longer than a century. Choose a shorter span.")
+            throw .badValue("\(name): \"\(text)\" is longer than a century. Choose a shorter duration.")
         }
         return .seconds(seconds)
     }

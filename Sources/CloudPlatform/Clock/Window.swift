@@ -35,7 +35,7 @@ package struct Window: Sendable, Hashable {
         try Options(document, of: "window", Parameter.windowOptions).refuseUndeclared()
         if let last = document["last"] {
             guard document["since"] == nil, document["until"] == nil else {
-                throw .badValue("window: last stands alone. Leave out since and until, or last.")
+                throw .badValue("window: last cannot be combined with since or until.")
             }
             self.init(from: now - (try Span.parse(last, named: "last")), to: .max)
             return
@@ -54,7 +54,7 @@ package struct Window: Sendable, Hashable {
     private static func moment(_ value: BSONValue, named name: String) throws(CommandError) -> Micros {
         guard case .date(let ms) = value else {
             throw .typeMismatch(
-                "window: \(name) must be a Date, not \(value.typeName). cluster.time() gives the present one.")
+                "window: \(name) must be a Date, not \(value.typeName). cluster.time() returns the current time.")
         }
         return VirtualDate.time(ms: ms)
     }

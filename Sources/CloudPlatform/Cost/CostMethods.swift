@@ -44,7 +44,7 @@ extension Platform {
             spent = try report(try Window(options.value("window"), now: now), arguments.method, cluster).total
         } else {
             guard options.value("window") == nil else {
-                throw .badValue("cost.budget: \(kind) is about what runs now. Leave window out, or ask for total.")
+                throw .badValue("cost.budget: \(kind) applies to what is running now. Remove window, or use total.")
             }
             let running = rented(cluster).reduce(0) { $0 + $1.perHour }
             spent = kind == "perHour" ? running : running * Prices.hoursPerMonth

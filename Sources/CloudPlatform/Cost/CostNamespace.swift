@@ -12,7 +12,7 @@ extension Platform {
             (_, _, _) throws(CommandError) in .document(Platform.priceTable)
         },
         .reads(
-            "report", [.window], "Shows what ran in a window and what it cost; running is an hour of what runs now.",
+            "report", [.window], "Shows what ran in a window and what it cost; running is the current hourly cost.",
             #"{ last: "1h" }"#
         ) { (platform, call, cluster) throws(CommandError) in
             .document(try platform.report(try Window(call.value(0), now: platform.now), call.method, cluster).document)
@@ -30,7 +30,7 @@ extension Platform {
     private static let decisions: [PlatformMethod] = [
         .reads(
             "compare", [.options(BuyVersusRent.options)],
-            "Compares own machines with rented ones, with the break-even.",
+            "Compares buying machines with renting them, and finds the break-even point.",
             "{ count: 10, cpus: 32, memoryGB: 128, diskGB: 2000, use: 0.4 }"
         ) { (_, call, _) throws(CommandError) in .document(try BuyVersusRent(try call.options(0)).document) },
         .reads(
@@ -50,7 +50,7 @@ extension Platform {
         MethodOption("perMonth", .number(0...1e12), "Dollars per month for what runs now."),
         MethodOption("total", .number(0...1e12), "Dollars for a window."),
         MethodOption(
-            "window", .other("a window such as { last: \"1h\" }"), "The window of total; all time if left out."),
+            "window", .other("a window such as { last: \"1h\" }"), "The window of total; all time by default."),
     ]
 
     private static let fitOptions = [
@@ -63,13 +63,13 @@ extension Platform {
         MethodOption("sizes", .documents(sizeOptions), "The machines to choose from, at most 100."),
         MethodOption("sigma", .number(0...1), "The share of work that can't run in parallel.", default: "0"),
         MethodOption("kappa", .number(0...1), "What each pair of machines costs in coordination.", default: "0"),
-        MethodOption("unit", .text, "The size whose machines are added; the first one if left out."),
+        MethodOption("unit", .text, "The size whose machines are added; the first one by default."),
     ]
 
     private static let sizeOptions = [
         MethodOption("name", .text, "A tier, an instance type, or any name with perHour."),
-        MethodOption("throughput", .number(1e-9...1e15), "What one machine does."),
-        MethodOption("perHour", .number(1e-9...1e9), "Dollars per hour; the list price if left out."),
+        MethodOption("throughput", .number(1e-9...1e15), "The throughput of one machine."),
+        MethodOption("perHour", .number(1e-9...1e9), "Dollars per hour; the list price by default."),
     ]
 }
 

@@ -24,7 +24,7 @@ extension Platform {
             let options = try options(Self.instanceEstimate)
             let name = try options.required("instanceType")
             guard let price = Prices.instance(name) else {
-                throw .badValue("cost.estimate: there is no price of \"\(name)\". cost.prices() lists them.")
+                throw .badValue("cost.estimate: there is no price for \"\(name)\". cost.prices() lists them.")
             }
             return .document(Self.amount(price * (try count(options))))
         case "gigabytes":
@@ -46,7 +46,7 @@ extension Platform {
         let size = try MachineSize(options)
         let kind = try options.string("as") ?? "machine"
         if kind == "service" || kind == "cache", options.value("diskGB") != nil {
-            throw .badValue("cost.estimate: a \(kind) has no disk. Leave diskGB out.")
+            throw .badValue("cost.estimate: a \(kind) has no disk. Remove diskGB.")
         }
         switch kind {
         case "machine": return size.rentPerHour
@@ -69,7 +69,7 @@ extension Platform {
     private func database(_ options: Options) throws(CommandError) -> BSONDocument {
         let name = try options.required("tier")
         guard let tier = Tier.named(name), let price = Prices.member(tier: name) else {
-            throw .badValue("There is no tier \(name). There are \(Tier.names).")
+            throw .badValue("There is no tier \(name). Available tiers: \(Tier.names).")
         }
         let shards = Double(try options.integer("shards") ?? 1)
         let members = Double(try options.integer("members") ?? 3)

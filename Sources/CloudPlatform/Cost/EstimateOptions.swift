@@ -6,7 +6,7 @@ extension Platform {
         MethodOption("tier", .text, "A tier of replica sets, such as \"M40\"."),
         MethodOption("shards", .integer(1...10_000), "How many replica sets.", default: "1"),
         MethodOption("members", .integer(1...50), "Members of each.", default: "3"),
-        MethodOption("diskGB", .integer(1...1_000_000), "Disk of each member, in GB; the tier's if left out."),
+        MethodOption("diskGB", .integer(1...1_000_000), "Disk of each member, in GB; depends on the tier by default."),
         MethodOption("iops", .integer(1...10_000_000), "Disk operations per second of each member."),
     ]
     static let instanceEstimate = [
@@ -38,7 +38,7 @@ extension Platform {
 extension MachineSize {
     static let options = [
         MethodOption("cpus", .number(0.1...1_024), "Processors of a machine.", default: "8"),
-        MethodOption("memoryGB", .number(0.1...65_536), "Its memory, in GB; four per processor if left out."),
+        MethodOption("memoryGB", .number(0.1...65_536), "Its memory, in GB; four per processor by default."),
         MethodOption("diskGB", .number(0...1_000_000), "Its disk, in GB.", default: "100"),
     ]
 }
@@ -48,11 +48,11 @@ extension BuyVersusRent {
         [MethodOption("count", .integer(1...100_000), "How many machines.", default: "1")] + MachineSize.options + [
             MethodOption("years", .number(0.1...50), "For how many years they are needed.", default: "3"),
             MethodOption("use", .number(0.001...1), "The share of hours in which rented machines run.", default: "1"),
-            MethodOption("purchase", .number(1...1e9), "Dollars per own machine."),
-            MethodOption("lifetimeYears", .number(0.5...20), "Years until an own machine is replaced."),
-            MethodOption("watts", .number(1...100_000), "Power of an own machine."),
+            MethodOption("purchase", .number(1...1e9), "Purchase price of one machine, in dollars."),
+            MethodOption("lifetimeYears", .number(0.5...20), "Years until a purchased machine is replaced."),
+            MethodOption("watts", .number(1...100_000), "Power consumption of a purchased machine."),
             MethodOption(
-                "machinesPerAdministrator", .number(1...100_000), "How many own machines one person runs."),
+                "machinesPerAdministrator", .number(1...100_000), "How many purchased machines one administrator runs."),
             MethodOption("discount", .number(0...0.95), "The share of the rent that a commitment saves.", default: "0"),
         ]
 }

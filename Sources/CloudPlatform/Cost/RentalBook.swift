@@ -9,13 +9,13 @@ struct RentalBook: Sendable {
         var to: Micros?
     }
 
-    /// It was gone at this time; the next look closes its line then.
+    /// It was gone at this time; the next check closes its line at that time.
     mutating func end(_ resource: String, at time: Micros) {
         ends.append((resource, time))
         isStale = true
     }
 
-    /// Somebody's bytes between regions, as they were noticed.
+    /// Bytes sent between regions by one source, when last observed.
     struct Flow: Sendable {
         let resource: String
         var sent = Series()
@@ -32,7 +32,7 @@ struct RentalBook: Sendable {
     private(set) var knownSince: Micros = 0
     /// Bytes sent from region to region, by who sent them, in the order of their first.
     private(set) var flows: [Flow] = []
-    /// Something may have come or gone since it was last looked.
+    /// Something may have come or gone since the last check.
     var isStale = false
     /// What has gone since then, and when.
     private var ends: [(resource: String, at: Micros)] = []
@@ -74,7 +74,7 @@ struct RentalBook: Sendable {
         }
     }
 
-    /// What grew on a shard, in bytes, since it was last looked at.
+    /// What grew on a shard, in bytes, since the last check.
     mutating func growth(of shard: String, to bytes: Int64) -> Int64 {
         guard let index = sizes.firstIndex(where: { $0.shard == shard }) else {
             sizes.append((shard, bytes))

@@ -4,15 +4,15 @@ import SimKernel
 package struct CommitCounts: Sendable, Hashable {
     /// Executed on a primary.
     package var written: Int64 = 0
-    /// Told to the client as committed, ever.
+    /// All writes that were acknowledged.
     var acknowledged: Int64 = 0
     /// Of those, gone with a primary.
     package var lostAcknowledged: Int64 = 0
     /// Of those again, acknowledged after the standbys had confirmed them.
     package var lostSynchronous: Int64 = 0
-    /// Gone without the client having been told.
+    /// Lost without having been acknowledged.
     var lostUnacknowledged: Int64 = 0
-    /// Kept though the client was never told.
+    /// Kept but never acknowledged.
     var keptUnacknowledged: Int64 = 0
     /// Of those, gone later; they count as lost without acknowledgement.
     var keptLost: Int64 = 0

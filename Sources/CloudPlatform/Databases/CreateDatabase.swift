@@ -13,14 +13,14 @@ extension Platform {
         }
         guard allowed, name.utf8.count <= ReplicatedDatabase.nameLimitBytes else {
             throw .badValue(
-                "databases.create: a name has at most \(ReplicatedDatabase.nameLimitBytes) small letters, digits, - and _."
+                "databases.create: a name has at most \(ReplicatedDatabase.nameLimitBytes) lowercase letters, digits, - and _."
             )
         }
         guard !databases.all.contains(where: { $0.name == name }) else {
-            throw .illegalOperation("There is a database \(name) already. Choose another name.")
+            throw .illegalOperation("Database \(name) already exists. Choose another name.")
         }
         guard databases.all.count < ReplicatedDatabase.limit else {
-            throw .badValue("There are \(ReplicatedDatabase.limit) databases; a sandbox takes no more.")
+            throw .badValue("A sandbox can have at most \(ReplicatedDatabase.limit) databases.")
         }
         var settings = try DatabaseSettings(options)
         try settings.change(options)
@@ -113,11 +113,11 @@ extension DatabaseSettings {
     private mutating func changeWatch(_ options: Options) throws(CommandError) {
         let owner = options.owner
         for key in ["lease", "loopWait", "maximumLagMB"] where options.value(key) != nil && engine == .redis {
-            throw .badValue("\(owner): \(key) is of PostgreSQL's operator. Redis has sentinels, quorum and downAfter.")
+            throw .badValue("\(owner): \(key) only applies to PostgreSQL. Redis has sentinels, quorum and downAfter.")
         }
         for key in ["sentinels", "quorum", "downAfter", "minimumReplicas", "minimumReplicasLag"]
         where options.value(key) != nil && engine == .postgres {
-            throw .badValue("\(owner): \(key) is of Redis. PostgreSQL's operator has lease, loopWait and maximumLagMB.")
+            throw .badValue("\(owner): \(key) only applies to Redis. PostgreSQL's operator has lease, loopWait and maximumLagMB.")
         }
         lease = try options.length("lease") ?? lease
         loopWait = try options.length("loopWait") ?? loopWait
@@ -146,7 +146,7 @@ extension DatabaseSettings {
             )
         }
         guard synchronous.isOff || engine == .postgres || !waitsForReplay else {
-            throw .badValue("\(owner): Redis's WAIT knows no remote_apply: its offsets are what is applied.")
+            throw .badValue("\(owner): Redis does not support remote_apply: WAIT already counts applied offsets.")
         }
     }
 }

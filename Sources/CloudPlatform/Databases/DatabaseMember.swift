@@ -12,7 +12,7 @@ package struct DatabaseMember: Sendable {
         case running
         /// It replays what it has and then takes writes.
         case promoting
-        /// It is started again then, or by hand.
+        /// It restarts then, or on request.
         case down(until: Micros?)
 
         package var name: String {

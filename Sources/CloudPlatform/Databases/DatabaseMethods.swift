@@ -49,7 +49,7 @@ extension Platform {
         guard cpus >= databases.cpusInUse, memory ?? databases.memoryBytes >= databases.memoryInUse else {
             throw .illegalOperation(
                 "databases.hosts: the members use \(Exposition.number(databases.cpusInUse)) cpus and "
-                    + "\(databases.memoryInUse >> 20) MiB already. Give the hosts as much or more.")
+                    + "\(databases.memoryInUse >> 20) MiB already. The hosts need at least that much.")
         }
         databases.cpus = cpus
         databases.memoryBytes = memory ?? databases.memoryBytes
@@ -65,7 +65,7 @@ extension Platform {
         let reads = try options.integer("reads")
         let writes = try options.integer("writes")
         guard reads != nil || writes != nil else {
-            throw .badValue("databases.load needs reads, writes, or both, as requests a second.")
+            throw .badValue("databases.load needs reads, writes, or both, as requests per second.")
         }
         databases.all[index].load.reads = reads ?? databases.all[index].load.reads
         databases.all[index].load.writes = writes ?? databases.all[index].load.writes
@@ -76,7 +76,7 @@ extension Platform {
             throw .badValue("databases.scale needs the number of replicas, from 1 to 3.")
         }
         guard let small = Int(exactly: count), small != databases.all[index].replicaCount else {
-            throw .illegalOperation("\(databases.all[index].name) has \(count) replicas already.")
+            throw .illegalOperation("\(databases.all[index].name) already has \(count) replicas.")
         }
         if let problem = resizeDatabase(index, to: small, because: "by hand") {
             throw .illegalOperation("databases.scale: \(problem).")
@@ -86,10 +86,10 @@ extension Platform {
     mutating func setSentinels(_ index: Int, _ call: Arguments) throws(CommandError) {
         let settings = databases.all[index].settings
         guard settings.engine == .redis else {
-            throw .illegalOperation("\(databases.all[index].name) is no Redis: it has no Sentinels.")
+            throw .illegalOperation("\(databases.all[index].name) is not a Redis database, so it has no Sentinels.")
         }
         guard let count = call.value(1)?.int64, (0...Int64(settings.sentinels)).contains(count) else {
-            throw .badValue("databases.sentinels needs how many of the \(settings.sentinels) Sentinels run.")
+            throw .badValue("databases.sentinels needs the number of running Sentinels, from 0 to \(settings.sentinels).")
         }
         databases.all[index].startSentinels(Int(count))
     }
@@ -98,9 +98,9 @@ extension Platform {
 
     mutating func killMember(_ place: MemberPlace, _ call: Arguments) throws(CommandError) {
         let span = try call.value(2).map { value throws(CommandError) in
-            try Span.parse(value, named: "databases.kill: the span")
+            try Span.parse(value, named: "databases.kill: the downtime")
         }
-        if case .down = databases[place].state { throw refusal(place, "is down already. databases.restart starts it") }
+        if case .down = databases[place].state { throw refusal(place, "is already down. databases.restart starts it") }
         databases.all[place.database].fail(member: place.member, until: span.map { now + $0 })
     }
 
@@ -111,10 +111,10 @@ extension Platform {
 
     mutating func cutOffMember(_ place: MemberPlace, _ call: Arguments) throws(CommandError) {
         let member = databases[place]
-        guard !member.isCutOff else { throw refusal(place, "is cut off already") }
+        guard !member.isCutOff else { throw refusal(place, "is already cut off") }
         let options = try call.options(2)
         guard options.value("clients") == nil || member.id == databases.all[place.database].primary else {
-            throw .badValue("databases.cutOff: clients belongs to a primary; \(member.name) is a replica.")
+            throw .badValue("databases.cutOff: clients only applies to a primary; \(member.name) is a replica.")
         }
         databases[place].clientsBeside = try options.number("clients") ?? 0
         databases[place].cutOffAt = now

@@ -15,7 +15,7 @@ struct DatabaseMemberSample: Sendable {
             .gauge("database_lag_bytes", .bytes, "Log that a replica has not replayed.") {
                 $0.lag.map { Double($0.bytes) }
             },
-            .gauge("database_lag", .seconds, "How old what a replica shows is.") { $0.lag?.time.inSeconds },
+            .gauge("database_lag", .seconds, "Age of the data on a replica.") { $0.lag?.time.inSeconds },
         ])
 }
 
@@ -23,10 +23,10 @@ extension ReplicatedDatabase {
     static let meter = Meter<ReplicatedDatabase>(
         by: "database",
         [
-            .gauge("database_replicas", .of("replicas"), "Replicas, those that start among them.") {
+            .gauge("database_replicas", .of("replicas"), "Replicas, including those that are starting.") {
                 Double($0.replicaCount)
             },
-            .gauge("database_servers_up", .of("servers"), "Servers that the balancer takes for up.") {
+            .gauge("database_servers_up", .of("servers"), "Servers that the balancer considers up.") {
                 Double($0.members.count { $0.answers.isUp })
             },
             .gauge("database_read_latency", .milliseconds, "Mean time of the reads since the last sample.") {
@@ -41,7 +41,7 @@ extension ReplicatedDatabase {
             .counter("database_failures", "requests", "Reads and writes that were refused.") {
                 Double($0.counts.failedReads + $0.counts.failedWrites)
             },
-            .counter("database_lost_commits", "writes", "Acknowledged writes that are gone.") {
+            .counter("database_lost_commits", "writes", "Acknowledged writes that were lost.") {
                 Double($0.counts.lostAcknowledged)
             },
         ])

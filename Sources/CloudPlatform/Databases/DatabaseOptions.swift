@@ -3,13 +3,13 @@ import SimKernel
 
 extension DatabaseSettings {
     static let name = MethodOption(
-        "name", .text, "Its name: small letters, digits, - and _. Members are name-1, name-2 and so on.")
+        "name", .text, "Its name: lowercase letters, digits, - and _. Members are name-1, name-2 and so on.")
 
     /// What stays as it was created.
     static let fixed: [MethodOption] = [
         name,
         MethodOption("engine", .choice(Engine.allCases.map(\.rawValue)), "The kind of server."),
-        MethodOption("replicas", .integer(1...3), "Replicas beside the primary.", default: "1"),
+        MethodOption("replicas", .integer(1...3), "Replicas in addition to the primary.", default: "1"),
         MethodOption("cpus", .number(0.1...64), "Processors of each member.", default: "1"),
         MethodOption("memoryGB", .number(0.125...1_024), "Memory of each member, in GB.", default: "2"),
         MethodOption("dataGB", .number(0...1_024), "Data at the start, in GB.", default: "1"),
@@ -72,7 +72,7 @@ extension DatabaseSettings {
             "quorum", .integer(1...9), "Redis: Sentinels that must agree that the primary is down.", default: "2"),
         MethodOption(
             "downAfter", .span(.milliseconds(100) ... .hours(1)),
-            "Redis: silence after which a Sentinel takes a server for down.", default: "\"30s\""),
+            "Redis: silence after which a Sentinel considers a server down.", default: "\"30s\""),
         MethodOption(
             "minimumReplicas", .integer(0...3), "Redis: connected replicas without which the primary refuses writes.",
             default: "0"),

@@ -85,7 +85,7 @@ extension ReplicatedDatabase {
         forks.reduce(.max) { $1.timeline >= member.timeline ? min($0, $1.position) : $0 }
     }
 
-    /// Streams on if the log still allows it, else rewinds or begins anew.
+    /// Resumes streaming if the log allows it; otherwise rewinds or starts over.
     mutating func follow(_ index: Int, _ now: Micros) {
         guard members[index].isRunning, members[index].id != primary else { return }
         endRival(index)
@@ -113,7 +113,7 @@ extension ReplicatedDatabase {
         members[index].timeline = timeline
     }
 
-    /// Bytes of the present history beyond a position whose clients were never told.
+    /// Bytes of the present history beyond a position that were never acknowledged.
     ///
     /// A later fork cuts what lies beyond it from what an earlier one left.
     private func untold(beyond position: Int64) -> Int64 {
@@ -127,7 +127,7 @@ extension ReplicatedDatabase {
         return bytes
     }
 
-    /// The history goes on from `position`, where `index` is: what lies beyond is gone.
+    /// The history continues from `position`, where `index` is: what lies beyond is gone.
     mutating func fork(at position: Int64, by index: Int) {
         let kept = whole(position)
         let size = settings.writeBytes

@@ -1,12 +1,12 @@
 import BSON
 import SimKernel
 
-/// Writes that somebody made by hand, to look for them later.
+/// Manual writes, tracked so that they can be looked up later.
 package struct KeyedWrites: Sendable {
     package enum Fate: String, Sendable {
         case waiting, acknowledged, lost
         case lostAfterAcknowledgement = "acknowledged, then lost"
-        /// Kept though nobody was told.
+        /// Kept but never acknowledged.
         case unknown = "kept, never acknowledged"
     }
 
@@ -58,7 +58,7 @@ package struct KeyedWrites: Sendable {
         }
     }
 
-    /// Those beyond are lost; those before that nobody was told of stay, and nobody will be.
+    /// Those beyond are lost; earlier unacknowledged ones are kept, and are never acknowledged.
     mutating func fork(at position: Int64) {
         for index in all.indices where all[index].rival == nil {
             let isBeyond = all[index].position > position

@@ -8,7 +8,7 @@ extension ReplicatedDatabase {
     func place(_ name: String) throws(CommandError) -> Int {
         guard let place = member(named: name) else {
             let names = members.map(\.name).joined(separator: ", ")
-            throw .badValue("\(self.name) has no member \"\(name)\". There are: \(names).")
+            throw .badValue("\(self.name) has no member \"\(name)\". Members: \(names).")
         }
         return place
     }
@@ -37,9 +37,9 @@ extension ReplicatedDatabase {
     func promotionProblem(_ index: Int) -> String? {
         let member = members[index]
         if member.id == primary { return "is the primary" }
-        if !member.isRunning { return "does not run: it is \(member.state.name)" }
-        if members.contains(where: { $0.state == .promoting }) { return "has to wait: another one is being promoted" }
-        if member.timeline != timeline { return "is of an older timeline: it has to follow the primary first" }
+        if !member.isRunning { return "is not running: it is \(member.state.name)" }
+        if members.contains(where: { $0.state == .promoting }) { return "has to wait: another member is being promoted" }
+        if member.timeline != timeline { return "is on an older timeline: it has to follow the primary first" }
         return nil
     }
 
@@ -55,22 +55,22 @@ extension ReplicatedDatabase {
             throw .badValue("databases.write: a key or value has at most \(KeyedWrites.textLimitBytes) bytes.")
         }
         guard keyed.all.count < KeyedWrites.limit else {
-            throw .badValue("databases.write: \(self.name) takes at most \(KeyedWrites.limit) writes by hand.")
+            throw .badValue("databases.write: \(self.name) takes at most \(KeyedWrites.limit) manual writes.")
         }
         let chosen = try name.map { name throws(CommandError) in try place(name) }
         if let chosen, let rival = rival(chosen) {
             guard writeAtRival(rival, chosen, key, value, now) else {
-                throw .illegalOperation("\(members[chosen].name) takes no write now: it hears of too few replicas.")
+                throw .illegalOperation("\(members[chosen].name) cannot accept writes: too few replicas are connected.")
             }
             return keyed.all[keyed.all.count - 1].document
         }
         if let chosen, room(forWrites: chosen, now) == nil {
-            throw .illegalOperation("\(members[chosen].name) takes no write now: it is no primary, or a fenced one.")
+            throw .illegalOperation("\(members[chosen].name) cannot accept writes: it is not the primary, or it is fenced.")
         }
         guard let index = chosen ?? members.firstIndex(where: { $0.leads.isUp }),
             let room = room(forWrites: index, now), room > 0
         else {
-            throw .illegalOperation("No primary of \(self.name) takes a write now.")
+            throw .illegalOperation("\(self.name) has no primary that can accept writes.")
         }
         members[index].position += settings.writeBytes
         members[index].sessions += 1

@@ -17,11 +17,11 @@ package struct ReplicatedDatabase: Sendable {
     struct Fork: Sendable, Hashable {
         let timeline: Int
         let position: Int64
-        /// Up to here the old history was acknowledged: what lies between stays, and nobody was told.
+        /// Up to here the old history was acknowledged: later writes are kept, but were never acknowledged.
         let toldTo: Int64
     }
 
-    /// Something to tell of.
+    /// An event that has not been published yet.
     struct News: Sendable {
         let name: NoticeLog.Name
         let fields: [(String, BSONValue)]
@@ -126,14 +126,14 @@ struct MeanTime: Sendable, Hashable {
     var meanMs: Double? { count == 0 ? nil : sum / Double(count) / 1_000 }
 }
 
-/// When the primary was where, a point a second.
+/// The primary's position over time, one point per second.
 struct Pace: Sendable {
     struct Point: Sendable, Hashable {
         let at: Micros
         let position: Int64
     }
 
-    /// Ten minutes; older lags are told as ten minutes.
+    /// Ten minutes; longer lags are reported as ten minutes.
     static let limit = 600
     private var points: [Point] = []
 

@@ -3,7 +3,7 @@ import SimKernel
 
 /// The databases in the platform's time.
 extension Platform {
-    /// All databases go on by a tick.
+    /// All databases advance by one tick.
     mutating func runDatabases() {
         databases.isTicking = !databases.all.isEmpty
         guard databases.isTicking else { return }

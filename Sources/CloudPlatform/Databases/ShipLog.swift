@@ -68,13 +68,13 @@ extension ReplicatedDatabase {
         return member.position - Int64(Double(growth) * min(1, Double(delay) / Double(Self.tick)))
     }
 
-    /// It is too far behind to be sent the rest: it begins anew with a copy.
+    /// It is too far behind to be sent the rest: it starts over with a full copy.
     private mutating func drop(_ index: Int, _ now: Micros) {
         tell(.databaseMember, [("member", .string(members[index].name)), ("state", .string("dropped"))])
         beginCopy(index, now)
     }
 
-    /// Commits whose standbys have confirmed are told to their clients, in the order of the log.
+    /// Commits whose standbys have confirmed are acknowledged, in the order of the log.
     mutating func acknowledge() {
         let source = primaryIndex
         guard members[source].isUp else { return }

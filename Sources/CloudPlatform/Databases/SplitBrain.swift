@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// A primary that was cut off, and does not know that another one was promoted: it goes on taking writes of the clients
+/// A primary that was cut off, and does not know that another one was promoted: it keeps taking writes of the clients
 /// on its side, and all of them are thrown away when it follows the new one (pg_rewind, or Redis's full synchronisation).
 struct RivalPrimary: Sendable, Hashable {
     /// The member, by id.
@@ -35,7 +35,7 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// The old primary of a promotion goes on if nobody could tell it: it runs, is cut off, and was not fenced.
+    /// The old primary of a promotion continues if it could not be notified: it runs, is cut off, and was not fenced.
     mutating func leaveRival(_ index: Int, instead: String) {
         members[index].replayed = members[index].position
         guard members[index].isRunning, members[index].isCutOff, !isFenced else { return }

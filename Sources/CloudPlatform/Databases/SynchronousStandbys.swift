@@ -13,7 +13,7 @@ struct SynchronousStandbys: Sendable, Hashable {
     /// As it was written, which is what PostgreSQL's SHOW prints.
     let text: String
     let method: Method
-    /// How many must have a commit; 0 if it waits for nobody.
+    /// How many must have a commit; 0 for asynchronous replication.
     let count: Int
     private let names: [String]
 
@@ -28,7 +28,7 @@ struct SynchronousStandbys: Sendable, Hashable {
         names.firstIndex { $0 == "*" || $0 == name.lowercased() }.map { $0 + 1 }
     }
 
-    /// The position that the commit of everything before it is waiting for nobody more; nil while too few are connected.
+    /// The position up to which enough standbys have confirmed; nil while too few are connected.
     ///
     /// `standbys` are those connected, with the position that each has confirmed, in the order of joining.
     func confirmed(_ standbys: [(name: String, position: Int64)]) -> Int64? {
@@ -44,7 +44,7 @@ struct SynchronousStandbys: Sendable, Hashable {
         }
     }
 
-    /// Reads PostgreSQL's syntax; the empty string waits for nobody.
+    /// Reads PostgreSQL's syntax; an empty string means asynchronous replication.
     ///
     /// - Throws: BadValue (2) with PostgreSQL's words for what is wrong.
     init(_ text: String, of owner: String) throws(CommandError) {
@@ -60,7 +60,7 @@ struct SynchronousStandbys: Sendable, Hashable {
         } catch {
             throw .badValue(
                 "\(owner): invalid value for synchronous: \(text): \(error.message). Write ANY 1 (*), or names with a "
-                    + "hyphen in double quotes, such as FIRST 1 (\"orders-2\", \"orders-3\"). The empty string waits for nobody."
+                    + "hyphen in double quotes, such as FIRST 1 (\"orders-2\", \"orders-3\"). An empty string turns synchronous replication off."
             )
         }
     }

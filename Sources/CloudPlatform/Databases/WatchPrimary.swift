@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// Who looks after the primary: an operator's lease, or Sentinels.
+/// What monitors the primary: an operator's lease, or Sentinels.
 struct PrimaryWatch: Sendable, Hashable {
     /// The primary holds its lease until then.
     var leaseUntil: Micros = 0
@@ -13,7 +13,7 @@ struct PrimaryWatch: Sendable, Hashable {
     var phases: [Micros] = []
     /// When the Sentinels' leader begins.
     var beginsAt: Micros?
-    /// That nobody could be promoted has been told.
+    /// It has been reported that no replica can be promoted.
     var toldOfNobody = false
     var failOvers = 0
 
@@ -86,7 +86,7 @@ extension ReplicatedDatabase {
         beginPromotion(chosen, now)
     }
 
-    /// A primary that is reached hands over and takes no more writes; one that is cut off goes on, unless its own lease
+    /// A primary that is reached hands over and takes no more writes; one that is cut off continues, unless its own lease
     /// has run out.
     mutating func beginPromotion(_ index: Int, _ now: Micros) {
         members[index].state = .promoting

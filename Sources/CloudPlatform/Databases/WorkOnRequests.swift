@@ -43,7 +43,7 @@ extension ReplicatedDatabase {
         return min(cost, settings.replayCapacity(of: Self.tick))
     }
 
-    /// Replay goes on by bytes, so that a long write is no trap.
+    /// Replay advances by bytes, so that a large write cannot stall it.
     private mutating func replayLog(_ index: Int, time: Double) {
         let bytes = Int64((time / Double(settings.replayCost) * Double(settings.writeBytes)).rounded(.up))
         members[index].replayed = min(members[index].position, members[index].replayed + max(0, bytes))

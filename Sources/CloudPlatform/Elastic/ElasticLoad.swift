@@ -1,6 +1,6 @@
 import SimKernel
 
-/// A load that changes: requests a second as a function of the time since it began.
+/// A load that changes: requests per second as a function of the time since it began.
 enum ElasticLoad: Sendable, Hashable {
     case steady(rate: Double)
     /// From `low` at the trough, twelve hours before and after `peakHour`, to `high` and back, each day.

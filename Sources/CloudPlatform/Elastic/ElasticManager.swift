@@ -17,7 +17,7 @@ struct ElasticManager: Sendable {
         var part = 0.99
     }
 
-    /// Between two looks.
+    /// Between ticks.
     static let tick: Micros = .seconds(5 as Int64)
     static let rateLimit: Double = 100_000_000
 
@@ -34,9 +34,9 @@ struct ElasticManager: Sendable {
     /// Appointments of an earlier run are void.
     var life = 0
     var state = State.idle
-    /// Requests a second, as of the last look.
+    /// Requests per second, as of the last tick.
     var rate = 0.0
-    /// Requests a second that one more node would take.
+    /// Requests per second that one more node would take.
     var sustainable = 1.0
     var needed = 0
     /// By the node's id; those beyond have none yet.

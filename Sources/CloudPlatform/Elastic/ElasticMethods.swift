@@ -9,7 +9,7 @@ extension Platform {
         let options = try arguments.options(0)
         guard !data.isEmpty else {
             throw .illegalOperation(
-                "No keys are stored, so no request finds any. rebalancer.insert({...}) stores some.")
+                "No keys are stored. Add some with rebalancer.insert({...}).")
         }
         var manager = ElasticManager()
         guard let load = try options.options("load", refusesUnknown: false) else {
@@ -62,7 +62,7 @@ extension Platform {
         let shape = try options.required("shape")
         func rate(_ key: String) throws(CommandError) -> Double {
             guard let rate = try options.number(key) else {
-                throw .badValue("\(options.owner): \(shape) needs \(key), in requests a second.")
+                throw .badValue("\(options.owner): \(shape) needs \(key), in requests per second.")
             }
             return rate
         }
@@ -75,7 +75,7 @@ extension Platform {
         }
         func positive(_ key: String, _ standard: Micros?) throws(CommandError) -> Micros {
             let span = try span(key, standard)
-            guard span > 0 else { throw .badValue("\(options.owner): \(key) must be longer than nothing.") }
+            guard span > 0 else { throw .badValue("\(options.owner): \(key) must be greater than 0.") }
             return span
         }
         if ElasticLoad.shapes.contains(shape) {
@@ -86,7 +86,7 @@ extension Platform {
             return .steady(rate: try rate("rate"))
         case "daily":
             let (low, high) = (try rate("low"), try rate("high"))
-            guard low <= high else { throw .badValue("\(options.owner): low is \(Figure.text(low)), over high.") }
+            guard low <= high else { throw .badValue("\(options.owner): low is \(Figure.text(low)), which is greater than high.") }
             return .daily(low: low, high: high, peakHour: try options.number("peakHour") ?? 14)
         case "spike":
             return .spike(
@@ -100,7 +100,7 @@ extension Platform {
                 rise: try positive("rise", .minutes(1)), halfLife: try positive("halfLife", .minutes(10)))
         default:
             throw .badValue(
-                "\(options.owner): there is no shape \"\(shape)\". It is one of \(ElasticLoad.shapes.joined(separator: ", "))."
+                "\(options.owner): there is no shape \"\(shape)\". Expected one of: \(ElasticLoad.shapes.joined(separator: ", "))."
             )
         }
     }

@@ -17,14 +17,14 @@ extension Platform {
                 #"{ shape: "steady", rate: 2000 }"#
             ) { (platform, call, _) throws(CommandError) in
                 guard platform.elastic.isRunning else {
-                    throw .illegalOperation("The manager does not run. elastic.start begins.")
+                    throw .illegalOperation("The manager is not running. Start it with elastic.start.")
                 }
                 platform.elastic.load = try Platform.elasticLoad(try call.options(0, refusesUnknown: false))
                 platform.elastic.loadSince = platform.now
                 return .document(platform.elasticStatus)
             },
             .writes("stop", [], "Ends the load.") { (platform, _, _) throws(CommandError) in
-                guard platform.elastic.isRunning else { throw .illegalOperation("The manager does not run.") }
+                guard platform.elastic.isRunning else { throw .illegalOperation("The manager is not running.") }
                 platform.elastic.isRunning = false
                 platform.elastic.rate = 0
                 return .document(platform.elasticStatus)
@@ -37,7 +37,7 @@ extension Platform {
                 "Shows the service level by time and by requests, under- and over-provisioning, reaction time, oscillation, node-hours and cost."
             ) { (platform, _, _) throws(CommandError) in
                 guard platform.elastic.life > 0 else {
-                    throw .illegalOperation("The manager has never run. elastic.start begins.")
+                    throw .illegalOperation("The manager has not run yet. Start it with elastic.start.")
                 }
                 return .document(platform.elastic.tally.document(price: platform.elastic.price))
             },
@@ -49,14 +49,14 @@ extension ElasticManager {
         MethodOption("load", .document(ElasticLoad.options), "The requests over time."),
         MethodOption("objective", .document(objectiveOptions), "The service level to reach."),
         MethodOption("writes", .number(0...1), "The share of requests that write."),
-        MethodOption("noise", .number(0...1), "How much the rate varies by chance."),
+        MethodOption("noise", .number(0...1), "How much the rate varies at random."),
         MethodOption("price", .number(0...1e6), "Dollars per hour of a node."),
         MethodOption("rebalance", .flag, "Whether the rebalancer moves partitions automatically.", default: "true"),
     ]
 
     private static let objectiveOptions = [
         MethodOption("latency", .span(2_000 ... .max), "The latency that requests should stay below."),
-        MethodOption("part", .number(0.5...0.9999), "The share of requests that should."),
+        MethodOption("part", .number(0.5...0.9999), "The share of requests that should stay below it."),
     ]
 }
 

@@ -4,7 +4,7 @@ import SimKernel
 struct NodeQueue: Sendable, Hashable {
     /// A vCPU's time for one request.
     static let serviceSeconds = 1 / NodeLoad.requestsPerCPU
-    /// Whoever would wait longer is turned away.
+    /// Requests that would wait longer are rejected.
     static let longestWait = 10.0
 
     /// Requests that wait.
@@ -18,7 +18,7 @@ struct NodeQueue: Sendable, Hashable {
         var seconds = 0.0
     }
 
-    /// Lets `span` seconds of `rate` requests a second come to `cores` vCPUs.
+    /// Lets `span` seconds of `rate` requests per second come to `cores` vCPUs.
     mutating func accept(_ rate: Double, cores: Double, span: Double, objective: Double) -> Outcome {
         var outcome = Outcome(requests: rate * span)
         let capacity = max(cores, 0.05) / Self.serviceSeconds
@@ -46,7 +46,7 @@ struct NodeQueue: Sendable, Hashable {
         return outcome
     }
 
-    /// The most requests a second of which `part` stay within the objective.
+    /// The most requests per second of which `part` stay within the objective.
     static func sustainable(cores: Double, objective: Double, part: Double) -> Double {
         var (low, high) = (0.0, cores / serviceSeconds)
         for _ in 0..<40 {

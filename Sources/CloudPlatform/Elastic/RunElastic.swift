@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// The elastic manager at its looks.
+/// The elastic manager's periodic work.
 extension Platform {
     mutating func lookElastic(life: Int) {
         guard elastic.isRunning, elastic.life == life else { return }
@@ -15,7 +15,7 @@ extension Platform {
         moveElastic(to: elasticState)
     }
 
-    /// What came since the last look, at the rate that it had then.
+    /// What came since the last tick, at the rate that it had then.
     private mutating func serve(_ span: Double) {
         guard data.keys > 0 else { return }
         var all = NodeQueue.Outcome()

@@ -19,7 +19,7 @@ extension Platform {
     package static func checkEventName(_ name: String, of method: String) throws(CommandError) {
         guard name == "*" || eventNames.contains(name) else {
             throw .badValue(
-                "\(method): there is no event \"\(name)\". There are \(eventNames.joined(separator: ", ")), and \"*\" for all."
+                "\(method): there is no event \"\(name)\". Expected one of: \(eventNames.joined(separator: ", ")), or \"*\" for all."
             )
         }
     }

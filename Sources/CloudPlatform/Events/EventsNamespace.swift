@@ -12,7 +12,7 @@ extension Platform {
                 "list", [.string("event").optional, .window], "Lists the events so far, or those of one name.",
                 #""DATA_MOVED", { last: "5m" }"#
             ) { (platform, call, _) throws(CommandError) in try platform.listEvents(call) },
-            .reads("names", [], "Names the kinds of events.") { (_, _, _) throws(CommandError) in
+            .reads("names", [], "Lists the event types.") { (_, _, _) throws(CommandError) in
                 .array(Platform.eventNames.map { .string($0) })
             },
         ])

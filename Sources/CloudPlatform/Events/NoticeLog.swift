@@ -112,6 +112,6 @@ extension Platform {
         notices.notice(number).map { ($0.name.rawValue, $0.document) }
     }
 
-    /// The names under which events are told.
+    /// The names under which events are published.
     package static let eventNames = NoticeLog.Name.names
 }

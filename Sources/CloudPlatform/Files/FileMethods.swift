@@ -28,6 +28,6 @@ extension CommandError {
     static func noSuchFile(_ name: String) -> CommandError {
         CommandError(
             code: 2, codeName: "ENOENT",
-            message: "\(name): No such file or directory. files.list() shows the files that are there.")
+            message: "\(name): No such file or directory. files.list() lists the files.")
     }
 }

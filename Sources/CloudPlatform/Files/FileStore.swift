@@ -31,17 +31,17 @@ package struct FileStore: Sendable, Hashable {
 
     package mutating func put(_ name: String, _ text: String, at place: Place) throws(CommandError) {
         guard Self.isName(name) else {
-            throw .badValue("\"\(name)\" is no file name here. Use letters, digits, '.', '-' and '_'.")
+            throw .badValue("\"\(name)\" is not a valid file name. Use letters, digits, '.', '-' and '_'.")
         }
         guard text.utf8.count <= Self.bytesLimit else {
-            throw .badValue("\(name) is over \(Self.bytesLimit) bytes. The sandbox keeps small files only.")
+            throw .badValue("\(name) is larger than the limit of \(Self.bytesLimit) bytes.")
         }
         if let index = files.firstIndex(where: { $0.place == place && $0.name == name }) {
             files[index].text = text
             return
         }
         guard files.count < Self.countLimit else {
-            throw .badValue("The sandbox keeps at most \(Self.countLimit) files.")
+            throw .badValue("A sandbox can have at most \(Self.countLimit) files.")
         }
         files.append(File(place: place, name: name, text: text))
     }

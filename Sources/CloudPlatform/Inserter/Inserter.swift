@@ -17,7 +17,7 @@ struct Inserter: Sendable {
     }
 
     let instance: Instance
-    /// The properties file's name, by which a run is told from others.
+    /// The properties file's name, which identifies a run.
     let config: String
     let properties: InserterProperties
     let session: BSONDocument

@@ -5,7 +5,7 @@ import ShardCluster
 struct InserterProperties: Sendable, Hashable {
     /// What the application does about an insert that failed.
     enum OnError: String, Sendable {
-        /// It goes on with the next value.
+        /// It continues with the next value.
         case skip
         /// It inserts the value once more, as a new document.
         case again = "repeat"

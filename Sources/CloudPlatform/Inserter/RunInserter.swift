@@ -44,7 +44,7 @@ extension Platform {
         send(index, cluster: &cluster)
     }
 
-    /// The driver's: seconds, and what tells it from others.
+    /// The driver's: seconds, and a part that makes it unique.
     private mutating func makeObjectID() -> ObjectID {
         let seconds = UInt32(truncatingIfNeeded: VirtualDate.ms(now) / 1_000)
         return ObjectID(
@@ -90,7 +90,7 @@ extension Platform {
         return .notWritablePrimary("not primary")
     }
 
-    /// The cluster has answered, or the driver's patience ends, or it goes on waiting.
+    /// The cluster has answered, or the driver times out, or it keeps waiting.
     private mutating func askAfter(_ operation: OperationID, _ index: Int, cluster: inout Cluster) {
         if let (reply, latency) = cluster.poll(operation) { return answer(index, reply, after: latency) }
         let waited = now - inserters[index].sent

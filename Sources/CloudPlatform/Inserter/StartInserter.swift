@@ -21,7 +21,7 @@ extension Platform {
             return "FileNotFoundError: [Errno 2] No such file or directory: '\(config)'"
         }
         guard inserters.count < Self.inserterLimit else {
-            throw .badValue("The sandbox has run \(Self.inserterLimit) inserters; it takes no more.")
+            throw .badValue("A sandbox can run at most \(Self.inserterLimit) inserters.")
         }
         guard !inserters.contains(where: { $0.isRunning && $0.config == config && $0.instance.id == instance.id })
         else { return "inserter.py: \(config) is in use by a run on this host. Stop it with: pkill -f \(config)" }

@@ -3,7 +3,7 @@ import SimKernel
 
 /// One load: its clients and what came of their batches.
 struct Load: Sendable {
-    /// Who is told when a batch ends.
+    /// What is notified when a batch ends.
     enum Owner: Sendable, Hashable {
         case learner
         case script(Int)

@@ -10,7 +10,7 @@ extension Platform {
             return ["ok": 1]
         }
         guard let id = value.int64, let index = loads.loads.firstIndex(where: { Int64($0.id) == id }) else {
-            throw .badValue("load.stop: there is no load \(value). load.start gives a load's id.")
+            throw .badValue("load.stop: there is no load \(value). load.start returns a load's id.")
         }
         loads.loads[index].running = false
         return ["ok": 1]

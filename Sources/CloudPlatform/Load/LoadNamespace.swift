@@ -27,7 +27,7 @@ extension Platform {
     ]
 
     private static let counting: [PlatformMethod] = [
-        property("running", "Whether a load runs.") { .bool($0.running) },
+        property("running", "Whether a load is running.") { .bool($0.running) },
         property("failed", "How many batches failed.") { .number($0.failed) },
         property("batches", "How many batches are done.") { .number($0.batches) },
         property("documents", "How many documents were inserted.") { .number($0.documents) },

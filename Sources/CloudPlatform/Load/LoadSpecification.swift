@@ -70,7 +70,7 @@ extension LoadSpecification {
             default: String(smallestDocument)),
         MethodOption("batches", .integer(1...100_000_000), "Stops after so many batches of all clients together."),
         MethodOption(
-            "writeConcern", .names("a write concern such as { w: 1 }"), "The cluster's default if it is left out."),
+            "writeConcern", .names("a write concern such as { w: 1 }"), "The cluster's default by default."),
     ]
 
     /// - Throws: BadValue (2), TypeMismatch (14) or InvalidNamespace (73), naming the option.
@@ -108,7 +108,7 @@ extension KeyDistribution {
         MethodOption("high", .integer(-bound...bound), "The largest key.", default: "100000"),
         MethodOption("exponent", .number(0.1...4), "zipf: how much more often small keys are drawn.", default: "1"),
         MethodOption("share", .number(0...1), "hot: the share of operations on the hot keys.", default: "0.9"),
-        MethodOption("width", .integer(1...bound), "hot: how many keys are hot; a hundredth of them if left out."),
+        MethodOption("width", .integer(1...bound), "hot: how many keys are hot; a hundredth of them by default."),
     ]
 
     /// Uniform over 0...100000, as proof 07 draws its keys, unless told otherwise.
@@ -134,7 +134,7 @@ extension KeyDistribution {
                 width: try options.integer("width") ?? max(1, interval.width / 100))
         default:
             throw .badValue(
-                "load.start keys: there is no distribution \"\(name)\", but uniform, zipf, growing and hot.")
+                "load.start keys: there is no distribution \"\(name)\". Expected one of: uniform, zipf, growing, hot.")
         }
     }
 }

@@ -15,7 +15,7 @@ extension Platform {
         -> Int
     {
         guard loads.loads.count < LoadBook.loadLimit else {
-            throw .badValue("The sandbox has had \(LoadBook.loadLimit) loads; it takes no more.")
+            throw .badValue("A sandbox can start at most \(LoadBook.loadLimit) loads.")
         }
         let index = loads.loads.count
         loads.loads.append(Load(id: index + 1, specification, owner: owner, host: host, at: now))
@@ -74,7 +74,7 @@ extension Platform {
     }
 
     /// Whether a batch is acknowledged as its client wants it; else the client waits on, sends again what was lost, or
-    /// is told an error.
+    /// gets an error.
     private mutating func isAcknowledged(load index: Int, client: Int, cluster: Cluster) -> Bool {
         guard case .sending(let since, let documents, var write) = loads.loads[index].clients[client] else {
             return true
@@ -150,7 +150,7 @@ extension Platform {
     }
 
     /// A batch that ends at a duplicate has used its numbers: the documents before it are there. Who asks for no
-    /// acknowledgement is told of no error either.
+    /// acknowledgement gets no error either.
     private mutating func insert(
         _ part: BulkBatch, of specification: LoadSpecification, _ concern: WriteConcern, cluster: inout Cluster
     ) throws(CommandError) -> BulkResult? {

@@ -34,7 +34,7 @@ struct Meter<Subject>: Sendable {
         values = readings.map(\.value)
     }
 
-    /// A sample of each figure that the thing has; `label` tells it from others of its kind.
+    /// A sample of each figure that the thing has; `label` distinguishes it from others of its kind.
     func sample(_ subject: Subject, _ label: String? = nil, at time: Micros, into store: inout MetricStore) {
         for (metric, value) in zip(metrics, values) {
             if let value = value(subject) { store.append(metric, label, at: time, value) }

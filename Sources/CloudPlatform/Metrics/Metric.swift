@@ -13,7 +13,7 @@ package final class Metric: Sendable {
         case summary
     }
 
-    /// When its values come; a series that its round lacks has ended.
+    /// When it is sampled; a series that is missing from its round has ended.
     enum Rhythm: Sendable {
         /// With all others.
         case sample

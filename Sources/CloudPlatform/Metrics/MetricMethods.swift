@@ -6,7 +6,7 @@ import SimKernel
 extension Platform {
     /// All metrics, or those whose names begin so.
     func listed(_ arguments: Arguments) throws(CommandError) -> [Metric] {
-        guard let prefix = try arguments.optionalString(0, "the beginning of names") else { return MetricRegistry.all }
+        guard let prefix = try arguments.optionalString(0, "a name prefix") else { return MetricRegistry.all }
         return MetricRegistry.all.filter { $0.name.hasPrefix(prefix) }
     }
 
@@ -89,7 +89,7 @@ extension Metric {
 extension Series {
     /// A running total's rise a second between the first and the last sample of a window; nil with fewer than two.
     ///
-    /// Where it falls it began anew at 0, as Prometheus's `rate` takes it.
+    /// A decrease counts as a reset to 0, as in Prometheus's `rate`.
     func rate(from: Micros, to: Micros) -> Double? {
         let points = points(from: from, to: to)
         guard let first = points.first, let last = points.last, last.time > first.time else { return nil }

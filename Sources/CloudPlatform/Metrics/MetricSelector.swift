@@ -18,7 +18,7 @@ struct MetricSelector: Sendable, Hashable {
         }
         metric = try Self.metric(String(text[..<brace]))
         guard let key = metric.label else {
-            throw .badValue("\(metric.name) has no label: leave out what stands in braces.")
+            throw .badValue("\(metric.name) has no label: remove the part in braces.")
         }
         let inner = text[text.index(after: brace)...]
         let start = "\(key)=\""
@@ -38,10 +38,10 @@ struct MetricSelector: Sendable, Hashable {
         let written = try MetricSelector(try options.required("metric"))
         let label = try options.string("label")
         guard label == nil || written.metric.label != nil else {
-            throw .badValue("\(options.owner): \(written.metric.name) has no label. Leave label out.")
+            throw .badValue("\(options.owner): \(written.metric.name) has no label. Remove label.")
         }
         guard label == nil || written.label == nil || label == written.label else {
-            throw .badValue("\(options.owner): metric and label name two different series. Leave one out.")
+            throw .badValue("\(options.owner): metric and label name two different series. Remove one of them.")
         }
         self.init(written.metric, label: label ?? written.label)
     }

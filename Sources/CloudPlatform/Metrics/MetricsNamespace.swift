@@ -11,7 +11,7 @@ extension Platform {
     package static let metricsNamespace = PlatformNamespace(
         "metrics", "What the monitoring measured, sampled every 10 s",
         [
-            .reads("names", [prefix], "Names the series.") { (platform, call, _) throws(CommandError) in
+            .reads("names", [prefix], "Lists the names of the series.") { (platform, call, _) throws(CommandError) in
                 .array(try platform.listed(call).map { .string($0.name) })
             },
             .reads("list", [prefix], "Lists the series with unit, kind, label and meaning.", #""node""#) {

@@ -3,7 +3,7 @@ import SimKernel
 
 extension Metric {
     static let batchExecutionTimes = Metric(
-        "batch_execution_times", .summary, .seconds, rhythm: .own, "Time of each batch, at the time of its answer.")
+        "batch_execution_times", .summary, .seconds, rhythm: .own, "Duration of each batch, recorded when it completes.")
     static let ofLoads = [batchExecutionTimes] + LoadBook.meter.metrics
     static let ofShards = ShardSample.meter.metrics + ShardTotals.meter.metrics
 }
@@ -26,9 +26,9 @@ struct ShardSample: Sendable {
         by: "shard",
         [
             .gauge("chunk_counts", .of("ranges"), "Ranges by shard.") { Double($0.chunks) },
-            .gauge("shard_bytes", .bytes, "Documents by shard, orphans among them.") { Double($0.bytes) },
-            .gauge("queue", .seconds, "Work that waits at a shard.") { $0.backlog.inSeconds },
-            .gauge("utilisation", .ratio, "The part of the last interval in which a shard worked for loads.") {
+            .gauge("shard_bytes", .bytes, "Documents by shard, including orphans.") { Double($0.bytes) },
+            .gauge("queue", .seconds, "Work queued at a shard.") { $0.backlog.inSeconds },
+            .gauge("utilisation", .ratio, "The share of the last interval in which a shard worked for loads.") {
                 $0.busy
             },
         ])
@@ -42,7 +42,7 @@ struct ShardTotals: Sendable {
     static let meter = Meter<ShardTotals>([
         .gauge("disk_total", .gigabytes, "Disk of all shards' primaries.") { $0.disk.total },
         .gauge("disk_used", .gigabytes, "Disk used on all shards' primaries.") { $0.disk.used },
-        .gauge("migrations_active", .of("ranges"), "Ranges on their way.") { Double($0.migrations) },
+        .gauge("migrations_active", .of("ranges"), "Ranges being migrated.") { Double($0.migrations) },
     ])
 }
 

@@ -16,7 +16,7 @@ extension Platform {
         wakeGossip()
     }
 
-    /// - Parameter seed: Who has let it in; nil for the operator's list.
+    /// - Parameter seed: The seed that admitted it; nil for the operator's list.
     mutating func welcome(_ node: Node, by seed: String?, wasHealthy: Bool) {
         var fields: [(String, BSONValue)] = [
             ("node", .string(node.name)), ("address", .string(node.address)), ("port", .number(Int64(node.port))),

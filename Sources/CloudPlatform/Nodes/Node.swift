@@ -19,12 +19,12 @@ package struct Node: Sendable {
     let memoryBytes: Int64
     let diskBytes: Int64
     package var process = Process.running
-    /// Counts what becomes of the process: appointments of an earlier life are void.
+    /// Increases when the process changes state, which invalidates its scheduled events.
     var life = 0
     /// Whether the monitor takes it for alive.
     package var isActive = true
     var lastHeartbeat: Micros
-    /// It knows nobody but its seeds, none of which has answered yet.
+    /// It only knows its seeds, none of which has answered yet.
     package var isJoining = false
     /// It is being removed, and gives away what it holds.
     var isLeaving = false

@@ -11,7 +11,7 @@ struct NodeLoad: Sendable {
     var queries = 0.0
     var transactions = 0.0
 
-    /// Of 100: a process that has nothing to do, each move it takes part in, and a vCPU per so many requests a second.
+    /// Of 100: a process that has nothing to do, each move it takes part in, and a vCPU per so many requests per second.
     static let idleCPU = 5.0
     static let movingCPU = 20.0
     static let requestsPerCPU = 1_000.0

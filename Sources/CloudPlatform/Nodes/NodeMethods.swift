@@ -19,10 +19,10 @@ extension Platform {
             throw .badValue("nodes.add: a name must not be longer than \(NodeBook.nameLimitBytes) bytes.")
         }
         guard !nodes.nodes.contains(where: { $0.name == name }) else {
-            throw .illegalOperation("There is a node \(name) already. Choose another name.")
+            throw .illegalOperation("Node \(name) already exists. Choose another name.")
         }
         guard nodes.nodes.count < NodeBook.limit else {
-            throw .badValue("There are \(NodeBook.limit) nodes; a sandbox takes no more.")
+            throw .badValue("A sandbox can have at most \(NodeBook.limit) nodes.")
         }
         let id = nodes.joined + 1
         let node = Node(
@@ -32,7 +32,7 @@ extension Platform {
             memoryBytes: (try options.integer("memoryGB") ?? 8) << 30,
             diskBytes: (try options.integer("diskGB") ?? 100) << 30, lastHeartbeat: now)
         guard !nodes.nodes.contains(where: { $0.address == node.address && $0.port == node.port }) else {
-            throw .illegalOperation("A node listens at \(node.address):\(node.port) already. Choose another port.")
+            throw .illegalOperation("A node is already listening on \(node.address):\(node.port). Choose another port.")
         }
         guard options.value("seeds") != nil else {
             nodes.joined = id
@@ -58,7 +58,7 @@ extension Platform {
         let index = try node(arguments)
         let node = nodes.nodes[index]
         guard nodes.memberCount > 1 || node.isJoining else {
-            throw .illegalOperation("\(node.name) is the last node: its partitions would belong to nobody.")
+            throw .illegalOperation("\(node.name) is the last node, so no other node could take its partitions.")
         }
         if !node.isJoining { try checkNoRebalance() }
         guard data.held(by: node.id) > 0 else {
@@ -72,7 +72,7 @@ extension Platform {
         }
         guard nodes.nodes.contains(where: { $0.isMember && $0.id != node.id }) else {
             throw .illegalOperation(
-                "No other node is active: nobody could take the partitions of \(node.name). Add or restart one.")
+                "No other node is active to take the partitions of \(node.name). Add or restart one.")
         }
         if !node.isLeaving {
             nodes.nodes[index].isLeaving = true

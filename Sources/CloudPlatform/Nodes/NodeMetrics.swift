@@ -11,7 +11,7 @@ struct NodeSample: Sendable {
         [
             .gauge("node_partitions", .of("partitions"), "Partitions by node.") { Double($0.held.partitions) },
             .gauge("node_keys", .of("keys"), "Keys by node.") { Double($0.held.keys) },
-            .gauge("node_requests", .of("requests/s"), "Requests a second that a node's partitions get.") {
+            .gauge("node_requests", .of("requests/s"), "Requests per second that a node's partitions get.") {
                 $0.load.queries + $0.load.transactions
             },
             .gauge("node_cpu", .percent, "Processor time of a running node.") { $0.isRunning ? $0.load.cpu : nil },

@@ -16,7 +16,7 @@ extension Platform {
         ) {
             (platform, call, _) throws(CommandError) in try platform.addNode(call)
         },
-        .writes("remove", [nodeName], "Removes a node once it has given away its partitions.", #""n1""#) {
+        .writes("remove", [nodeName], "Removes a node after moving its partitions to the others.", #""n1""#) {
             (platform, call, _) throws(CommandError) in try platform.removeNode(call)
         },
         .writes(
@@ -45,7 +45,7 @@ extension Platform {
             "Ends a node's process; after the downtime, if given, it starts again.", #""n1", "1m""#
         ) { (platform, index, span) throws(CommandError) in
             guard platform.nodes.nodes[index].process != .down else {
-                throw platform.refusal(ofNode: index, "is down already. nodes.restart starts it")
+                throw platform.refusal(ofNode: index, "is already down. nodes.restart starts it")
             }
             platform.kill(node: index, for: span)
         },
@@ -61,7 +61,7 @@ extension Platform {
             #""n1", "40s""#
         ) { (platform, index, span) throws(CommandError) in
             guard platform.nodes.nodes[index].process == .running else {
-                throw platform.refusal(ofNode: index, "does not run")
+                throw platform.refusal(ofNode: index, "is not running")
             }
             platform.pause(node: index, for: span)
         },
@@ -90,11 +90,11 @@ extension Platform {
 
 extension Node {
     static let options = [
-        MethodOption("address", .text, "Its address; one of 10.0.1.0/24 if left out."),
+        MethodOption("address", .text, "Its address; one of 10.0.1.0/24 by default."),
         MethodOption("port", .integer(1...65_535), "Its port.", default: "7000"),
         MethodOption("cpus", .integer(1...128), "Its processors.", default: "2"),
         MethodOption("memoryGB", .integer(1...4_096), "Its memory, in GB.", default: "8"),
         MethodOption("diskGB", .integer(1...65_536), "Its disk, in GB.", default: "100"),
-        MethodOption("seeds", .texts, "Nodes through which it joins; all learn of it at once if left out."),
+        MethodOption("seeds", .texts, "Nodes through which it joins; all learn of it at once by default."),
     ]
 }

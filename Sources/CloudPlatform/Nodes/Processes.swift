@@ -11,7 +11,7 @@ extension Platform {
         nodeFailed(node.id, because: "\(node.name) has died")
     }
 
-    /// The process neither beats nor answers, and loses nothing; with a span it goes on when that is over.
+    /// The process neither beats nor answers, and loses nothing; with a span it continues when that is over.
     mutating func pause(node index: Int, for span: Micros?) {
         change(.paused, at: index)
         let node = nodes.nodes[index]

@@ -2,13 +2,13 @@
 enum PoolEvent: Sendable, Hashable {
     /// A user of a run, or the next arrival, has something to ask.
     case due(run: Int32, user: Int32)
-    /// A request goes on, if it is still at this step.
+    /// A request continues, if it is still at this step.
     case step(request: Int32, serial: UInt32)
     /// A request has waited as long as its driver allows, if it still does.
     case timeout(request: Int32, wait: UInt32)
     /// A connection has been established, or not.
     case connected(client: Int32, connection: UInt32)
-    /// Connections that nobody has used for long are looked for.
+    /// Checks for idle connections.
     case idle(client: Int32)
     /// The driver asks its servers how they are.
     case beat(client: Int32, number: UInt32)

@@ -11,10 +11,10 @@ extension Platform {
             throw .badValue("pools.create: a name must not be longer than \(PoolBook.nameLimitBytes) bytes.")
         }
         guard !pools.clients.contains(where: { $0.specification.name == name && !$0.isClosed }) else {
-            throw .illegalOperation("There is a pool \(name) already. Close it, or choose another name.")
+            throw .illegalOperation("Pool \(name) already exists. Close it, or choose another name.")
         }
         guard pools.clients.count < PoolBook.clientLimit else {
-            throw .badValue("There have been \(PoolBook.clientLimit) pools; a sandbox takes no more.")
+            throw .badValue("A sandbox can create at most \(PoolBook.clientLimit) pools.")
         }
         let specification = try clientSpecification(name, try arguments.options(1), cluster: cluster)
         return .document(pools.clients[openClient(specification, cluster: cluster)].document)
@@ -23,7 +23,7 @@ extension Platform {
     mutating func beginRun(_ arguments: Arguments, cluster: inout Cluster) throws(CommandError) -> BSONValue {
         guard hasCluster else { throw .noCluster }
         guard pools.runs.count < PoolBook.runLimit else {
-            throw .badValue("There have been \(PoolBook.runLimit) runs; a sandbox takes no more.")
+            throw .badValue("A sandbox can start at most \(PoolBook.runLimit) runs.")
         }
         let specification = try runSpecification(try arguments.options(0))
         try prepareCollection(specification, cluster: &cluster)
@@ -59,7 +59,7 @@ extension Platform {
             })
     }
 
-    /// What happens to pools by itself.
+    /// Scheduled events of pools.
     mutating func handle(_ event: PoolEvent, cluster: inout Cluster) {
         switch event {
         case .due(let run, let user): issue(run: Int(run), user: Int(user))

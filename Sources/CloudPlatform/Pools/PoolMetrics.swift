@@ -11,7 +11,7 @@ extension PooledClient {
             .gauge("pool_wait_queue", .of("requests"), "Requests that wait for a connection.") {
                 $0.sum(\.waiting.count)
             },
-            .counter("pool_check_outs", "check-outs", "Connections given out so far.") {
+            .counter("pool_check_outs", "check-outs", "Connections checked out so far.") {
                 $0.sum { Int($0.counts.checkedOut) }
             },
             .counter("pool_check_outs_failed", "check-outs", "Requests that got no connection.") {
@@ -45,10 +45,10 @@ struct PoolRunSample: Sendable {
     static let meter = Meter<PoolRunSample>(
         by: "run",
         [
-            .gauge("run_throughput", .of("requests/s"), "Answered requests a second of a run on pools.") {
+            .gauge("run_throughput", .of("requests/s"), "Answered requests per second of a run on pools.") {
                 Double($0.times.count) / MetricStore.interval.inSeconds
             },
-            .gauge("run_success", .ratio, "The part of a run's requests in the last interval that were answered.") {
+            .gauge("run_success", .ratio, "The share of a run's requests in the last interval that were answered.") {
                 $0.waits.isEmpty ? nil : Double($0.times.count) / Double($0.waits.count)
             },
             .gauge("run_in_flight", .of("requests"), "Requests of a run that have not ended.") { Double($0.open) },

@@ -4,9 +4,9 @@ import SimKernel
 extension ClientSpecification {
     static let options: [MethodOption] =
         [
-            MethodOption("uri", .text, "A connection string; its options count as if they stood here."),
+            MethodOption("uri", .text, "A connection string; its options are applied too."),
             MethodOption("replicaSet", .text, "The shard whose members it connects to directly."),
-            MethodOption("from", .text, "The region where the application runs; the lab's if left out."),
+            MethodOption("from", .text, "The region where the application runs; the lab's region by default."),
             MethodOption("instances", .integer(1...instanceLimit), "Processes of the application.", default: "1"),
             MethodOption(
                 "readPreference", .other("a mode or a document as drivers take it"), "Which members serve reads.",
@@ -21,14 +21,14 @@ extension ClientSpecification {
 
 extension PoolSettings {
     static let options = [
-        MethodOption("maxPoolSize", .integer(1...sizeLimit), "Connections to a server at most.", default: "100"),
-        MethodOption("minPoolSize", .integer(0...sizeLimit), "Connections to a server at least.", default: "0"),
+        MethodOption("maxPoolSize", .integer(1...sizeLimit), "Maximum connections per server.", default: "100"),
+        MethodOption("minPoolSize", .integer(0...sizeLimit), "Minimum connections per server.", default: "0"),
         MethodOption(
             "maxConnecting", .integer(1...sizeLimit), "Connections that a pool establishes at once.", default: "2"),
         time("maxIdleTimeMS", "When an idle connection is closed; 0 for never.", default: "0"),
-        time("waitQueueTimeoutMS", "How long a request waits for a connection; 0 for ever.", default: "0"),
+        time("waitQueueTimeoutMS", "How long a request waits for a connection; 0 for no limit.", default: "0"),
         time("serverSelectionTimeoutMS", "How long a request waits for a suitable server.", from: 1, default: "30000"),
-        time("socketTimeoutMS", "How long a request waits for an answer; 0 for ever.", default: "0"),
+        time("socketTimeoutMS", "How long a request waits for an answer; 0 for no limit.", default: "0"),
         time("heartbeatFrequencyMS", "Time between two checks of a server.", from: 500, default: "10000"),
         time(
             "localThresholdMS", "How much longer than to the nearest suitable member a round trip may be.",
@@ -56,7 +56,7 @@ extension DriverURI {
 
 extension RunSpecification {
     static let options: [MethodOption] = [
-        MethodOption("name", .text, "The run's name; run-1, run-2 and so on if left out."),
+        MethodOption("name", .text, "The run's name; run-1, run-2 and so on by default."),
         MethodOption("pool", .text, "The pool for reads and writes."),
         MethodOption("reads", .text, "The pool for reads, if there are two."),
         MethodOption("writes", .text, "The pool for writes, if there are two."),
@@ -69,8 +69,8 @@ extension RunSpecification {
         MethodOption("causal", .flag, "Whether these reads are causally consistent.", default: "false"),
         MethodOption("collection", .text, "The collection.", default: "\"app.items\""),
         MethodOption("keys", .integer(1...10_000), "How many documents are read and written.", default: "100"),
-        work("readWork", "Processor time of a read; what the server model says if left out."),
-        work("writeWork", "Processor time of a write; what the server model says if left out."),
+        work("readWork", "Processor time of a read; calculated from the tier by default."),
+        work("writeWork", "Processor time of a write; calculated from the tier by default."),
         work("readDisk", "Disk time of a read."), work("writeDisk", "Disk time of a write."),
         MethodOption("slow", .document(slow), "Some reads that take longer on the disk."),
         MethodOption("duration", .span(1 ... .max), "How long it runs.", default: "\"30s\""),

@@ -70,7 +70,7 @@ extension Platform {
     ]
 
     private static let formulaOptions = [
-        MethodOption("cores", .integer(1...1_024), "The database's cores; those of the cluster's tier if left out."),
+        MethodOption("cores", .integer(1...1_024), "The database's cores; those of the cluster's tier by default."),
         MethodOption("spindles", .integer(0...1_024), "Its disks.", default: "1"),
     ]
 

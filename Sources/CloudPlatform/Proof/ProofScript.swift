@@ -20,7 +20,7 @@ struct ProofScript: Sendable {
     var result: ProofResult
     /// When inserts began.
     var insertingSince: Micros = 0
-    /// Shards when it last looked, and since when.
+    /// Shards at the last check, and since when.
     var shards = ProofPlan.firstShards
     var shardsSince: Micros = 0
     /// The learner has been told that the time for another shard has come.

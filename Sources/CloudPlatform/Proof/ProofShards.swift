@@ -48,7 +48,7 @@ extension Platform {
             index,
             first
                 ? "15 minutes of load: add a shard now, numShards \(present.count + 1)"
-                : "20 minutes since the last shard joined: add the next one, or let the run go on")
+                : "20 minutes since the last shard joined: add the next one, or let the run continue")
     }
 
     /// Scripts on a host end as it goes, or as they are killed; their load stops.

@@ -14,7 +14,7 @@ struct PropertyFile: Sendable, Hashable {
             let line = Self.trimmed(line)
             guard let first = line.first, first != "#", first != "[" else { continue }
             guard let equals = line.firstIndex(of: "=") else {
-                throw Problem(message: "\(script): \"\(line)\" is no property. Write name=value.")
+                throw Problem(message: "\(script): \"\(line)\" is not a valid property. Write name=value.")
             }
             values.append((Self.trimmed(line[..<equals]), Self.trimmed(line[line.index(after: equals)...])))
         }

@@ -21,10 +21,10 @@ extension Platform {
             return "FileNotFoundError: [Errno 2] No such file or directory: '\(invocation.config)'"
         }
         guard scripts.count < Self.scriptLimit else {
-            throw .badValue("The sandbox has run \(Self.scriptLimit) scripts; it takes no more.")
+            throw .badValue("A sandbox can run at most \(Self.scriptLimit) scripts.")
         }
         guard !scripts.contains(where: { $0.isRunning && $0.instance.id == instance.id }) else {
-            return "shard_test.py: a run is already under way on this host. Stop it with: pkill -f shard_test.py"
+            return "shard_test.py: a run is already in progress on this host. Stop it with: pkill -f shard_test.py"
         }
         let properties: ProofProperties
         do {

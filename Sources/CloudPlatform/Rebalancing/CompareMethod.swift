@@ -28,12 +28,12 @@ extension Platform {
         for name in names {
             guard let kind = HashComparison.Kind(rawValue: name) else {
                 let known = HashComparison.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badValue("rebalancer.compare: there is no hashing \"\(name)\". It is one of \(known).")
+                throw .badValue("rebalancer.compare: there is no hashing scheme \"\(name)\". Expected one of: \(known).")
             }
             if !kinds.contains(kind) { kinds.append(kind) }
         }
         guard !kinds.isEmpty else {
-            throw .badValue("rebalancer.compare: hashes must name at least one hashing.")
+            throw .badValue("rebalancer.compare: hashes must name at least one hashing scheme.")
         }
         return kinds
     }

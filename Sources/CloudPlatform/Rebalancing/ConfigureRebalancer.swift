@@ -10,7 +10,7 @@ extension RebalancerSettings {
         if let name = try options.string("strategy") {
             guard let strategy = StrategyName(rawValue: name) else {
                 throw .badValue(
-                    "\(options.owner): there is no strategy \"\(name)\". It is one of \(StrategyName.names).")
+                    "\(options.owner): there is no strategy \"\(name)\". Expected one of: \(StrategyName.names).")
             }
             self.strategy = strategy
         }
@@ -22,7 +22,7 @@ extension RebalancerSettings {
         }
         if let threshold = try options.number("threshold") {
             guard threshold > 0, threshold <= 1 else {
-                throw .badValue("\(options.owner): threshold must be over 0 and at most 1, not \(threshold).")
+                throw .badValue("\(options.owner): threshold must be greater than 0 and at most 1, not \(threshold).")
             }
             self.threshold = threshold
         }
@@ -52,7 +52,7 @@ extension Platform {
         if let count = try options.integer("partitions"), Int(count) != data.count {
             guard data.isEmpty else {
                 throw .illegalOperation(
-                    "rebalancer.configure: the number of partitions stays once keys are stored, since it tells where each key is."
+                    "rebalancer.configure: the number of partitions cannot change once keys are stored."
                 )
             }
             data = PartitionMap(count: Int(count))

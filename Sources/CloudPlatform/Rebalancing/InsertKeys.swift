@@ -8,15 +8,15 @@ extension Platform {
     mutating func insertKeys(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         guard let keys = try options.integer("keys") else {
-            throw .badValue("rebalancer.insert needs keys: how many. Add it to the document.")
+            throw .badValue("rebalancer.insert needs keys, the number of keys to store.")
         }
         let bytes = try options.integer("bytes") ?? 1_000
         let requests = try options.number("requests") ?? 0
         guard nodes.memberCount > 0 else {
-            throw .illegalOperation("There is no node to take keys. nodes.add(name) makes one.")
+            throw .illegalOperation("There is no node to store the keys on. nodes.add(name) creates one.")
         }
         guard data.keys + keys <= PartitionMap.keyLimit else {
-            throw .badValue("rebalancer.insert: more than \(PartitionMap.keyLimit) keys are too many.")
+            throw .badValue("rebalancer.insert: at most \(PartitionMap.keyLimit) keys are allowed.")
         }
         let partitionKey = try options.string("partitionKey")
         var counts: [Int64]
@@ -41,7 +41,7 @@ extension Platform {
             for (partition, owner) in data.owners.enumerated() where owner == node.id { added += counts[partition] }
             guard added > 0 else { continue }
             guard node.isRunning else {
-                throw .hostUnreachable("\(node.name) does not answer, and it has partitions that are to be written to.")
+                throw .hostUnreachable("\(node.name) is not responding, and some of the keys belong to its partitions.")
             }
             guard data.totals(of: node.id).bytes + added * bytesPerKey <= node.diskBytes else {
                 throw CommandError(
@@ -55,7 +55,7 @@ extension Platform {
     func locate(_ arguments: Arguments) throws(CommandError) -> BSONDocument {
         guard let value = arguments.value(0) else { throw .badValue("rebalancer.locate needs a key.") }
         guard !data.owners.isEmpty else {
-            throw .illegalOperation("There is no node yet, so no key is anywhere. nodes.add(name) makes one.")
+            throw .illegalOperation("There are no nodes yet. nodes.add(name) creates one.")
         }
         let hash: UInt64
         if let number = value.int64, number >= 0 {

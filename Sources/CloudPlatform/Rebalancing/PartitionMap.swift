@@ -62,7 +62,7 @@ package struct PartitionMap: Sendable {
         for (index, owner) in owners.enumerated() { totals[owner].add(partitions[index]) }
     }
 
-    /// Where nothing is stored yet, partitions can be given to anybody.
+    /// Where nothing is stored yet, partitions can be assigned to any node.
     mutating func place(_ owners: [Int]) {
         self.owners = owners
         sum()

@@ -11,7 +11,7 @@ extension Platform {
         try wish.settings.read(options.reading(RebalancerSettings.options))
         if let name = try options.string("without") {
             guard nodes.memberCount > 1 else {
-                throw .illegalOperation("\(name) is the last node: its partitions would belong to nobody.")
+                throw .illegalOperation("\(name) is the last node, so no other node could take its partitions.")
             }
             wish.without = nodes.nodes[try nodes.index(named: name)].id
         }
@@ -44,7 +44,7 @@ extension Platform {
 
     /// Why nothing is to be done; nil if something is.
     private func idleReason(_ plan: RebalancePlan, _ settings: RebalancerSettings, isForced: Bool) -> String? {
-        if data.isEmpty { return "No keys are stored. rebalancer.insert({...}) stores some." }
+        if data.isEmpty { return "No keys are stored. Add some with rebalancer.insert({...})." }
         if plan.before.imbalance <= settings.threshold, !plan.isForced, !isForced {
             return "The imbalance of \(Percent.text(plan.before.imbalance)) is not over the threshold of "
                 + "\(Percent.text(settings.threshold))."
@@ -60,7 +60,7 @@ extension Platform {
 
     private func checkNodes() throws(CommandError) {
         guard nodes.memberCount > 0 else {
-            throw .illegalOperation("There are no nodes. nodes.add(name) makes one.")
+            throw .illegalOperation("There are no nodes. nodes.add(name) creates one.")
         }
     }
 }

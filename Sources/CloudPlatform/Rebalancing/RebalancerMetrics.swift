@@ -13,7 +13,7 @@ struct RebalancerSample: Sendable {
         ) {
             $0.imbalance
         },
-        .gauge("partition_moves_active", .of("partitions"), "Partitions on their way.") { Double($0.underWay) },
+        .gauge("partition_moves_active", .of("partitions"), "Partitions being moved.") { Double($0.underWay) },
         .counter("partition_moves", "partitions", "Partitions that were moved.") { Double($0.moved) },
     ])
 }

@@ -36,18 +36,18 @@ extension Platform {
         .writes(
             "run", [.options(runOptions).optional], "Moves partitions if the imbalance is over the threshold."
         ) { (platform, call, _) throws(CommandError) in try platform.runRebalance(call) },
-        .writes("stop", [], "Stops the current rebalance; what has not arrived stays where it was.") {
+        .writes("stop", [], "Stops the current rebalance; partitions that have not moved stay where they are.") {
             (platform, _, _) throws(CommandError) in
             guard platform.rebalancing.isUnderWay else {
-                throw .illegalOperation("No rebalance is under way: there is nothing to stop.")
+                throw .illegalOperation("No rebalance is in progress.")
             }
-            platform.stopRebalance(because: "stopped by hand")
+            platform.stopRebalance(because: "stopped manually")
             return .document(platform.rebalancerStatus)
         },
         .reads("status", [], "Shows status, imbalance and sizes, and the result of the last rebalance.") {
             (platform, _, _) throws(CommandError) in .document(platform.rebalancerStatus)
         },
-        .reads("history", [], "Lists the rebalances, the last one at the end.") {
+        .reads("history", [], "Lists the rebalances, oldest first.") {
             (platform, _, _) throws(CommandError) in
             .array(platform.rebalancing.runs.map { .document($0.document(now: platform.now)) })
         },
@@ -61,7 +61,7 @@ extension Platform {
 
     private static let planOptions = [
         RebalancerSettings.strategyOption,
-        MethodOption("without", .text, "A node that is to hold nothing."),
+        MethodOption("without", .text, "A node to move all partitions away from."),
         RebalancerSettings.virtualNodesOption,
     ]
 
@@ -92,24 +92,24 @@ extension RebalancerSettings {
         MethodOption(
             "threshold", .number(-1e9...1e9), "The imbalance, over 0 and up to 1, above which partitions move.",
             default: "0.2"),
-        MethodOption("measure", .choice(["bytes", "requests"]), "What the size of a node is.", default: "\"bytes\""),
+        MethodOption("measure", .choice(["bytes", "requests"]), "How the size of a node is measured.", default: "\"bytes\""),
         virtualNodesOption,
         MethodOption(
             "partitions", .integer(1...PartitionMap.countLimit), "How many partitions; fixed once keys are stored."),
         MethodOption(
             "bandwidth", .number(0.001...100_000), "MB per second that a node sends or receives for moves.",
             default: "100"),
-        MethodOption("automatic", .flag, "Whether it rebalances without being asked.", default: "false"),
+        MethodOption("automatic", .flag, "Whether it rebalances automatically.", default: "false"),
     ]
 }
 
 extension HashComparison {
     static let options = [
-        MethodOption("hashes", .texts, "\(Kind.allCases.map(\.rawValue).joined(separator: ", ")); all if left out."),
+        MethodOption("hashes", .texts, "\(Kind.allCases.map(\.rawValue).joined(separator: ", ")); all by default."),
         MethodOption("keys", .integer(1...keyLimit), "How many keys.", default: "10000"),
         MethodOption("nodes", .integer(1...nodeLimit), "How many nodes.", default: "10"),
         MethodOption(
-            "leaves", .integer(1...nodeLimit), "The number of the node that leaves; one joins if this is left out."),
+            "leaves", .integer(1...nodeLimit), "The number of the node that leaves. Without it, a node joins."),
         MethodOption("virtualNodes", .integer(1...pointLimit), "Points of each node on the ring.", default: "100"),
         MethodOption(
             "slack", .number(0...100), "Bounded loads: the share above the mean that a node may hold.",

@@ -10,16 +10,16 @@ extension Platform {
         guard arguments.value(1) != nil else {
             guard !regions.network.cuts.contains(.isolated(first)) else {
                 throw .illegalOperation(
-                    "\(first) is cut off from all regions already. regions.partitions() lists cuts.")
+                    "\(first) is already cut off from all regions. regions.partitions() lists cuts.")
             }
             regions.network.cut(.isolated(first))
             return partitionReply
         }
         let second = try arguments.region(1)
-        guard first != second else { throw .badValue("regions.partition takes two different regions, not one twice.") }
+        guard first != second else { throw .badValue("regions.partition needs two different regions.") }
         guard regions.network.connects(first, second) else {
             throw .illegalOperation(
-                "\(first) and \(second) are cut off from each other already. regions.partitions() lists cuts.")
+                "\(first) and \(second) are already cut off from each other. regions.partitions() lists cuts.")
         }
         regions.network.cut(.link(first, second))
         return partitionReply
@@ -39,7 +39,7 @@ extension Platform {
         guard healed > 0 else {
             let what = [first, second].compactMap(\.self).joined(separator: " and ")
             throw .illegalOperation(
-                "Nothing is cut\(what.isEmpty ? "" : " at " + what). regions.partitions() lists what is.")
+                "No link is cut\(what.isEmpty ? "" : " at " + what). regions.partitions() lists cuts.")
         }
         for index in regions.stores.indices { compareSoon(store: index) }
         return partitionReply
@@ -62,7 +62,7 @@ enum RegionNames {
     /// - Throws: BadValue (2) for a region that the table lacks.
     static func checked(_ text: String) throws(CommandError) -> String {
         guard let index = RegionLatency.index(of: text) else {
-            throw .badValue("There is no region \"\(text)\". regions.list() names those there are.")
+            throw .badValue("There is no region \"\(text)\". regions.list() lists the regions.")
         }
         return RegionLatency.regions[index]
     }

@@ -7,7 +7,7 @@ extension MultiLeaderStore {
         MethodOption("regions", .texts, "The regions that have a leader."),
         MethodOption(
             "policy", .choice(ConflictPolicy.allCases.map(\.rawValue)), "How conflicting writes are resolved."),
-        MethodOption("clock", .choice(["hybrid", "wall"]), "What writes are dated with.", default: "\"hybrid\""),
+        MethodOption("clock", .choice(["hybrid", "wall"]), "The clock that timestamps writes.", default: "\"hybrid\""),
         MethodOption(
             "skew", .names("a document of regions, each with a span"), "How far clocks are ahead; \"-2s\" is behind."),
     ]
@@ -23,16 +23,16 @@ extension ProbeSpecification {
         MethodOption("writes", .number(0...1_000), "Writes per second, at least 0.001.", default: "0"),
         MethodOption("keys", .integer(1...100), "How many keys they are spread over.", default: "10"),
         MethodOption("for", .span(0 ... .max), "How long it runs.", default: "\"1m\""),
-        MethodOption("timeout", .span(0 ... .max), "When it gives up.", default: "\"5s\""),
+        MethodOption("timeout", .span(0 ... .max), "The timeout of an operation.", default: "\"5s\""),
         MethodOption(
             "readPreference", .other("a mode or a document"),
-            #"Of a collection: which members serve reads, such as "primary", "secondary" or "nearest"."#),
+            #"For a collection: which members serve reads, such as "primary", "secondary" or "nearest"."#),
         MethodOption(
             "readConcern", .names("a document"),
-            #"Of a collection: what reads may return, such as { level: "majority" }."#),
+            #"For a collection: what reads may return, such as { level: "majority" }."#),
         MethodOption(
-            "writeConcern", .names("a document"), "Of a collection: what a write waits for, such as { w: 1 }."),
-        MethodOption("retry", .flag, "Of a collection: whether a failed operation is sent once more.", default: "true"),
+            "writeConcern", .names("a document"), "For a collection: what a write waits for, such as { w: 1 }."),
+        MethodOption("retry", .flag, "For a collection: whether a failed operation is sent once more.", default: "true"),
     ]
 }
 

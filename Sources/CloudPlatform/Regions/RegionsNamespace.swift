@@ -18,7 +18,7 @@ extension Platform {
             .array(RegionLatency.regions.map { .string($0) })
         },
         .reads(
-            "roundTrip", [.string("a"), .string("b")], "Returns the milliseconds there and back.",
+            "roundTrip", [.string("a"), .string("b")], "Returns the round-trip time in milliseconds.",
             #""us-east1", "us-west1""#, unit: "ms"
         ) { (_, call, _) throws(CommandError) in
             let (a, b) = (try call.region(0), try call.region(1))
@@ -62,16 +62,16 @@ extension Platform {
         .reads(
             "history", [storeName, keyName.optional], "Lists all writes, and what became of each.", #""cart", "basket""#
         ) { (platform, call, _) throws(CommandError) in try platform.history(call) },
-        ofStore("lost", "Lists acknowledged writes that were dropped, and for what.") { _, store in
+        ofStore("lost", "Lists acknowledged writes that were dropped, and the writes that replaced them.") { _, store in
             .array(store.lost().map { .document($0) })
         },
-        ofStore("converged", "Returns whether all leaders hold the same.") { _, store in .bool(store.converged) },
+        ofStore("converged", "Returns whether all leaders have the same data.") { _, store in .bool(store.converged) },
     ]
 
     private static let storedValues: [PlatformMethod] = [
         writing("put", [.any("value"), .options(putOptions).optional], "Writes a value", "{ milk: 1 }", key: "basket"),
         .reads(
-            "get", [storeName, regionName, keyName], "Returns what a region's leader shows; null for nothing.",
+            "get", [storeName, regionName, keyName], "Returns a key's value at a region's leader, or null.",
             #""cart", "us-east1", "basket""#
         ) { (platform, call, _) throws(CommandError) in try platform.read("get", call) },
         .reads(
@@ -85,7 +85,7 @@ extension Platform {
 
     private static let probes: [PlatformMethod] = [
         .writes(
-            "probe", [.options(ProbeSpecification.options)], "Starts a client that measures.",
+            "probe", [.options(ProbeSpecification.options)], "Starts a client that measures availability and latency.",
             #"{ name: "app", from: "us-east1", store: "cart", reads: 10, writes: 5, for: "2m" }"#
         ) { (platform, call, _) throws(CommandError) in try platform.beginProbe(call) },
         .reads("probes", [], "Lists the probes.") { (platform, _, _) throws(CommandError) in

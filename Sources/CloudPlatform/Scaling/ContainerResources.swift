@@ -11,7 +11,7 @@ struct ContainerResources: Sendable, Hashable {
     var limitGiB: Double?
 
     static let options = [
-        MethodOption("requests", .document(quantities), "What a container is given at least, as in Kubernetes."),
+        MethodOption("requests", .document(quantities), "The resources reserved for a container, as in Kubernetes."),
         MethodOption("limits", .document(quantities), "What a container may use at most."),
     ]
 
@@ -41,7 +41,7 @@ extension Options {
         ] {
             if let request, let limit, request > limit {
                 throw .badValue(
-                    "\(owner): requests more \(what) than limits allow. A request must not be over its limit.")
+                    "\(owner): requests more \(what) than limits allow. A request must not exceed its limit.")
             }
         }
         return resources

@@ -36,7 +36,7 @@ enum ScalingMetric: String, Sendable, CaseIterable {
     /// - Throws: BadValue (2) naming the metrics that there are.
     init(_ name: String, of owner: String) throws(CommandError) {
         guard let metric = ScalingMetric(rawValue: name) else {
-            throw .badValue("\(owner): there is no metric \"\(name)\". It is one of \(Self.names).")
+            throw .badValue("\(owner): there is no metric \"\(name)\". Expected one of: \(Self.names).")
         }
         self = metric
     }

@@ -5,7 +5,7 @@ struct InstanceFigures: Sendable {
     let name: String
     /// Takes its part of the load; one that starts does not yet.
     var isReady = true
-    /// What it has, so that a part of it can be told as a part of what was requested.
+    /// What it has, so that usage can be expressed relative to the request.
     var cores = 1.0
     var memoryGiB = 1.0
     /// What it states for itself.
@@ -48,7 +48,7 @@ package struct ScalingSight: Sendable {
     /// No instance is starting or leaving.
     let isSettled: Bool
 
-    /// The mean over ready instances that tell it; nil if none does.
+    /// The mean over ready instances that report it; nil if none does.
     func mean(_ metric: ScalingMetric) -> Double? {
         var (sum, count) = (0.0, 0)
         for index in instances.indices where instances[index].isReady {

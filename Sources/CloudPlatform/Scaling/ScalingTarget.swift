@@ -20,7 +20,7 @@ package enum ScalingTarget: Sendable, Hashable {
         }
     }
 
-    /// - Throws: BadValue (2) for what is no target.
+    /// - Throws: BadValue (2) for an invalid target.
     init(_ text: String) throws(CommandError) {
         let halves = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
         switch (halves.first, halves.count > 1 ? halves[1] : nil) {

@@ -10,7 +10,7 @@ extension Platform {
     mutating func startStress(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let plan = try StressPlan(try arguments.options(0), name: "stress-\(stress.tests.count + 1)")
         guard stress.tests.count < StressBook.limit else {
-            throw .badValue("The sandbox remembers at most \(StressBook.limit) stress tests; it takes no more.")
+            throw .badValue("A sandbox can have at most \(StressBook.limit) stress tests.")
         }
         guard !stress.tests.contains(where: { $0.plan.name == plan.name && (!rules.reusesNames || !$0.hasEnded) })
         else {
@@ -19,7 +19,7 @@ extension Platform {
         let busy = stress.tests.filter { !$0.hasEnded }.map(\.client)
         let free = (1...StressBook.runningLimit).map { "stress-\($0)" }.first { !busy.contains($0) }
         guard let free else {
-            throw .illegalOperation("\(StressBook.runningLimit) stress tests run already. Wait for one, or stop it.")
+            throw .illegalOperation("\(StressBook.runningLimit) stress tests are already running. Wait for one, or stop it.")
         }
         var client = plan.client
         client.name = free
@@ -34,7 +34,7 @@ extension Platform {
     /// Ends a test before its time: what it has measured stays, and it has no verdict.
     mutating func stopStress(_ place: Int) throws(CommandError) {
         let test = stress.tests[place]
-        guard !test.hasEnded else { throw .illegalOperation("Stress test \(test.plan.name) has ended already.") }
+        guard !test.hasEnded else { throw .illegalOperation("Stress test \(test.plan.name) has already ended.") }
         count(place)
         if try traffic.progress(of: test.client).isRunning { try traffic.stop(test.client) }
         finish(place, isStopped: true)
@@ -46,7 +46,7 @@ extension Platform {
         count(place)
         let test = stress.tests[place]
         let progress = try? traffic.progress(of: test.client)
-        // Its clients were stopped by somebody else.
+        // Its clients were stopped from outside the test.
         if now < test.loadEnd, progress?.isRunning != true { return finish(place, isStopped: true) }
         guard now >= test.loadEnd, progress?.isRunning != true, progress?.inFlight ?? 0 == 0 else {
             queue.schedule(.stressTick(test: place), at: now + Self.stressTick)

@@ -17,7 +17,7 @@ struct StressBook: Sendable {
         guard let name else {
             guard !tests.isEmpty else {
                 throw .badValue(
-                    "There is no stress test yet. stress.start({...}) begins one, stress.run({...}) awaits its end.")
+                    "There is no stress test yet. stress.start({...}) starts one; stress.run({...}) also waits for it to finish.")
             }
             return tests.count - 1
         }
@@ -25,7 +25,7 @@ struct StressBook: Sendable {
             throw .badValue(
                 "There is no stress test \"\(name)\". "
                     + (tests.isEmpty
-                        ? "stress.start({...}) begins one." : "There are \(Names.list(tests.map(\.plan.name)))."))
+                        ? "stress.start({...}) starts one." : "Available: \(Names.list(tests.map(\.plan.name)))."))
         }
         return place
     }

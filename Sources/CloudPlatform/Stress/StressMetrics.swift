@@ -12,9 +12,9 @@ struct StressSample: Sendable {
         by: "test", rhythm: .own,
         [
             .gauge(
-                "stress_throughput", .of("requests/s"), "Answered requests a second of a stress test's window."
+                "stress_throughput", .of("requests/s"), "Answered requests per second of a stress test's window."
             ) { $0.window.throughput },
-            .gauge("stress_success", .ratio, "The part of a window's requests that were answered.") {
+            .gauge("stress_success", .ratio, "The share of a window's requests that were answered.") {
                 $0.window.success
             },
             .gauge("stress_mean", .milliseconds, "Mean latency of a window, from sending.") {
@@ -36,7 +36,7 @@ struct StressSample: Sendable {
                 "stress_corrected_p99", .milliseconds,
                 "99th percentile of a window's latencies, from when requests were meant to be sent."
             ) { $0.hasSchedule ? milliseconds($0.window.correctedP99) : nil },
-            .gauge("stress_users", .of("users"), "Users of a closed load who have come.") {
+            .gauge("stress_users", .of("users"), "Active users of a closed load.") {
                 $0.users.map { Double($0) }
             },
         ])

@@ -14,13 +14,13 @@ extension Platform {
             .writes("start", [.options(StressPlan.options)], "Starts a stress test.", StressPlan.example) {
                 (platform, call, _) throws(CommandError) in try platform.startStress(call)
             },
-            .writes("stop", [test], "Ends a test early; it has no verdict then.") {
+            .writes("stop", [test], "Stops a test early, without a verdict.") {
                 (platform, call, _) throws(CommandError) in
                 let place = try platform.stress.place(try call.optionalString(0, "a test's name"))
                 try platform.stopStress(place)
                 return .document(platform.stress.tests[place].status(at: platform.now))
             },
-            reading("status", "Shows how far a test is, and its last window; the last test's if none is named.") {
+            reading("status", "Shows a test's progress and its last window; the latest test by default.") {
                 .document($0.status(at: $1))
             },
             reading(
@@ -57,7 +57,7 @@ extension StressPlan {
 
     package static let options: [MethodOption] =
         [
-            MethodOption("name", .text, "The test's name; stress-1, stress-2 and so on if left out."),
+            MethodOption("name", .text, "The test's name; stress-1, stress-2 and so on by default."),
             MethodOption("ramp", .span(0 ... .hours(24)), "How long the load takes to its full size.", default: "0"),
             MethodOption("duration", .span(.seconds(1 as Int64) ... .hours(24)), "How long it runs, ramp included."),
             MethodOption(

@@ -12,11 +12,11 @@ extension StressPlan {
             throw .badValue("\(options.owner): name must have from 1 to 60 bytes.")
         }
         guard let duration = try options.span("duration") else {
-            throw .badValue("\(options.owner) needs duration, such as \"300s\": a load without end has no verdict.")
+            throw .badValue("\(options.owner) needs duration, such as \"300s\".")
         }
         let ramp = try options.span("ramp") ?? 0
         guard ramp < duration else {
-            throw .badValue("\(options.owner): ramp must be shorter than duration, or the whole load never comes.")
+            throw .badValue("\(options.owner): ramp must be shorter than duration, or the full load is never reached.")
         }
         let client = try Self.client(options, ramp: ramp, duration: duration)
         let window = try options.span("window") ?? max(.seconds(10 as Int64), duration / 1_000)
@@ -62,7 +62,7 @@ extension StressPlan {
         if case .open(var schedule) = client.load {
             guard schedule.points.count == 1, let rate = schedule.points.first?.rate, rate > 0 else {
                 throw .badValue(
-                    "\(options.owner): rate is one number of requests a second above 0; ramp leads up to it.")
+                    "\(options.owner): rate must be a single number of requests per second, greater than 0. Use ramp to increase it gradually.")
             }
             if ramp > 0 {
                 schedule.points = [.init(at: 0, rate: 0), .init(at: ramp, rate: rate)]
@@ -86,7 +86,7 @@ extension StressPlan {
             case .success:
                 bound = try given.number("success")
                 if let part = bound, part >= 1 {
-                    throw .badValue("\(given.owner): success is a part of 1 to exceed, such as 0.99, not \(part).")
+                    throw .badValue("\(given.owner): success must be a fraction of 1, such as 0.99, not \(part).")
                 }
             case .p50, .p90, .p95, .p99, .max, .mean:
                 bound = try given.span(figure.rawValue).map { Double($0) / 1_000 }
@@ -101,7 +101,7 @@ extension StressPlan {
         let latencies = targets.filter { $0.figure.percent != nil }
         for (lower, higher) in zip(latencies, latencies.dropFirst()) where lower.bound > higher.bound {
             throw .badValue(
-                "\(owner) targets: \(lower.figure.rawValue) \(lower.text) contradicts \(higher.figure.rawValue) \(higher.text): a lower percentile is never the longer one."
+                "\(owner) targets: \(lower.figure.rawValue) \(lower.text) contradicts \(higher.figure.rawValue) \(higher.text): a lower percentile cannot have a higher latency."
             )
         }
         if let target = targets.first(where: { $0.figure == .throughput }), let most = mostThroughput,
@@ -113,7 +113,7 @@ extension StressPlan {
         }
         guard !isCorrected || hasSchedule else {
             throw .badValue(
-                "\(owner): latency \"corrected\" needs a rate, or users with pacing: who thinks after each answer has no moment when a request was meant to be sent."
+                "\(owner): latency \"corrected\" needs a rate, or users with pacing. With thinkTime, requests have no scheduled send time."
             )
         }
     }

@@ -27,7 +27,7 @@ package struct StressPlan: Sendable, Hashable {
         }
     }
 
-    /// Requests a second that the load sends at most on average; nil where nothing bounds it.
+    /// Requests per second that the load sends at most on average; nil where nothing bounds it.
     ///
     /// Users who wait for answers send a request each think time if every answer comes at once; a ramp in straight lines
     /// takes half of it away.

@@ -11,7 +11,7 @@ struct StressTally: Sendable {
     /// From when it was meant to be sent.
     private(set) var corrected = LatencyHistogram()
 
-    /// A request that was turned away at once has no latency that anybody waited for.
+    /// A request that was rejected immediately has no meaningful latency.
     mutating func add(_ record: TrafficRecord, isInTime: Bool) {
         ended &+= 1
         let isAnswered = record.outcome == .ok

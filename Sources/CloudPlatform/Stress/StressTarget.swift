@@ -6,7 +6,7 @@ struct StressTarget: Sendable, Hashable {
     enum Figure: String, Sendable, CaseIterable {
         case p50, p90, p95, p99, max
         case mean
-        /// Answered requests a second.
+        /// Answered requests per second.
         case throughput
         /// The part of requests that were answered.
         case success

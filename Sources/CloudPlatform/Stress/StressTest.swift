@@ -39,7 +39,7 @@ struct StressTest: Sendable {
         /// The load has ended; its last requests have not.
         case draining = "DRAINING"
         case completed = "COMPLETED"
-        /// Ended by hand before its time: it has no verdict.
+        /// Stopped early: it has no verdict.
         case stopped = "STOPPED"
     }
 

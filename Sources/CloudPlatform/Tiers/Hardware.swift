@@ -42,7 +42,7 @@ package struct Hardware: Sendable, Hashable {
         self.standard = standard
     }
 
-    /// A shard that nobody asked for yet has the cluster's standard.
+    /// A shard without a volume of its own has the cluster's standard one.
     package subscript(shard: String) -> Volume {
         get { volumes.first { $0.shard == shard }?.volume ?? standard }
         set {

@@ -7,15 +7,15 @@ extension Platform {
     mutating func changeTier(_ arguments: Arguments, cluster: inout Cluster) throws(CommandError) -> BSONValue {
         let name = try arguments.string(0, "the tier, such as \"M30\"")
         guard let tier = Tier.named(name) else {
-            throw .badValue("There is no tier \(name). There are \(Tier.names).")
+            throw .badValue("There is no tier \(name). Available tiers: \(Tier.names).")
         }
         guard hasCluster else { throw .noCluster }
         if let managed = atlas.cluster {
             throw .illegalOperation(
-                "Atlas keeps cluster \(managed.name) as it was told: change its instanceSize with atlas.updateCluster.")
+                "Cluster \(managed.name) is managed by Atlas. Change its instanceSize with atlas.updateCluster.")
         }
         if cluster.tierUpdate?.isUnderWay != true, cluster.presentShards.allSatisfy({ isWhole($0.replicaSet, name) }) {
-            throw .illegalOperation("All members are \(name) already. There is nothing to change.")
+            throw .illegalOperation("All members are already \(name).")
         }
         try cluster.beginTierUpdate(to: name)
         hardware.setTier(tier)

@@ -10,7 +10,7 @@ extension TrafficWorld {
         if case .store(let name) = settings.sessions {
             let store = try place(ofService: name)
             guard services[store].settings.sessions == .none else {
-                throw .badValue("\(name) has sessions itself; a store of sessions must not.")
+                throw .badValue("\(name) has sessions of its own, so it cannot be a session store.")
             }
             service.store = Int32(store)
         }
@@ -79,7 +79,7 @@ extension TrafficWorld {
         }
     }
 
-    /// Other settings for a balancer that works: open connections are closed, what is on its way goes on.
+    /// Other settings for a balancer that works: open connections are closed, what is on its way continues.
     package mutating func configure(balancer b: Int, _ settings: BalancerSettings) throws(CommandError) {
         try check(settings)
         for c in clients.indices {
@@ -105,18 +105,18 @@ extension TrafficWorld {
         let place = clients.firstIndex { $0.settings.name == settings.name }
         if let place {
             guard !clients[place].isRunning else {
-                throw .illegalOperation("Clients \(settings.name) run already. Stop them, or choose another name.")
+                throw .illegalOperation("Clients \(settings.name) are already running. Stop them, or choose another name.")
             }
             guard clients[place].inFlight == 0 else {
                 throw .illegalOperation(
-                    "Clients \(settings.name) still wait for \(clients[place].inFlight) answers. Wait, or choose another name."
+                    "Clients \(settings.name) are still waiting for \(clients[place].inFlight) answers. Wait, or choose another name."
                 )
             }
         } else {
             try checkNew(settings.name, clients.count, TrafficClient.limit, "clients")
         }
         guard sent < Self.requestLimit else {
-            throw .badValue("The sandbox has simulated \(sent) requests and takes no more. Undo, or begin again.")
+            throw .badValue("The sandbox has reached its limit after simulating \(sent) requests. Undo, or start over.")
         }
         let target = try target(named: settings.target)
         try checkNewNames(settings)
@@ -170,7 +170,7 @@ extension TrafficWorld {
         }
     }
 
-    /// An open load goes on at another rate.
+    /// An open load continues at another rate.
     mutating func setRate(_ schedule: RateSchedule, of c: Int) {
         clients[c].settings.load = .open(schedule)
         clients[c].meanGap = schedule.meanGap
@@ -194,7 +194,7 @@ extension TrafficWorld {
             throw .badValue(
                 "There is no balancer and no service \"\(name)\". "
                     + (names.isEmpty
-                        ? "traffic.service(name, {...}) makes one." : "There are \(names.joined(separator: ", ")).")
+                        ? "traffic.service(name, {...}) creates one." : "There are \(names.joined(separator: ", ")).")
             )
         }
         var settings = BalancerSettings(name: name, services: [name])
@@ -216,7 +216,7 @@ extension TrafficWorld {
     private func checkNewNames(_ settings: ClientSettings) throws(CommandError) {
         let unknown = settings.endpoints.reduce(0) { $0 + (paths.contains($1.path) ? 0 : 1) }
         guard paths.count + unknown <= Self.pathLimit, headerSets.count < Self.pathLimit else {
-            throw .badValue("The world's clients use more than \(Self.pathLimit) paths or sets of headers.")
+            throw .badValue("All clients together can use at most \(Self.pathLimit) paths or sets of headers.")
         }
     }
 
@@ -241,13 +241,13 @@ extension TrafficWorld {
     }
 
     private func checkNew(_ name: String, _ count: Int, _ limit: Int, _ what: String) throws(CommandError) {
-        guard count < limit else { throw .badValue("There are \(limit) \(what); a sandbox takes no more.") }
+        guard count < limit else { throw .badValue("A sandbox can have at most \(limit) \(what).") }
         let isTaken =
             what == "clients"
             ? clients.contains { $0.settings.name == name }
             : services.contains { $0.settings.name == name } || balancers.contains { $0.settings.name == name }
                 || globals.contains { $0.settings.name == name }
-        guard !isTaken else { throw .illegalOperation("There is a \(name) already. Choose another name.") }
+        guard !isTaken else { throw .illegalOperation("The name \(name) is already in use. Choose another name.") }
     }
 
     /// - Throws: BadValue (2) naming the services that there are.
@@ -256,7 +256,7 @@ extension TrafficWorld {
             throw .badValue(
                 "There is no service \"\(name)\". "
                     + (services.isEmpty
-                        ? "traffic.service(name, {...}) makes one."
+                        ? "traffic.service(name, {...}) creates one."
                         : "There are \(services.map(\.settings.name).joined(separator: ", "))."))
         }
         return index

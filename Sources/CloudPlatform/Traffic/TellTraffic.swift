@@ -13,7 +13,7 @@ extension Platform {
         }
     }
 
-    /// All requests until `time`, and what is told of them.
+    /// All requests until `time`, and the events that they publish.
     mutating func advanceTraffic(to time: Micros) {
         guard traffic.nextEventTime != nil else {
             traffic.now = max(traffic.now, time)

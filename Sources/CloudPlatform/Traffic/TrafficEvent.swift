@@ -1,6 +1,6 @@
 /// What a world of requests has in its queue: 13 bytes, so that millions of them are moved cheaply.
 ///
-/// Numbers are places in the world's arrays; an epoch, a generation or a life tells whether an appointment still holds.
+/// Numbers are indices into the world's arrays; an epoch, generation or incarnation shows whether an event is still valid.
 enum TrafficEvent: Sendable, Hashable {
     /// An open client's next request is due.
     case arrival(client: Int32, epoch: Int32)

@@ -2,7 +2,7 @@ package import SimKernel
 
 /// Clients, load balancers, servers and stores of sessions, every request with its own arrival, queue and departure.
 ///
-/// A value with a clock, a queue of events and chance of its own; the platform advances it between its own events.
+/// A value with a clock, an event queue and its own generator; the platform advances it between its own events.
 /// What layers above build on:
 /// - servers: `addServers`, `drain`, `readings(of:)` and `utilisation(of:since:)` of a service by its name;
 /// - clients: `start` with `isRecorded`, then `takeRecords(of:)` after each advance: each request with the time when it
@@ -33,7 +33,7 @@ package struct TrafficWorld: Sendable {
     /// Requests of all clients by how they ended.
     var outcomes = [Int64](repeating: 0, count: Outcome.allCases.count)
 
-    /// Attempts in a sandbox's life, some ten seconds of a processor's time: then all clients stop.
+    /// Attempts per sandbox, some ten seconds of a processor's time: then all clients stop.
     static let requestLimit: Int64 = 50_000_000
 
     /// Between two marks of the servers' utilisation.

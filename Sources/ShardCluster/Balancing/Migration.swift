@@ -47,7 +47,7 @@ package struct Migration: Sendable {
             }
         }
 
-        /// Checking again for orphans is no new step.
+        /// Checking again for orphans is not a new step.
         func continues(_ other: Phase) -> Bool {
             if case .waitingForRangeDeletion = self, case .waitingForRangeDeletion = other { true } else { false }
         }

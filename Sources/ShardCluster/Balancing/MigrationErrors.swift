@@ -3,7 +3,7 @@ import QueryLanguage
 
 extension CommandError {
     static func collectionGone(_ name: Namespace) -> CommandError {
-        .namespaceNotFound("Collection \(name) does not exist or was sharded anew while the range was being moved")
+        .namespaceNotFound("Collection \(name) does not exist or was sharded again while the range was being moved")
     }
 
     /// The donor's error when the recipient still stores orphans of an earlier ownership of the range.

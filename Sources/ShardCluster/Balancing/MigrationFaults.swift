@@ -75,7 +75,7 @@ extension Cluster {
             migration,
             .operationFailed(
                 "Failed to commit the migration of \(text(migration.range)) of \(migration.namespace): the config servers "
-                    + "did not take it down before they became unreachable"))
+                    + "did not record it before they became unreachable"))
     }
 
     /// A shard has a new primary. Migrations that have not sent their commit fail; the new primary completes the others,
@@ -104,7 +104,7 @@ extension Cluster {
             shardCanCommit(migration.to), let cloned = clonedRange(of: migration, in: entry),
             let share = try? copy(cloned, of: entry, from: migration.from, to: migration.to), share.count > 0
         else { return }
-        recordCollectionChange(of: migration.namespace, "clone of a migration that was given up", on: migration.to)
+        recordCollectionChange(of: migration.namespace, "clone of an abandoned migration", on: migration.to)
         scheduleRangeDeletion(
             cloned, of: migration.namespace, on: migration.to, share, after: MigrationTimes.rangeDeletion)
     }

@@ -55,7 +55,7 @@ extension Cluster {
     }
 
     /// The place of a migration that has not ended. Only a bug can make it nil: an active migration whose next event is
-    /// never scheduled would keep both of its shards busy for ever.
+    /// never scheduled would keep both of its shards busy forever.
     func activeIndex(of migration: Migration) -> Int? {
         let index = migrations.index(of: migration.id)
         if index == nil { assertionFailure("migration \(migration.id.number) has ended") }

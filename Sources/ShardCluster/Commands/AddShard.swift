@@ -23,7 +23,7 @@ extension Cluster {
         if set.contains("/") || set.contains(":") || isNode(set) { return try addRunningSet(set, arguments) }
         guard Self.isSetName(set) else { throw .badValue("Invalid replica set name: '\(set)'") }
         let name = try arguments.string("name") ?? set
-        guard Self.isSetName(name) else { throw .badValue("shard name cannot be empty or hold '/', ':' or spaces") }
+        guard Self.isSetName(name) else { throw .badValue("shard name cannot be empty or contain '/', ':' or spaces") }
         if let existing = activeShards.first(where: { self[$0].name == name || self[$0].replicaSet.name == set }) {
             return try answerKnownShard(existing, set: set, name: name)
         }
@@ -31,7 +31,7 @@ extension Cluster {
             throw .conflictingOperationInProgress("addShard of \(name) is already in progress")
         }
         guard activeShards.count < Topology.shardLimit else {
-            throw .illegalOperation("this cluster has \(Topology.shardLimit) shards, and the sandbox can run no more")
+            throw .illegalOperation("this cluster has \(Topology.shardLimit) shards, which is the sandbox's limit")
         }
         let operation = operations.open(.addingShard(AddShardRequest(replicaSet: set, shard: name, began: now)))
         events.schedule(.replicaSetReady(operation), at: now + CommandCosts.replicaSetStart + CommandCosts.addShard)

@@ -6,13 +6,13 @@ import SimKernel
 extension CommandTable {
     static let diagnosticCommands: [CommandDefinition] = [
         CommandDefinition(
-            "hello", requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet], help: "what this node is"
+            "hello", requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet], help: "role and state of this node"
         ) {
             (cluster, request) throws(CommandError) in .reply(cluster.hello(request), latency: CommandCosts.local)
         },
         CommandDefinition(
             "isMaster", aliases: ["ismaster"], requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet],
-            help: "what this node is, in the words of older drivers"
+            help: "role and state of this node, for older drivers"
         ) {
             (cluster, request) throws(CommandError) in .reply(cluster.hello(request), latency: CommandCosts.local)
         },
@@ -49,7 +49,7 @@ extension CommandTable {
         CommandDefinition("listCommands", requires: .anybody, traits: .needsNoReplicaSet, help: "all commands") {
             (cluster, _) throws(CommandError) in .reply(cluster.commandList(), latency: CommandCosts.local)
         },
-        CommandDefinition("currentOp", scope: .admin, requires: .onCluster(["inprog"]), help: "operations under way") {
+        CommandDefinition("currentOp", scope: .admin, requires: .onCluster(["inprog"]), help: "operations in progress") {
             (cluster, request) throws(CommandError) in
             .reply(try cluster.currentOperations(request), latency: CommandCosts.local)
         },

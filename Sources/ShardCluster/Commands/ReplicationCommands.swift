@@ -26,7 +26,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "replSetInitiate", scope: .adminOnMember, requires: .onCluster(["replSetConfigure"]),
-            traits: [.allowedBeforeFirstUser, .isAboutReplicaSet], help: "begin a replica set"
+            traits: [.allowedBeforeFirstUser, .isAboutReplicaSet], help: "initiate a replica set"
         ) {
             (cluster, request) throws(CommandError) in try cluster.initiate(request)
         },
@@ -50,13 +50,13 @@ extension CommandTable {
         },
         CommandDefinition(
             "replSetFreeze", scope: .adminOnMember, requires: .onCluster(["replSetStateChange"]),
-            traits: .isAboutReplicaSet, help: "keep this member from standing"
+            traits: .isAboutReplicaSet, help: "keep this member from seeking election"
         ) {
             (cluster, request) throws(CommandError) in try cluster.freeze(request)
         },
         CommandDefinition(
             "replSetSyncFrom", scope: .adminOnMember, requires: .onCluster(["replSetStateChange"]),
-            traits: .isAboutReplicaSet, help: "have this member fetch from another"
+            traits: .isAboutReplicaSet, help: "set this member's sync source"
         ) {
             (cluster, request) throws(CommandError) in try cluster.syncFrom(request)
         },
@@ -83,7 +83,7 @@ extension Cluster {
             if let primary = configServers.primary { return (.config, primary) }
         case .server, .nowhere: break
         }
-        throw .hostUnreachable("no node of this cluster answers there")
+        throw .hostUnreachable("no node of this cluster is listening at that address")
     }
 
     /// replSetInitiate of an initiated set.

@@ -36,7 +36,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "movePrimary", aliases: ["moveprimary"], scope: .adminOnRouter, requires: .onNamespace(["moveChunk"]),
-            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock], help: "move a database's home"
+            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock], help: "change a database's primary shard"
         ) {
             (cluster, request) throws(CommandError) in try cluster.movePrimary(request)
         },

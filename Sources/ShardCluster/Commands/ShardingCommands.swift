@@ -25,7 +25,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "unshardCollection", scope: .adminOnRouter, requires: .onNamespace(["unshardCollection"]),
-            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock], help: "bring a collection to one shard"
+            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock], help: "move a sharded collection to one shard"
         ) {
             (cluster, request) throws(CommandError) in try cluster.unshardCollection(request)
         },
@@ -49,7 +49,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "commitReshardCollection", scope: .adminOnRouter, requires: .onNamespace(["reshardCollection"]),
-            traits: .changesCatalog, help: "end a resharding soon"
+            traits: .changesCatalog, help: "commit a resharding early"
         ) {
             (cluster, request) throws(CommandError) in try cluster.commitResharding(request)
         },
@@ -61,7 +61,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "analyzeShardKey", scope: .admin, requires: .onNamespace(["analyzeShardKey"]),
-            help: "what a key's values are like"
+            help: "cardinality, frequency and monotonicity of a key"
         ) {
             (cluster, request) throws(CommandError) in try cluster.analyzeShardKey(request)
         },

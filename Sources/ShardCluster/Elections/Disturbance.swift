@@ -85,13 +85,13 @@ extension Cluster {
         let (members, version) = read(set) { ($0.members, $0.configuration.version) }
         guard let primary = read(set, { $0.primary }) else { return "there is no primary" }
         if members[primary].election.isCatchingUp { return "the primary catches up" }
-        guard canBeCalm(set) else { return "a fault, a delay or a region stands in the way" }
+        guard canBeCalm(set) else { return "there is a fault, a delayed member or a member in another region" }
         for index in members.indices where members[index].isConfigured {
             if let reason = Self.disturbanceReason(of: index, under: primary, members, version) {
                 return "\(reason): \(members[index].host)"
             }
         }
-        return isCaughtUp(set) ? nil : "not all members have, and know to be committed, what the primary has"
+        return isCaughtUp(set) ? nil : "not all members have caught up with the primary's commit point"
     }
 
     private static func disturbanceReason(
@@ -105,8 +105,8 @@ extension Cluster {
             return "a member has a better priority"
         }
         switch members[index].role {
-        case .primary where index != primary: return "a member believes that it leads"
-        case .startingUp, .recovering, .rollback, .down, .removed: return "a member is no secondary"
+        case .primary where index != primary: return "a member believes that it is primary"
+        case .startingUp, .recovering, .rollback, .down, .removed: return "a member is not a secondary"
         case .primary, .secondary, .arbiter: break
         }
         guard index == primary || members[index].election.peers[primary].report.isPrimary else {

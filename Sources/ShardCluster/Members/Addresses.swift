@@ -36,7 +36,7 @@ extension Cluster {
     ///
     /// - Throws: HostUnreachable (6), NetworkTimeout (89).
     func requireConnection(to node: NodeAddress) throws(CommandError) {
-        guard isReachable(node) else { throw .hostUnreachable("no node of this cluster answers there") }
+        guard isReachable(node) else { throw .hostUnreachable("no node of this cluster is listening at that address") }
         guard !network.hasNoFaults, let process = process(at: node), !reaches(.client, process) else { return }
         let host = host(of: node)
         guard !isGone(process) || !network.isOpen(from: .client, to: process) else {

@@ -94,7 +94,7 @@ extension Cluster {
         guard hasReturned(member, on: shard) else {
             if now - since >= TierUpdateTimes.returnTimeout {
                 let host = self[shard].replicaSet.members[member].host
-                tierUpdate?.obstacle = "\(host) does not come back."
+                tierUpdate?.obstacle = "\(host) has not restarted."
             }
             events.schedule(.tierUpdate, at: now + TierUpdateTimes.pollInterval)
             return

@@ -45,7 +45,7 @@ extension Cluster {
         case .primary(let shard)?: return [try primaryNode(of: .shard(shard), text)]
         case .config?: return [try primaryNode(of: .config, text)]
         case .server?, .nowhere?:
-            throw .badValue("\(text) is in no set. What is to fail has to work first.")
+            throw .badValue("\(text) is not in a replica set yet, so no fault can be injected.")
         case nil:
             throw CommandError(
                 code: 2, codeName: "BadValue", message: "There is no node \"\(text)\".",

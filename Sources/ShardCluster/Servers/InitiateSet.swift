@@ -94,7 +94,7 @@ extension Cluster {
         }
         guard isConfig, !configServers.members.isEmpty else { return }
         throw .commandNotSupported(
-            "This sandbox has one set of config servers, \(configServers.name), which is there already. Add members "
+            "This sandbox has one set of config servers, \(configServers.name), which already exists. Add members "
                 + "with rs.add, or undo.")
     }
 

@@ -31,17 +31,17 @@ package struct ServerBook: Sendable, Hashable {
 
     mutating func put(_ text: String, as path: String, on host: String) throws(CommandError) {
         guard path.hasPrefix("/"), path.count > 1, !path.hasSuffix("/"), path.utf8.count <= 200 else {
-            throw .badValue("\"\(path)\" is no path of a file. Write it from the root, such as /etc/mongo.key.")
+            throw .badValue("\"\(path)\" is not a valid file path. Use an absolute path, such as /etc/mongo.key.")
         }
         guard text.utf8.count <= Self.fileBytes else {
-            throw .badValue("\(path) is over \(Self.fileBytes) bytes. A host of this sandbox keeps small files only.")
+            throw .badValue("\(path) is larger than the limit of \(Self.fileBytes) bytes.")
         }
         if let index = files.firstIndex(where: { $0.host == host && $0.path == path }) {
             files[index].text = text
             return
         }
         guard files.count < Self.fileLimit else {
-            throw .badValue("The hosts of a sandbox keep at most \(Self.fileLimit) files.")
+            throw .badValue("The hosts of a sandbox can have at most \(Self.fileLimit) files.")
         }
         files.append(HostFile(host: host, path: path, text: text))
     }

@@ -32,7 +32,7 @@ package struct ServerCommandLine: Sendable, Hashable {
     /// - Throws: the message that the program prints before it exits.
     init(_ text: String, file: (String) -> String?) throws(CommandError) {
         let words = try ServerOptionReader.words(text)
-        guard let first = words.first else { throw .serverFailed("There is no command line.") }
+        guard let first = words.first else { throw .serverFailed("The command line is empty.") }
         guard let program = ServerProgram(rawValue: first.split(separator: "/").last.map(String.init) ?? first) else {
             throw .serverFailed("bash: \(first): command not found")
         }

@@ -34,7 +34,7 @@ extension Cluster {
 
     func requireHost(_ host: String) throws(CommandError) {
         guard servers.isInUse else {
-            throw .badValue("This sandbox has no hosts to build on: its cluster is ready made.")
+            throw .badValue("This sandbox has a ready-made cluster and no hosts to start servers on.")
         }
         guard servers.hosts.contains(host) else {
             throw .badValue("There is no host \"\(host)\". The hosts are \(servers.hosts.joined(separator: ", ")).")
@@ -141,7 +141,7 @@ extension Cluster {
     package mutating func stopServer(_ text: String) throws(CommandError) {
         let index = try server(named: text)
         guard servers.processes[index].state != .stopped else {
-            throw .badValue("\(servers.processes[index].name) does not run.")
+            throw .badValue("\(servers.processes[index].name) is not running.")
         }
         note("Received signal SIGTERM, shutting down", index)
         servers.processes[index].state = .stopped

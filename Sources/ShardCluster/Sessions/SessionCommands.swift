@@ -13,11 +13,11 @@ extension CommandTable {
         CommandDefinition("endSessions", requires: .login, help: "end sessions") {
             (cluster, request) throws(CommandError) in try cluster.endSessions(request)
         },
-        CommandDefinition("killSessions", requires: .login, help: "end sessions and what they do") {
+        CommandDefinition("killSessions", requires: .login, help: "kill sessions and their operations") {
             (cluster, request) throws(CommandError) in try cluster.endSessions(request)
         },
         CommandDefinition(
-            "killAllSessions", requires: .onCluster(["killAnySession"]), help: "end all sessions and what they do"
+            "killAllSessions", requires: .onCluster(["killAnySession"]), help: "kill all sessions and their operations"
         ) {
             (cluster, request) throws(CommandError) in try cluster.killAllSessions(request)
         },

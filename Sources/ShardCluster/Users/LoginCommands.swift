@@ -5,7 +5,7 @@ import SimKernel
 /// Commands by which drivers log in and out.
 extension CommandTable {
     static let loginCommands: [CommandDefinition] = [
-        CommandDefinition("saslStart", requires: .anybody, traits: .needsNoReplicaSet, help: "begin to log in") {
+        CommandDefinition("saslStart", requires: .anybody, traits: .needsNoReplicaSet, help: "start logging in") {
             (cluster, request) throws(CommandError) in try cluster.saslStart(request)
         },
         CommandDefinition("saslContinue", requires: .anybody, traits: .needsNoReplicaSet, help: "continue logging in") {

@@ -25,24 +25,24 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in try cluster.dropAllRoles(request)
         },
         CommandDefinition(
-            "grantRolesToRole", requires: .onDatabase(["grantRole"]), traits: .write, help: "let a role contain others"
+            "grantRolesToRole", requires: .onDatabase(["grantRole"]), traits: .write, help: "grant roles to a role"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changeParts(of: request, granting: true)
         },
         CommandDefinition(
             "revokeRolesFromRole", requires: .onDatabase(["revokeRole"]), traits: .write,
-            help: "take roles out of a role"
+            help: "revoke roles from a role"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changeParts(of: request, granting: false)
         },
         CommandDefinition(
-            "grantPrivilegesToRole", requires: .onDatabase(["grantRole"]), traits: .write, help: "let a role allow more"
+            "grantPrivilegesToRole", requires: .onDatabase(["grantRole"]), traits: .write, help: "grant privileges to a role"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changePrivileges(of: request, granting: true)
         },
         CommandDefinition(
             "revokePrivilegesFromRole", requires: .onDatabase(["revokeRole"]), traits: .write,
-            help: "let a role allow less"
+            help: "revoke privileges from a role"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changePrivileges(of: request, granting: false)
         },

@@ -29,12 +29,12 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in try cluster.dropAllUsers(request)
         },
         CommandDefinition(
-            "grantRolesToUser", requires: .onDatabase(["grantRole"]), traits: .write, help: "give roles to a user"
+            "grantRolesToUser", requires: .onDatabase(["grantRole"]), traits: .write, help: "grant roles to a user"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changeRoles(of: request, granting: true)
         },
         CommandDefinition(
-            "revokeRolesFromUser", requires: .onDatabase(["revokeRole"]), traits: .write, help: "take roles from a user"
+            "revokeRolesFromUser", requires: .onDatabase(["revokeRole"]), traits: .write, help: "revoke roles from a user"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changeRoles(of: request, granting: false)
         },
@@ -233,7 +233,7 @@ extension Cluster {
         }
         guard !mechanisms.contains(.sha256) || password.utf8.allSatisfy({ (32...126).contains($0) }) else {
             throw .badValue(
-                "A password for SCRAM-SHA-256 must be printable ASCII in this cluster: it does not prepare other letters"
+                "A password for SCRAM-SHA-256 must be printable ASCII in this cluster: SASLprep is not implemented"
             )
         }
         return mechanisms.map { mechanism in

@@ -82,7 +82,7 @@ import Testing
         world.refuses("cost.budget", [["perHour": 1, "total": 2]], 2, "cost.budget takes one of")
         world.refuses("cost.budget", [["perHour": -1]], 2, "cost.budget: perHour must be from")
         world.refuses(
-            "cost.budget", [["perHour": 1, "window": ["last": "1h"]]], 2, "cost.budget: perHour is about what runs now")
+            "cost.budget", [["perHour": 1, "window": ["last": "1h"]]], 2, "cost.budget: perHour applies to what is running now")
     }
 
     @Test func aWindowWithoutTimeIsRefused() {

@@ -85,7 +85,7 @@ import Testing
         world.refuses("cost.usl", [.array([point(1, 1), point(2, 2)])], 2, "cost.usl needs 3 to 1000 points, not 2")
         world.refuses(
             "cost.usl", [.array([point(1, 1), point(2, 2), point(2, 2)])], 2,
-            "cost.usl needs points of three different sizes")
+            "cost.usl needs points of at least three different sizes")
         world.refuses(
             "cost.usl", [.array([point(1, 1), point(2, -2), point(3, 2)])], 2, "cost.usl point: throughput must be from"
         )
@@ -93,7 +93,7 @@ import Testing
         world.refuses("cost.scaling", [["target": 5]], 2, "cost.scaling needs sizes")
         world.refuses(
             "cost.scaling", [["target": 5, "sizes": .array([["name": "huge", "throughput": 5]])]], 2,
-            "cost.scaling: there is no list price of huge")
+            "cost.scaling: there is no list price for huge")
         world.refuses(
             "cost.scaling", [["sizes": .array([["name": "M10", "throughput": 5]])]], 2, "cost.scaling needs target")
     }

@@ -147,7 +147,7 @@ import Testing
         var world = try Self.made()
         let refused: [(BSONDocument, String)] = [
             (["name": "b", "engine": "oracle"], "databases.create: engine must be postgres or redis"),
-            (["name": "b", "engine": "redis", "lease": "10s"], "databases.create: lease is of PostgreSQL"),
+            (["name": "b", "engine": "redis", "lease": "10s"], "databases.create: lease only applies to PostgreSQL"),
             (
                 ["name": "b", "engine": "redis", "sentinels": 2, "quorum": 3],
                 "databases.create: a quorum of 3 can never"
@@ -170,7 +170,7 @@ import Testing
         world.refuses(
             "databases.create", [["name": "b", "engine": "redis", "cpus": 9]], 20, "databases.create: insuff")
         world.refuses("databases.scale", ["orders", 4], 20, "databases.scale: orders may have 1 to 3 replicas, not 4")
-        world.refuses("databases.scale", ["orders", 2], 20, "orders has 2 replicas already")
+        world.refuses("databases.scale", ["orders", 2], 20, "orders already has 2 replicas")
         world.refuses("databases.promote", ["orders", "orders-1"], 20, "orders-1 is the primary")
         world.refuses(
             "databases.kill", ["orders", "x"], 2, "orders has no member \"x\". There are: orders-1, orders-2")

@@ -114,7 +114,7 @@ import Testing
         world.wait(.seconds(1 as Int64))
         #expect(try world.call("databases.read", "orders", "cart", "orders-1") == "old")
         #expect(try world.call("databases.read", "orders", "cart", "orders-2") == "new")
-        world.refuses("databases.write", ["orders", "cart", "x", "orders-3"], 20, "orders-3 takes no write now")
+        world.refuses("databases.write", ["orders", "cart", "x", "orders-3"], 20, "orders-3 cannot accept writes")
         try world.call("databases.heal", "orders", "orders-1")
         world.wait(.seconds(30 as Int64))
         let fates = try #require(try world.call("databases.writes", "orders").array).map { $0.document?["fate"] }
@@ -137,7 +137,7 @@ import Testing
     @Test func nonsenseIsRefused() throws {
         var world = try DatabaseTests.made()
         world.refuses(
-            "databases.cutOff", ["orders", "orders-2", ["clients": 0.5]], 2, "databases.cutOff: clients belongs to")
+            "databases.cutOff", ["orders", "orders-2", ["clients": 0.5]], 2, "databases.cutOff: clients only applies to")
         world.refuses(
             "databases.cutOff", ["orders", "orders-1", ["clients": 2]], 2, "databases.cutOff: clients must be from")
         world.refuses(

@@ -207,11 +207,11 @@ import Testing
         arguments: [
             (
                 ["n3", ["seeds": ["n3"]]], 20,
-                "n3 cannot be its only seed: it knows nobody yet. Name a node that is a member."
+                "n3 cannot be its own only seed. Add a node that is already a member."
             ),
             (
                 ["n3", ["address": "10.0.9.9", "seeds": ["n3", "10.0.9.9:7000"]]], 20,
-                "n3 cannot be its only seed: it knows nobody yet. Name a node that is a member."
+                "n3 cannot be its own only seed. Add a node that is already a member."
             ),
             (["n3", ["seeds": ["n7"]]], 74, "There is no node \"n7\". There are: n1, n2."),
             (["n3", ["seeds": ["n7:0"]]], 74, "There is no node \"n7:0\". There are: n1, n2."),
@@ -222,7 +222,7 @@ import Testing
             (["n3", ["seeds": "n1"]], 14, "nodes.add: seeds must be an array, not string."),
             (
                 ["n3", ["seeds": .array((0..<17).map { .string("10.0.0.\($0):1") })]], 2,
-                "nodes.add: more than 16 seeds are too many."
+                "nodes.add: at most 16 seeds are allowed."
             ),
         ] as [([BSONValue], Int32, String)])
     func errors(arguments: [BSONValue], code: Int32, message: String) throws {

@@ -108,7 +108,7 @@ import Testing
         arguments: [
             ("http://a", "must begin with \"mongodb://\""), ("mongodb://", "a host is needed"),
             ("mongodb://a/?maxPoolSize=x", "maxPoolSize must be a whole number, not \"x\""),
-            ("mongodb://a/?maxPoolSise=1", "this simulator does not know the option \"maxPoolSise\""),
+            ("mongodb://a/?maxPoolSise=1", "this simulator does not support the option \"maxPoolSise\""),
             ("mongodb://a/?retryReads=yes", "retryReads must be true or false"),
             ("mongodb://a/?w=1&w=2", "w is given twice"),
             ("mongodb://a/?readPreferenceTags=EU", "readPreferenceTags: \"EU\" is not name:value"),

@@ -295,33 +295,33 @@ import Testing
             world.refuses("pools.create", ["x", .document(options)], code, message)
         }
         refuse(["maxPoolSize": 0], "pools.create: maxPoolSize must be from 1 to 1000, not 0.")
-        refuse(["maxPoolSize": 5, "minPoolSize": 6], "pools.create: minPoolSize (6) is over maxPoolSize (5).")
+        refuse(["maxPoolSize": 5, "minPoolSize": 6], "pools.create: minPoolSize (6) is greater than maxPoolSize (5).")
         refuse(["maxPoolSise": 5], "pools.create has no option \"maxPoolSise\".")
         refuse(["replicaSet": "rs9"], "pools.create: there is no replica set \"rs9\".")
         refuse(["readPreference": "near"], "Enumeration value 'near'")
         refuse(
             ["readPreference": ["mode": "nearest", "maxStalenessSeconds": 30]], "maxStalenessSeconds value can not", 160
         )
-        refuse(["uri": "mongodb://nowhere:1/"], "pools.create: nowhere:1 is no router.")
+        refuse(["uri": "mongodb://nowhere:1/"], "pools.create: nowhere:1 is not a router.")
         for (uri, message) in [
-            ("mongodb://mongos/?directConnection=true", "this simulator does not know the option \"directConnection\""),
+            ("mongodb://mongos/?directConnection=true", "this simulator does not support the option \"directConnection\""),
             ("mongodb+srv://mongos/", "this simulator has no DNS for mongodb+srv://."),
-        ] { refuse(["uri": .string(uri)], "The connection string is wrong: " + message, 9) }
+        ] { refuse(["uri": .string(uri)], "Invalid connection string: " + message, 9) }
         refuse(["uri": "mongodb://mongos/?maxPoolSize=5", "maxPoolSize": 6], "pools.create: maxPoolSize stands in")
         refuse(["instances": 50, "maxPoolSize": 1_000], "pools.create: 50 instances with pools of 1000")
-        world.refuses("pools.create", ["read", [:]], 20, "There is a pool read already.")
+        world.refuses("pools.create", ["read", [:]], 20, "Pool read already exists.")
         func refuseRun(_ options: BSONDocument, _ message: String) {
             world.refuses("pools.run", [.document(options)], 2, message)
         }
         refuseRun(["clients": 5], "pools.run needs pool, or reads and writes")
         refuseRun(["pool": "reed", "clients": 5], "There is no pool \"reed\". There are: read, write.")
-        refuseRun(["pool": "read"], "pools.run needs clients, who wait for answers, or rate")
-        refuseRun(["pool": "read", "clients": 5, "rate": 5], "pools.run needs clients, who wait for answers, or rate")
+        refuseRun(["pool": "read"], "pools.run needs either clients")
+        refuseRun(["pool": "read", "clients": 5, "rate": 5], "pools.run needs either clients")
         refuseRun(
-            ["pool": "read", "rate": 100_000, "duration": "1h"], "pools.run: a run makes 200000 requests at most.")
-        refuseRun(["pool": "read", "clients": 5, "duration": "0s"], "pools.run: duration must be longer than nothing.")
-        refuseRun(["reads": "read", "clients": 5, "writeShare": 0.5], "pools.run: writes are to be made")
-        refuseRun(["pool": "read", "clients": 5, "causal": true], "pools.run: causal is for readYourWrites")
+            ["pool": "read", "rate": 100_000, "duration": "1h"], "pools.run: a run can make at most 200000 requests.")
+        refuseRun(["pool": "read", "clients": 5, "duration": "0s"], "pools.run: duration must be greater than 0.")
+        refuseRun(["reads": "read", "clients": 5, "writeShare": 0.5], "pools.run: there is no pool for writes")
+        refuseRun(["pool": "read", "clients": 5, "causal": true], "pools.run: causal requires readYourWrites")
         refuseRun(["pool": "read", "clients": 5, "slow": ["share": 0.5]], "pools.run: slow needs share and takes")
         world.refuses("pools.figures", ["x"], 2, "There is no run \"x\".")
         world.refuses("pools.compare", [["pool": "read", "clients": 5]], 2, "pools.compare needs sizes")

@@ -152,7 +152,7 @@ import Testing
             "regions.users: uris has no connection string for EU_WEST_1")
         refuse(
             ["name": "x", "users": ["EU_WEST_1": 1, "US_EAST_1": 1], "uris": ["US_EAST_1": uri, "EU_WEST_1": "x"]],
-            "The connection string is wrong", 9)
+            "Invalid connection string", 9)
         refuse(
             [
                 "name": "x", "users": ["EU_WEST_1": 1],

@@ -227,18 +227,18 @@ import Testing
             ),
             (
                 "rebalancer.configure", [["threshold": 0]], 2,
-                "rebalancer.configure: threshold must be over 0 and at most 1, not 0.0."
+                "rebalancer.configure: threshold must be greater than 0 and at most 1, not 0.0."
             ),
             (
                 "rebalancer.configure", [["threshold": 1.5]], 2,
-                "rebalancer.configure: threshold must be over 0 and at most 1, not 1.5."
+                "rebalancer.configure: threshold must be greater than 0 and at most 1, not 1.5."
             ),
             (
                 "rebalancer.configure", [["partitions": 16]], 20,
-                "rebalancer.configure: the number of partitions stays once keys are stored"
+                "rebalancer.configure: the number of partitions cannot change once keys are stored"
             ),
             ("rebalancer.plan", [["without": "n9"]], 74, "There is no node \"n9\". There are: n1, n2."),
-            ("rebalancer.insert", [["bytes": 10]], 2, "rebalancer.insert needs keys: how many."),
+            ("rebalancer.insert", [["bytes": 10]], 2, "rebalancer.insert needs keys, the number"),
             (
                 "rebalancer.insert", [["keys": 1_000_000, "bytes": 16_000_000]], 14_031,
                 "The disk of n1 has no room for"
@@ -246,7 +246,7 @@ import Testing
             ("rebalancer.locate", [true], 14, "rebalancer.locate takes a key's number or a partition key, not bool."),
             (
                 "rebalancer.compare", [["hashes": ["md5"]]], 2,
-                "rebalancer.compare: there is no hashing \"md5\". It is one of ring, bounded, jump, rendezvous, modulo."
+                "rebalancer.compare: there is no hashing scheme \"md5\". It is one of ring, bounded, jump, rendezvous, modulo."
             ),
             ("rebalancer.compare", [["keys": 0]], 2, "rebalancer.compare: keys must be from 1 to 100000, not 0."),
             ("rebalancer.compare", [["nodes": 1, "leaves": 1]], 2, "rebalancer.compare: the only node cannot leave."),

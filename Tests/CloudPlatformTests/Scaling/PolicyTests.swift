@@ -101,7 +101,7 @@ import Testing
                 ["policy": "AUTOMATIC", "triggers": ["cpu": ["up": 30, "down": 80]]],
                 "scaler.decide triggers: cpu goes up over 30 and down under 80."
             ),
-            (["policy": "AUTOMATIC", "interval": "0s"], "scaler.decide: interval must be a second or more."),
+            (["policy": "AUTOMATIC", "interval": "0s"], "scaler.decide: interval must be at least one second."),
             (["policy": "AUTOMATIC", "triggers": ["cpus": 3]], "scaler.decide triggers: there is no metric \"cpus\"."),
             (["policy": "AUTO"], "scaler.decide: there is no policy \"AUTO\"."),
             (["policy": "HPA", "cooldownUp": "1m"], "scaler.decide: HPA has no \"cooldownUp\"."),
@@ -109,12 +109,12 @@ import Testing
             (["policy": "SCHEDULED"], "scaler.decide: SCHEDULED needs schedule"),
             (
                 ["policy": "SCHEDULED", "schedule": [["at": "25:00", "count": 1]]],
-                "scaler.decide schedule: \"25:00\" is no time of day."
+                "scaler.decide schedule: \"25:00\" is not a valid time of day."
             ),
-            (["policy": "TARGET_TRACKING", "targetValue": 0], "scaler.decide: targetValue must be over 0"),
+            (["policy": "TARGET_TRACKING", "targetValue": 0], "scaler.decide: targetValue must be greater than 0"),
             (
                 ["policy": "HPA", "metrics": [["name": "queryRate", "averageUtilization": 5]]],
-                "scaler.decide metrics: averageUtilization is of what is requested"
+                "scaler.decide metrics: averageUtilization only applies to cpu and memory"
             ),
             (
                 ["policy": "HPA", "requests": ["cpu": 2], "limits": ["cpu": "500m"]],

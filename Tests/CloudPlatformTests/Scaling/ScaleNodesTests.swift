@@ -126,9 +126,9 @@ import Testing
         arguments: [
             ("scaler.create", ["t", ["target": "pods", "policy": "MANUAL"]], 2, "There is no target \"pods\"."),
             ("scaler.create", ["t", ["target": "service/x", "policy": "MANUAL"]], 2, "There is no service \"x\""),
-            ("scaler.create", ["t", ["target": "nodes", "policy": "HPA"]], 20, "nodes is scaled by s already"),
+            ("scaler.create", ["t", ["target": "nodes", "policy": "HPA"]], 20, "nodes is already scaled by s"),
             ("scaler.status", ["x"], 2, "There is no scaler \"x\". There are: s."),
-            ("scaler.scale", ["s", 3], 20, "s is AUTOMATIC: it would undo what is set by hand."),
+            ("scaler.scale", ["s", 3], 20, "s is AUTOMATIC: it would undo a manual change."),
             ("scaler.configure", ["s", ["min": 20]], 2, "scaler.configure: min is 20 and max is 10."),
             ("scaler.capacity", [["available": -1]], 2, "scaler.capacity: available must be from 0"),
         ] as [(String, [BSONValue], Int32, String)])

@@ -133,7 +133,7 @@ import Testing
         world.wait(.seconds(100 as Int64))
         let report = try report(&world)
         #expect(report["passed"] == .null && report["state"] == "STOPPED")
-        #expect(world.error("stress.stop")?.message == "Stress test stress-1 has ended already.")
+        #expect(world.error("stress.stop")?.message == "Stress test stress-1 has already ended.")
     }
 
     /// A load without end and targets that contradict themselves or the load change nothing.
@@ -154,7 +154,7 @@ import Testing
                 ["to": "shop", "users": 100, "thinkTime": "1s", "duration": "10s", "targets": ["throughput": 100]],
                 "can never be met: this load sends 100 requests/s on average at most"
             ),
-            (["to": "shop", "users": 5, "duration": "10s", "targets": ["success": 99]], "success is a part of 1"),
+            (["to": "shop", "users": 5, "duration": "10s", "targets": ["success": 99]], "success must be a fraction of 1"),
             (
                 ["to": "shop", "users": 5, "duration": "10s", "latency": "corrected"],
                 "needs a rate, or users with pacing"

@@ -251,9 +251,9 @@ import Testing
         refuse(
             ["requests": ["memory": "2Gi"], "limits": ["memory": "512Mi"], "memory": ["base": "1Mi"]],
             "traffic.service: requests more memory than limits allow")
-        refuse(["limits": ["memory": "1Gi"]], "traffic.service: a limit of memory needs memory")
+        refuse(["limits": ["memory": "1Gi"]], "traffic.service: a memory limit needs memory")
         refuse(
-            ["limits": ["memory": "1Gi"], "memory": ["base": "2Gi"]], "traffic.service: memory's base is over the limit"
+            ["limits": ["memory": "1Gi"], "memory": ["base": "2Gi"]], "traffic.service: memory.base exceeds the limit"
         )
         refuse(["memory": ["request": "1Mi"]], "traffic.service memory needs base")
         refuse(["memory": ["base": "1024"]], "traffic.service memory: base must be a quantity")
@@ -265,7 +265,7 @@ import Testing
         world.refuses("traffic.resize", ["web", ["limits": ["cpu": "100m"]]], 2, "traffic.resize: requests more cpu")
         world.refuses(
             "scaler.create", ["s", ["target": "service/web", "policy": "HPA", "requests": ["cpu": 1]]], 2,
-            "Service web states its requests and limits itself")
+            "Service web has its own requests and limits")
     }
 
     /// Three of four requests are for /api, each endpoint with its own service time; one server of two down shows.

@@ -80,7 +80,7 @@ import Testing
             ),
             (
                 "traffic.balancer", ["lb2", ["to": "web", "layer": 4, "affinity": true]], 2,
-                "traffic.balancer: layer 4 sees no cookies."
+                "traffic.balancer: layer 4 cannot see cookies."
             ),
             (
                 "traffic.balancer", ["lb2", ["to": "web", "check": ["interval": 0]]], 2,
@@ -88,7 +88,7 @@ import Testing
             ),
             (
                 "traffic.balancer", ["lb2", ["to": "web", "weights": ["web": 2]]], 2,
-                "traffic.balancer: weights belong to"
+                "traffic.balancer: weights only apply to"
             ),
             ("traffic.start", ["shop", ["to": "lb"]], 2, "traffic.start needs either rate"),
             ("traffic.start", ["shop", ["to": "lb", "rate": -1]], 2, "traffic.start: rate must be from 0"),
@@ -102,7 +102,7 @@ import Testing
             ),
             (
                 "traffic.start", ["shop", ["to": "lb", "rate": 1, "thinkTime": "1s"]], 2,
-                "traffic.start: thinkTime belongs to users"
+                "traffic.start: thinkTime only applies to users"
             ),
             (
                 "traffic.start", ["shop", ["to": "lb", "rate": [["at": "5s", "rate": 1]]]], 2,

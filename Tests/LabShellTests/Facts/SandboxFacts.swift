@@ -169,6 +169,6 @@ extension Fact {
         Fact(
             "charts: an empty one is an error of its own",
             "charts.create({ title: 't', source: 'test.none', x: 'a', y: 'b', type: 'line' })",
-            "ChartError: Chart \"t\": no document of test.none matches its filter. Look with db.none.find()."),
+            "ChartError: Chart \"t\": no document of test.none matches its filter. Check with db.none.find()."),
     ]
 }

@@ -29,7 +29,7 @@ extension Atlas {
         return .success((project, key))
     }
 
-    /// Refuses keys that may only look.
+    /// Refuses read-only keys.
     func authorizeChange(_ key: APIKey) -> AtlasError? {
         guard !key.mayChangeClusters else { return nil }
         return AtlasError(

@@ -24,7 +24,7 @@ extension Platform {
 
     mutating func deleteAPIKey(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let index = try projectIndex(arguments)
-        let name = try arguments.string(1, "the key's public half or id")
+        let name = try arguments.string(1, "the public key or the key's id")
         try atlas.change(index) { project throws(CommandError) in
             guard let key = project.apiKeys.firstIndex(where: { $0.publicKey == name || $0.id == name }) else {
                 throw .atlas(404, "API_KEY_NOT_FOUND", "An API key \(name) could not be found.")
@@ -104,7 +104,7 @@ extension DatabaseUser {
             guard known.contains(role.role) else {
                 throw .atlas(
                     400, "ATLAS_INVALID_ROLE",
-                    "Role \(role.role)@\(role.database) is not valid. \(role.database) knows \(known.joined(separator: ", "))."
+                    "Role \(role.role)@\(role.database) is not valid. Roles on \(role.database): \(known.joined(separator: ", "))."
                 )
             }
             roles.append(role)

@@ -28,7 +28,7 @@ package struct AtlasCluster: Sendable, Hashable {
     package var shards: Int
     var kind: Kind
     package var state: State = .creating
-    /// Told to be; differs from `shards` and `tier` while UPDATING.
+    /// The requested values; they differ from `shards` and `tier` while UPDATING.
     package var wantedShards: Int
     package var wantedTier: Tier
 

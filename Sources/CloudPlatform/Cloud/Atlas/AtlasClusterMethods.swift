@@ -15,7 +15,7 @@ extension Platform {
         guard let region = Region(atlas: regionName) else {
             throw .atlas(
                 400, "INVALID_REGION",
-                "No region \(regionName) exists for provider AWS. There are \(Region.atlasNames).")
+                "No region \(regionName) exists for provider AWS. Available regions: \(Region.atlasNames).")
         }
         let tier = try tier(options) ?? configuration.tier
         let disk = try options.integer("diskSizeGB").map { Int($0) } ?? tier.diskGB
@@ -67,7 +67,7 @@ extension Platform {
         guard let kind = AtlasCluster.Kind(rawValue: name) else {
             throw .atlas(
                 400, "INVALID_ENUM_VALUE",
-                "An invalid enumeration value \(name) was specified for clusterType. There are REPLICASET, SHARDED.")
+                "An invalid enumeration value \(name) was specified for clusterType. Expected one of: REPLICASET, SHARDED.")
         }
         return kind
     }
@@ -77,7 +77,7 @@ extension Platform {
         guard let tier = Tier.named(name) else {
             throw .atlas(
                 400, "INVALID_ENUM_VALUE",
-                "An invalid enumeration value \(name) was specified for instanceSize. There are \(Tier.names).")
+                "An invalid enumeration value \(name) was specified for instanceSize. Available tiers: \(Tier.names).")
         }
         return tier
     }

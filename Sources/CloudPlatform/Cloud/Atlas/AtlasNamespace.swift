@@ -38,7 +38,7 @@ extension Platform {
 
     private static let access: [PlatformMethod] = [
         .writes(
-            "createApiKey", [.options(APIKey.options)], "Creates an API key; its private half is shown once.",
+            "createApiKey", [.options(APIKey.options)], "Creates an API key; its private key is shown only once.",
             #"{ project: "proof", description: "ci", roles: ["GROUP_OWNER"] }"#
         ) { (platform, call, _) throws(CommandError) in try platform.createAPIKey(call) },
         .reads("apiKeys", [projectName.optional], "Lists a project's API keys.", #""proof""#) {

@@ -21,17 +21,17 @@ extension AccessListEntry {
     static let options = [
         project, MethodOption("ipAddress", .text, "An address."),
         MethodOption("cidrBlock", .text, "Several addresses, such as \"203.0.113.0/24\"."),
-        MethodOption("comment", .text, "Whose it is."),
+        MethodOption("comment", .text, "A comment, such as its owner."),
     ]
 }
 
 extension ClusterRequest {
     static let options = [
         project, MethodOption("name", .text, "The cluster's name."), instanceSize, numShards, diskSizeGB, diskIOPS,
-        MethodOption("region", .text, "Its region, by Atlas's name; the lab's if left out."), autoScaling,
+        MethodOption("region", .text, "Its region, by Atlas's name; the lab's region by default."), autoScaling,
         MethodOption(
             "clusterType", .choice(AtlasCluster.Kind.allCases.map(\.rawValue)),
-            "Its kind; M10 and M20 are for replica sets only. SHARDED from M30 on if left out."),
+            "Its kind; M10 and M20 are for replica sets only. SHARDED from M30 on by default."),
     ]
 
     /// What `atlas.updateCluster` changes.
@@ -41,9 +41,9 @@ extension ClusterRequest {
     private static let numShards = MethodOption(
         "numShards", .integer(1...Platform.shardLimit), "How many shards it has.", default: "1")
     private static let diskSizeGB = MethodOption(
-        "diskSizeGB", .integer(10...4_096), "Disk of each machine, in GB; the tier's if left out.")
+        "diskSizeGB", .integer(10...4_096), "Disk of each machine, in GB; depends on the tier by default.")
     private static let diskIOPS = MethodOption(
-        "diskIOPS", .integer(100...64_000), "Operations per second of each disk; by its size if left out.")
+        "diskIOPS", .integer(100...64_000), "Operations per second of each disk; depends on the disk size by default.")
     private static let autoScaling = MethodOption(
         "autoScaling", .names("a document { diskGBEnabled }"), "Whether disks grow when they fill up.",
         default: "{ diskGBEnabled: true }")

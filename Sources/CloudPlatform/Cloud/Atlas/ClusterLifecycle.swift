@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// What somebody asks Atlas to build.
+/// A request to create an Atlas cluster.
 struct ClusterRequest {
     let name: String
     let region: Region
@@ -40,7 +40,7 @@ extension Platform {
         guard !hasCluster else {
             throw .atlas(
                 400, "CLUSTER_LIMIT_REACHED",
-                "This sandbox has had its cluster from the start. One with shards: 0 begins without.")
+                "This sandbox already has a cluster. Only a sandbox with shards: 0 starts without one.")
         }
         let cluster = AtlasCluster(
             id: atlas.clusterID(), project: atlas.projects[index].id, name: request.name, region: request.region,
@@ -53,7 +53,7 @@ extension Platform {
         return cluster
     }
 
-    /// The sandbox's cluster comes to life as Atlas hands it over.
+    /// Creates the sandbox's cluster when Atlas has finished provisioning.
     mutating func finishCreation(cluster: inout Cluster) {
         guard let made = atlas.cluster, made.state == .creating else { return }
         let topology = Topology(
@@ -82,7 +82,7 @@ extension Platform {
         if let shards {
             guard shards >= changed.shards else {
                 throw .atlasInvalid(
-                    "numShards", "Cluster \(changed.name) has \(changed.shards) shards; here it only grows.")
+                    "numShards", "Cluster \(changed.name) has \(changed.shards) shards. The simulator cannot reduce that number.")
             }
             changed.wantedShards = shards
         }
@@ -140,7 +140,7 @@ extension Platform {
         return false
     }
 
-    /// Begins the rolling update to the wanted tier, or looks whether it is over.
+    /// Begins the rolling update to the wanted tier, or checks whether it is over.
     mutating func watchTier(cluster: inout Cluster) {
         guard let changed = atlas.cluster, changed.state == .updating else { return }
         let isUnderWay = cluster.tierUpdate?.isUnderWay == true
@@ -164,7 +164,7 @@ extension Platform {
     }
 }
 
-/// Names that a cluster's shards get unless somebody chooses others.
+/// Names that a cluster's shards get by default.
 package enum ShardNames {
     /// "shard-01" for 1.
     package static func name(_ number: Int) -> String {

@@ -35,7 +35,7 @@ extension Platform {
         guard Instance.images.contains(image) else {
             throw .ec2(
                 "InvalidAMIID.NotFound",
-                "The image id '[\(image)]' does not exist. There are amazon-linux-2023, amazon-linux-2 and ubuntu-24.04."
+                "The image id '[\(image)]' does not exist. Available images: amazon-linux-2023, amazon-linux-2 and ubuntu-24.04."
             )
         }
         var tags = try options.pairs("tags")

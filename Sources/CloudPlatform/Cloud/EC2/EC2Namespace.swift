@@ -8,7 +8,7 @@ private let instance = Parameter.string("idOrName")
 
 extension Platform {
     package static let ec2Namespace = PlatformNamespace(
-        "ec2", "Hosts in the cloud, such as the one that makes the load", groups + hosts)
+        "ec2", "Hosts in the cloud, such as the one that generates the load", groups + hosts)
 
     private static let groups: [PlatformMethod] = [
         .writes(
@@ -94,10 +94,10 @@ extension Instance {
     static let images = ["amazon-linux-2023", "amazon-linux-2", "ubuntu-24.04"]
 
     static let options = [
-        MethodOption("name", .text, "Its tag Name, by which it is found."),
+        MethodOption("name", .text, "Its Name tag, which identifies it."),
         MethodOption("instanceType", .text, "Its type, such as \"m4.xlarge\"."),
         MethodOption("imageId", .choice(images), "Its operating system.", default: "\"\(images[0])\""), regionOption,
         MethodOption("securityGroup", .text, "The name or id of a security group in the same region."),
-        MethodOption("tags", .names("a document of texts"), "Further tags."),
+        MethodOption("tags", .names("a document of strings"), "Further tags."),
     ]
 }

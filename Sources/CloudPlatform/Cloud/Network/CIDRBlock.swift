@@ -5,7 +5,7 @@ package struct CIDRBlock: Sendable, Hashable, CustomStringConvertible {
     /// Bits that all its addresses share, 0...32.
     package let prefix: Int
 
-    /// Nil where the text is no block in the strict notation: four decimal numbers up to 255 without leading zeros, and
+    /// Nil if the text is not a block in the strict notation: four decimal numbers up to 255 without leading zeros, and
     /// where a prefix follows, no bit set behind it (as Atlas and EC2 demand).
     package init?(_ text: String) {
         let halves = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)

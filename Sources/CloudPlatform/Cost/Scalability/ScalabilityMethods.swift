@@ -12,7 +12,7 @@ extension Platform {
         let sizes = try Self.numbers(options, "at", in: 1...1e6)
         guard let fit = ScalabilityFit(points) else {
             throw .badValue(
-                "cost.usl: no law fits these points. They must be of three different sizes at least; measure again where they jump."
+                "cost.usl: the law does not fit these points. Use at least three different sizes, and measure outliers again."
             )
         }
         let law = fit.law
@@ -61,7 +61,7 @@ extension Platform {
             points.append(ScalabilityPoint(size: size, throughput: throughput))
         }
         guard Set(points.map(\.size)).count >= 3 else {
-            throw .badValue("cost.usl needs points of three different sizes at least. Measure at more sizes.")
+            throw .badValue("cost.usl needs points of at least three different sizes. Measure at more sizes.")
         }
         return points
     }

@@ -11,7 +11,7 @@ struct ScalingWays: Sendable {
         let perHour: Double
     }
 
-    /// So many machines as are ever looked at.
+    /// The most machines that are considered.
     static let machineLimit = 10_000
 
     let sizes: [Size]
@@ -105,14 +105,14 @@ extension Platform {
         for entry in given {
             let name = try entry.required("name")
             guard !sizes.contains(where: { $0.name == name }) else {
-                throw .badValue("cost.scaling: the size \(name) stands twice. Give each size once.")
+                throw .badValue("cost.scaling: the size \(name) is listed twice.")
             }
             guard let throughput = try entry.number("throughput") else {
-                throw .badValue("cost.scaling: the size \(name) needs throughput, what one machine of it does.")
+                throw .badValue("cost.scaling: the size \(name) needs throughput, the throughput of one machine.")
             }
             let listed = Prices.member(tier: name).map { $0 * 3 } ?? Prices.instance(name)
             guard let price = try entry.number("perHour") ?? listed else {
-                throw .badValue("cost.scaling: there is no list price of \(name). Give its perHour, in dollars.")
+                throw .badValue("cost.scaling: there is no list price for \(name). Give its perHour, in dollars.")
             }
             sizes.append(ScalingWays.Size(name: name, throughput: throughput, perHour: price))
         }

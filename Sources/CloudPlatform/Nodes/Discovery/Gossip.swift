@@ -4,22 +4,22 @@ import SimKernel
 ///
 /// Each second each member exchanges what it knows with one live member drawn at random, both ways; with a chance that
 /// grows with their number also with one that is silent, and with a seed (`Gossiper.GossipTask` of Apache Cassandra). A
-/// newcomer asks its seeds first and belongs to nobody until one has answered (its shadow round). Exchanges both ways
+/// newcomer asks its seeds first and is not a member until one has answered (its shadow round). Exchanges both ways
 /// reach n nodes in about log n rounds (Demers and others, "Epidemic algorithms for replicated database maintenance",
 /// PODC 1987; Karp, Schindelhauer, Shenker, Voecking, "Randomized rumor spreading", FOCS 2000).
 package struct Gossip: Sendable {
     static let interval: Micros = .seconds(1 as Int64)
     static let seedLimit = 16
 
-    /// In the order of ids; none until some node is given seeds: before that the operator's list is everybody's.
+    /// In the order of ids; none until some node is given seeds: before that all nodes share the operator's list.
     private(set) var views: [MemberView] = []
     private var generator: Generator
     private(set) var rounds = 0
-    /// Rounds are due. They rest while nobody could learn anything.
+    /// Rounds are scheduled. They pause while all views agree.
     var isUnderWay = false
     /// The round after which members began to differ; nil while those that run agree.
     var differSince: Int?
-    /// Nodes that are gone and that somebody still takes for members.
+    /// Nodes that are gone but that some node still considers members.
     private(set) var departed: [(id: Int, name: String)] = []
 
     init(generator: Generator) { self.generator = generator }
@@ -40,14 +40,14 @@ package struct Gossip: Sendable {
         views.append(view)
     }
 
-    /// The operator writes a node into everybody's list.
+    /// The operator adds a node to every member's list.
     mutating func tellAll(of id: Int) {
         for index in views.indices where !views[index].members.isEmpty { views[index].add(id) }
     }
 
     /// The operator tells one node that another one is gone for good; the others learn it from each other.
     ///
-    /// It gets the operator's whole list: else what nobody but the one that is gone had heard would be lost with it.
+    /// It gets the operator's whole list: otherwise what only the departed node knew would be lost.
     mutating func tell(_ teller: Int, gone id: Int, named name: String, members: [Int]) {
         guard let index = views.firstIndex(where: { $0.owner == teller }) else { return }
         departed.append((id, name))
@@ -68,13 +68,13 @@ package struct Gossip: Sendable {
         return views.allSatisfy { !isUp($0.owner) || $0.agrees(with: first) }
     }
 
-    /// One round: whoever gossips makes its exchanges, all with what each knew when the round began.
+    /// One round: each gossiping node makes its exchanges, using the views from the start of the round.
     ///
     /// - Parameters:
     ///   - entries: newcomers, each with the seed that answers.
     ///   - isUp: runs and is a member.
     ///   - isLive: is held for alive by those that know it.
-    ///   - seedsOf: the ids behind a view's seeds, as far as somebody is there.
+    ///   - seedsOf: the ids behind a view's seeds, where a node exists.
     /// - Returns: Who learnt of whom, by owner.
     mutating func round(
         entries: [(newcomer: Int, seed: Int)], isUp: (Int) -> Bool, isLive: (Int) -> Bool,
@@ -133,7 +133,7 @@ package struct Gossip: Sendable {
 
     private mutating func pick(_ ids: [Int]) -> Int { ids[Int(generator.below(UInt64(ids.count)))] }
 
-    /// After a round's lessons have been told.
+    /// After a round's view updates have been published.
     mutating func endRound() { forgetDeparted() }
 
     func hash(into trace: inout TraceHash) {

@@ -6,7 +6,7 @@ extension NodeBook {
     /// Runs, and has been let in: it answers who asks it.
     package func gossips(_ id: Int) -> Bool { node(id).map { $0.isRunning && !$0.isJoining } ?? false }
 
-    /// Who stands behind a view's seeds now; an address at which nobody listens is left out.
+    /// The nodes at a view's seed addresses; addresses without a node are skipped.
     package func seeds(of view: MemberView) -> [Int] {
         view.seeds.compactMap { seed in node(behind: seed)?.id }.filter { $0 != view.owner }
     }
@@ -17,21 +17,21 @@ extension NodeBook {
 
     /// The seeds without the node itself, whom Cassandra passes over too.
     ///
-    /// - Throws: BadValue (2), IllegalOperation (20) where nobody else is left, NodeNotFound (74) for a name that
-    ///   nobody has; an address may be one at which nobody listens yet.
+    /// - Throws: BadValue (2), IllegalOperation (20) if no other node is left, NodeNotFound (74) for a name that
+    ///   no node has; an address may be unused so far.
     func checkedSeeds(_ seeds: [String], for newcomer: Node) throws(CommandError) -> [String] {
         guard !seeds.isEmpty else {
             throw .badValue("nodes.add: seeds must name at least one member, such as [\"n1\"].")
         }
         guard seeds.count <= Gossip.seedLimit else {
-            throw .badValue("nodes.add: more than \(Gossip.seedLimit) seeds are too many.")
+            throw .badValue("nodes.add: at most \(Gossip.seedLimit) seeds are allowed.")
         }
         let own = "\(newcomer.address):\(newcomer.port)"
         var others: [String] = []
         for seed in seeds where seed != newcomer.name && seed != own && !others.contains(seed) { others.append(seed) }
         guard !others.isEmpty else {
             throw .illegalOperation(
-                "\(newcomer.name) cannot be its only seed: it knows nobody yet. Name a node that is a member.")
+                "\(newcomer.name) cannot be its own only seed. Add a node that is already a member.")
         }
         for seed in others where node(behind: seed) == nil && !Self.isAddress(seed) {
             _ = try index(named: seed)

@@ -2,8 +2,8 @@ import SimKernel
 
 /// Whom a node takes for a member, kept on its disk.
 ///
-/// Both sets only grow, and whoever has left stays left: so views can be merged in any order and end up equal, and an
-/// old view brings nobody back (a two-phase set of Shapiro and others, "Conflict-free Replicated Data Types", 2011).
+/// Both sets only grow, and a node that has left never returns, so views can be merged in any order and end up equal, and an
+/// old view brings no node back (a two-phase set of Shapiro and others, "Conflict-free Replicated Data Types", 2011).
 package struct MemberView: Sendable {
     let owner: Int
     /// As they were given, names or `address:port`; none for a node of the operator's own list.

@@ -2,9 +2,9 @@ import BSON
 import ShardCluster
 import SimKernel
 
-/// Nodes tell each other who is there.
+/// Membership gossip between nodes.
 extension Platform {
-    /// A node starts that knows nobody but its seeds: it is no member until one of them has answered.
+    /// Starts a node that only knows its seeds. It is not a member until one of them has answered.
     mutating func startJoining(_ node: Node, seeds: [String]) {
         nodes.gossip.begin(with: nodes.memberIDs)
         var node = node
@@ -21,7 +21,7 @@ extension Platform {
         wakeGossip()
     }
 
-    /// Lets rounds go on where somebody has something to learn.
+    /// Resumes gossip while views differ.
     mutating func wakeGossip() {
         guard nodes.gossip.isUsed else { return }
         let book = nodes
@@ -92,7 +92,7 @@ extension Platform {
         }
         guard !book.gossip.isUnderWay, book.memberIDs.allSatisfy(book.gossips) else { return violations }
         for node in book.nodes where !node.isJoining && book.gossip.view(of: node.id)?.members != book.memberIDs {
-            violations.append("gossip rests and \(node.name) does not know who is a member")
+            violations.append("gossip is idle but \(node.name) does not know who is a member")
         }
         return violations
     }

@@ -64,7 +64,7 @@ extension Platform {
         putBack(client, place, id)
     }
 
-    /// A connection comes back, or is new: the one who has waited longest gets it.
+    /// A connection comes back, or is new: the oldest waiting request gets it.
     private mutating func putBack(_ client: Int, _ place: Int, _ id: UInt32) {
         if pools.clients[client].pools[place].putIdle(id, at: now) {
             watchIdle(client)

@@ -46,7 +46,7 @@ package struct ConnectionPool: Sendable, Hashable {
         return true
     }
 
-    /// Gives the connection that was used last to who has waited longest; nil if there is none for nobody.
+    /// Pairs the most recently used connection with the oldest waiting request; nil if either is missing.
     mutating func checkOut(at now: Micros) -> (request: Int, connection: UInt32)? {
         guard !isPaused, let request = waiting.first else { return nil }
         var best: (place: Int, since: Micros)?
@@ -114,7 +114,7 @@ package struct ConnectionPool: Sendable, Hashable {
 
     mutating func pause() { isPaused = true }
 
-    /// After an error of its server: nothing is given out until the server is known again. Those who waited are told.
+    /// After an error of its server: nothing is given out until the server is known again. Waiting requests fail.
     mutating func clear() -> (waiters: [Int], closed: [UInt32]) {
         generation += 1
         counts.cleared += 1

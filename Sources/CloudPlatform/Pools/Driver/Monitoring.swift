@@ -43,7 +43,7 @@ extension Platform {
         queue.schedule(.pool(.beat(client: Int32(client), number: pools.clients[client].beat)), at: time)
     }
 
-    /// Somebody waits for a server: the driver looks again as soon as it may.
+    /// A request is waiting for a server, so the driver checks again as soon as it may.
     mutating func lookSoon(_ client: Int) {
         let soon = now + PoolSettings.leastHeartbeat
         if pools.clients[client].nextBeat > soon || pools.clients[client].nextBeat <= now {
@@ -87,14 +87,14 @@ extension Platform {
         }
     }
 
-    /// An answer says that a server is not what the driver took it for: its pool stays, but it is looked at anew.
+    /// An answer says that a server is not what the driver took it for: its pool stays, but it is checked again.
     mutating func doubt(_ server: Int, of client: Int) {
         pools.clients[client].servers[server].kind = .unknown
         for place in pools.clients[client].pools(ofServer: server) { pools.clients[client].pools[place].pause() }
         lookSoon(client)
     }
 
-    /// Connections that nobody uses are closed after maxIdleTimeMS.
+    /// Idle connections are closed after maxIdleTimeMS.
     mutating func watchIdle(_ client: Int) {
         let span = pools.clients[client].specification.settings.maxIdleTime
         guard span > 0, !pools.clients[client].idleLookDue else { return }
@@ -134,7 +134,7 @@ extension Platform {
         return client
     }
 
-    /// The application closes its client: who waits is told, what is under way still comes back.
+    /// The application closes its client: waiting requests fail, and those in flight complete.
     mutating func closeClient(_ client: Int) {
         pools.clients[client].isClosed = true
         for request in pools.clients[client].selecting { fail(request, .clientClosed) }

@@ -1,7 +1,7 @@
 import BSON
 import SimKernel
 
-/// The events of pools as drivers tell them to who listens, the last ones.
+/// The most recent pool events, as drivers publish them to listeners.
 struct PoolLog: Sendable {
     /// Kept, at least; as many older ones go at once when there are twice as many.
     static let kept = 1_000

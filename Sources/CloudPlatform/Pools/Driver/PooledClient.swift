@@ -31,7 +31,7 @@ package struct PooledClient: Sendable {
         stride(from: server, to: pools.count, by: max(1, servers.count))
     }
 
-    /// A server that suits, the one with less to do of two drawn by chance; nil if none does.
+    /// The less busy of two random suitable servers; nil if none is suitable.
     ///
     /// Source: the drivers' specification of server selection.
     func select(isWrite: Bool, instance: Int, _ generator: inout Generator) -> Int? {
@@ -50,7 +50,7 @@ package struct PooledClient: Sendable {
             servers[$0].term < servers[$1].term
         }
         if isWrite { return primary.map { [$0] } ?? [] }
-        // The common rule counts with ten seconds between two looks.
+        // The common rule assumes ten seconds between checks.
         let older = (specification.settings.heartbeatFrequency - .seconds(10)) / 1_000_000
         let descriptions = servers.indices.compactMap { index -> ServerDescription? in
             let view = servers[index]

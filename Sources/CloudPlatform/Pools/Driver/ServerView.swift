@@ -6,7 +6,7 @@ import SimKernel
 struct ServerView: Sendable, Hashable {
     enum Kind: String, Sendable, Hashable {
         case mongos, primary, secondary
-        /// Answers, and serves nobody: it starts, rolls back, or is an arbiter.
+        /// Responds but cannot serve requests: it is starting, rolling back, or an arbiter.
         case other
         /// Has not answered, or an error made the driver forget what it knew.
         case unknown

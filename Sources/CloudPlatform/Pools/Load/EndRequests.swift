@@ -95,7 +95,7 @@ extension Platform {
         end(request, served: nil, problem: problem)
     }
 
-    /// The user has an answer or an error, and goes on.
+    /// The user has an answer or an error, and continues.
     private mutating func end(_ request: Int, served: PoolRun.Server?, problem: PoolProblem?) {
         let entry = pools.requests[request]
         let run = entry.run

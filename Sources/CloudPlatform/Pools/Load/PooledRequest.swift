@@ -21,7 +21,7 @@ struct PooledRequest: Sendable {
         case waiting
         /// The answer is on its way back.
         case returning
-        /// A place that nobody uses.
+        /// An unused slot.
         case free
     }
 
@@ -62,7 +62,7 @@ struct PoolProblem: Sendable, Hashable {
     let name: String
     let message: String
     var code: Int32?
-    /// Whether a driver tries once more by itself.
+    /// Whether a driver retries once automatically.
     var isRetryable = false
 
     static let waitQueueTimeout = PoolProblem(

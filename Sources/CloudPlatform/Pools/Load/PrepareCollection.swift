@@ -19,7 +19,7 @@ extension Platform {
             let home = cluster.home(of: name)
             guard cluster.isUnsharded(name), home == nil || home == shard else {
                 throw .badValue(
-                    "\(name.text) is sharded or lives on another shard than \(set). Let \(client.name) connect to the routers: leave out replicaSet."
+                    "\(name.text) is sharded or lives on another shard than \(set). Remove replicaSet, so that \(client.name) connects to the routers."
                 )
             }
             if home == nil, cluster.presentShards.count > 1 {
@@ -30,7 +30,7 @@ extension Platform {
             _ = execute(["create": .string(name.collection)], database: name.database, cluster: &cluster)
             guard cluster.shards[shard.slot].collections[name] != nil else {
                 throw .badValue(
-                    "\(name.text) could not be made on \(set): is there a primary? Make it first, or wait for the election."
+                    "\(name.text) could not be created on \(set), which may have no primary. Create it first, or wait for the election."
                 )
             }
         }

@@ -52,7 +52,7 @@ extension Platform {
         return isWrite ? Int64(regions.logs[pools.runs[run].log].begin(key: key, leader: 0, at: now)) : 0
     }
 
-    /// The request has a connection: it goes on its way.
+    /// The request has a connection: it continues its way.
     mutating func send(_ request: Int) {
         let client = pools.clients[pools.requests[request].client]
         pools.requests[request].phase = .sent

@@ -67,22 +67,22 @@ extension Platform {
         let share = try options.number("writeShare") ?? 0
         let readsOwn = try options.bool("readYourWrites") ?? false
         guard !readsOwn || options.value("writeShare") == nil else {
-            throw .badValue("\(owner): with readYourWrites each user writes and reads in turn. Leave out writeShare.")
+            throw .badValue("\(owner): with readYourWrites each user writes and reads in turn. Remove writeShare.")
         }
         let causal = try options.bool("causal") ?? false
         guard !causal || readsOwn else {
             throw .badValue(
-                "\(owner): causal is for readYourWrites: a session that only reads has nothing to wait for.")
+                "\(owner): causal requires readYourWrites.")
         }
         let pace = try pace(options)
         if readsOwn, case .open = pace {
-            throw .badValue("\(owner): readYourWrites needs clients, not a rate: a user who reads what it wrote.")
+            throw .badValue("\(owner): readYourWrites requires clients and cannot be used with rate.")
         }
         let duration = try span("duration", options) ?? .seconds(30)
-        guard duration > 0 else { throw .badValue("\(owner): duration must be longer than nothing.") }
+        guard duration > 0 else { throw .badValue("\(owner): duration must be greater than 0.") }
         if case .open(let rate) = pace, rate * duration.inSeconds > Double(RunSpecification.requestLimit) {
             throw .badValue(
-                "\(owner): a run makes \(RunSpecification.requestLimit) requests at most. Lower the rate, or shorten it."
+                "\(owner): a run can make at most \(RunSpecification.requestLimit) requests. Lower the rate, or shorten it."
             )
         }
         let slow = try options.options("slow")
@@ -102,7 +102,7 @@ extension Platform {
     private func poolsOf(_ options: Options) throws(CommandError) -> (reads: Int, writes: Int) {
         if let name = try options.string("pool") {
             guard options.value("reads") == nil, options.value("writes") == nil else {
-                throw .badValue("\(options.owner): pool serves reads and writes. Leave out reads and writes, or pool.")
+                throw .badValue("\(options.owner): pool cannot be combined with reads or writes.")
             }
             let place = try pools.place(of: name)
             return (place, place)
@@ -116,10 +116,10 @@ extension Platform {
         let share = try options.number("writeShare") ?? 0
         if reads == nil, !readsOwn, share < 1 {
             throw .badValue(
-                "\(options.owner): reads are to be made, and reads names no pool. Name one, or set writeShare to 1.")
+                "\(options.owner): there is no pool for reads. Set reads, or set writeShare to 1.")
         }
         if writes == nil, readsOwn || share > 0 {
-            throw .badValue("\(options.owner): writes are to be made, and writes names no pool. Name one.")
+            throw .badValue("\(options.owner): there is no pool for writes. Set writes.")
         }
         return (reads ?? either, writes ?? either)
     }
@@ -131,12 +131,12 @@ extension Platform {
         case (let users?, nil): return .closed(users: Int(users), think: try span("thinkTime", options) ?? 0)
         case (nil, let rate?):
             guard options.value("thinkTime") == nil else {
-                throw .badValue("\(options.owner): thinkTime is for clients; a rate does not wait for answers.")
+                throw .badValue("\(options.owner): thinkTime only applies to clients, not to rate.")
             }
             return .open(rate: rate)
         default:
             throw .badValue(
-                "\(options.owner) needs clients, who wait for answers, or rate, requests a second: one of them.")
+                "\(options.owner) needs either clients (users who wait for each answer) or rate (requests per second).")
         }
     }
 
@@ -144,7 +144,7 @@ extension Platform {
         let cpu = try span("\(kind)Work", options)
         let disk = try span("\(kind)Disk", options)
         guard max(cpu ?? 0, disk ?? 0) <= .seconds(60) else {
-            throw .badValue("\(options.owner): an operation works at most a minute.")
+            throw .badValue("\(options.owner): an operation can take at most one minute.")
         }
         return RunSpecification.Work(cpu: cpu?.inSeconds, disk: disk?.inSeconds ?? 0)
     }

@@ -58,7 +58,7 @@ extension Platform {
             == true
         {
             throw .badValue(
-                "\(given.owner): maxStalenessSeconds must be at least heartbeatFrequencyMS and 10 seconds, since a driver knows no better."
+                "\(given.owner): maxStalenessSeconds must be at least heartbeatFrequencyMS and 10 seconds."
             )
         }
         return ClientSpecification(
@@ -73,7 +73,7 @@ extension Platform {
         var fields = given.document
         for (name, value) in uri?.options ?? BSONDocument() {
             guard given.document[name] ?? .null == .null else {
-                throw .badValue("\(given.owner): \(name) stands in the connection string and beside it. Say it once.")
+                throw .badValue("\(given.owner): \(name) is set both in the connection string and as an option. Remove one of them.")
             }
             fields.append(name, value)
         }
@@ -117,12 +117,12 @@ extension Platform {
         if let name = try options.string("replicaSet") {
             guard let shard = cluster.shardID(named: name) else {
                 throw .badValue(
-                    "\(options.owner): there is no replica set \"\(name)\". There are \(cluster.shardNames.joined(separator: ", "))."
+                    "\(options.owner): there is no replica set \"\(name)\". Available: \(cluster.shardNames.joined(separator: ", "))."
                 )
             }
             for host in uri?.hosts ?? [] {
                 guard case .member(shard, _)? = cluster.address(of: host) else {
-                    throw .badValue("\(options.owner): \(host) is no member of \(name).")
+                    throw .badValue("\(options.owner): \(host) is not a member of \(name).")
                 }
             }
             return .set(shard)
@@ -132,7 +132,7 @@ extension Platform {
         for host in uri.hosts {
             guard case .router(let router)? = cluster.address(of: host) else {
                 throw .badValue(
-                    "\(options.owner): \(host) is no router. Name a router, or add replicaSet to connect to a set's members."
+                    "\(options.owner): \(host) is not a router. Name a router, or add replicaSet to connect to a set's members."
                 )
             }
             if !routers.contains(router) { routers.append(router) }

@@ -78,11 +78,11 @@ struct DriverURI: Sendable, Hashable {
         if let name = known(texts) {
             return (name, name == "w" ? Int64(text).map { .int64($0) } ?? .string(text) : .string(text))
         }
-        guard known(ignored) != nil else { throw problem("this simulator does not know the option \"\(given)\"") }
+        guard known(ignored) != nil else { throw problem("this simulator does not support the option \"\(given)\"") }
         return nil
     }
 
     private static func problem(_ what: String) -> CommandError {
-        CommandError(code: 9, codeName: "FailedToParse", message: "The connection string is wrong: \(what).")
+        CommandError(code: 9, codeName: "FailedToParse", message: "Invalid connection string: \(what).")
     }
 }

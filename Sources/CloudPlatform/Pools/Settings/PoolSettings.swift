@@ -11,7 +11,7 @@ package struct PoolSettings: Sendable, Hashable {
     var minPoolSize = 0
     /// Connections that one pool establishes at once.
     var maxConnecting = 2
-    /// 0: a connection may be idle for ever.
+    /// 0: a connection may be idle forever.
     var maxIdleTime: Micros = 0
     /// 0: a request waits for a connection as long as it takes.
     var waitQueueTimeout: Micros = 0
@@ -24,7 +24,7 @@ package struct PoolSettings: Sendable, Hashable {
 
     /// Connections of one pool; drivers have no bound but memory.
     static let sizeLimit: Int64 = 1_000
-    /// Between two looks at servers while somebody waits for one: the drivers' minHeartbeatFrequencyMS.
+    /// Between server checks while a request waits for a server: the drivers' minHeartbeatFrequencyMS.
     static let leastHeartbeat: Micros = .milliseconds(500)
 
     /// - Throws: BadValue (2), TypeMismatch (14).
@@ -43,7 +43,7 @@ package struct PoolSettings: Sendable, Hashable {
         localThreshold = try span("localThresholdMS") ?? localThreshold
         guard minPoolSize <= maxPoolSize else {
             throw .badValue(
-                "\(options.owner): minPoolSize (\(minPoolSize)) is over maxPoolSize (\(maxPoolSize)). Lower one or raise the other."
+                "\(options.owner): minPoolSize (\(minPoolSize)) is greater than maxPoolSize (\(maxPoolSize)). Lower one or raise the other."
             )
         }
     }

@@ -15,7 +15,7 @@ extension Platform {
         guard cluster.allows("connPoolStats", user: user) else {
             return Self.refusal(
                 403, "Forbidden",
-                "\(user) is no admin: a role such as clusterMonitor, clusterAdmin or root on admin is needed.")
+                "\(user) is not an admin: a role such as clusterMonitor, clusterAdmin or root on admin is needed.")
         }
         let rows = pools.clients.indices.filter { !pools.clients[$0].isClosed }.flatMap { client in
             pools.clients[client].pools.indices.map { BSONValue.document(row(client, $0)) }

@@ -38,7 +38,7 @@ extension Platform {
         let open = try runSpecification(load)
         guard Int64(sizes.count) * open.duration <= Self.comparedLimit else {
             throw .badValue(
-                "\(options.owner): all sizes together run at most \(Self.comparedLimit / 60_000_000) minutes. Shorten duration."
+                "\(options.owner): all sizes together can run for at most \(Self.comparedLimit / 60_000_000) minutes. Shorten duration."
             )
         }
         var rows: [BSONValue] = []

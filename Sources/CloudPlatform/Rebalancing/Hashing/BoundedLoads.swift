@@ -1,4 +1,4 @@
-/// Mirrokni, Thorup and Zadimoghaddam's consistent hashing with bounded loads (arXiv 1608.01350): a key goes on along
+/// Mirrokni, Thorup and Zadimoghaddam's consistent hashing with bounded loads (arXiv 1608.01350): a key continues along
 /// the ring to the first node that is not full.
 enum BoundedLoads {
     /// The most keys a node takes: ceil((1 + slack) keys / nodes).

@@ -1,9 +1,9 @@
 import BSON
 import SimKernel
 
-/// The rebalancer where nobody asks it.
+/// Automatic rebalancing.
 extension Platform {
-    /// Partitions without a key move for nothing: they are where the strategy wants them, at any time.
+    /// Empty partitions move at no cost, so they are always where the strategy wants them.
     mutating func placeWhatIsEmpty() {
         guard data.isEmpty, let first = nodes.memberIDs.first else { return }
         let before = data.owners

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Which moves go on at once: in the plan's order, each as soon as both of its nodes are free. A node takes part in one
+/// Which moves run concurrently: in the plan's order, each as soon as both of its nodes are free. A node takes part in one
 /// move at a time, so that it always gives a move its whole bandwidth.
 struct MoveSchedule: Sendable {
     /// Places in the plan, in order.

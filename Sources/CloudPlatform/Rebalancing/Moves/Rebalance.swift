@@ -10,7 +10,7 @@ struct Rebalance: Sendable {
         case failed = "FAILED"
     }
 
-    /// A move that has begun. Its partition belongs to the giver until it is done.
+    /// A move that has begun. Its partition belongs to the donor until it is done.
     struct UnderWay: Sendable {
         /// Its place in the plan.
         let move: Int

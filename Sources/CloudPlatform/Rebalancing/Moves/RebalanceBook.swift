@@ -13,7 +13,7 @@ package struct RebalanceBook: Sendable {
     package var movedEver = 0
     /// Appointments that were made.
     private var tickets = 0
-    /// What it saw when it last looked by itself: how many events there had been, and keys.
+    /// The numbers of events and keys at the last automatic check.
     var looked: [Int64] = []
 
     /// The last one.

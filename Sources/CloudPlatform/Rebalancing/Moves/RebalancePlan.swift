@@ -10,7 +10,7 @@ struct RebalancePlan: Sendable {
         let bytes: Int64
     }
 
-    /// With what it is made.
+    /// What it is created with.
     struct Wish: Sendable {
         var settings: RebalancerSettings
         /// As if this node had left.

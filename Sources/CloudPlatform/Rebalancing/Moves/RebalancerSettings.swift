@@ -22,7 +22,7 @@ struct RebalancerSettings: Sendable, Hashable {
     var virtualNodes = 128
     /// Megabytes (10^6 bytes) a second that a node sends or receives for a move.
     var bandwidth = 100.0
-    /// Whether it looks every second and acts by itself.
+    /// Whether it checks every second and rebalances automatically.
     var automatic = false
 
     /// From the start of a move to its first byte, and from its last byte to the new owner's first answer, together.

@@ -9,7 +9,7 @@ extension Platform {
     func checkNoRebalance() throws(CommandError) {
         guard !rebalancing.isUnderWay else {
             throw .conflictingOperationInProgress(
-                "A rebalance is under way. Wait until rebalancer.status().status is no longer IN_PROGRESS.")
+                "A rebalance is in progress. Wait until rebalancer.status().status is no longer IN_PROGRESS.")
         }
     }
 
@@ -89,7 +89,7 @@ extension Platform {
         rebalancing.current = run
     }
 
-    /// Moves whose nodes both run again go on where they stood.
+    /// Moves whose nodes both run again resume where they stopped.
     mutating func resumeMoves(of id: Int) {
         guard var run = rebalancing.current, run.status == .inProgress else { return }
         for index in run.underWay.indices {
@@ -105,7 +105,7 @@ extension Platform {
         startMoves()
     }
 
-    /// A rebalance cannot go on without a node that it needs.
+    /// A rebalance cannot continue without a node that it needs.
     mutating func nodeFailed(_ id: Int, because reason: String) {
         guard let run = rebalancing.current, run.status == .inProgress, run.involves(id) else { return }
         failRebalance(because: reason)

@@ -32,7 +32,7 @@ struct LoadBased: PlacementStrategy {
             }
         }
 
-        /// Partitions of nodes that are no members: the heaviest first, to the emptiest node.
+        /// Partitions of nodes that are not members: the heaviest first, to the emptiest node.
         mutating func placeHomeless() {
             let homeless = homes.indices.filter { homes[$0] == nil && movable[$0] }
             for partition in homeless.sorted(by: { (-weights[$0], $0) < (-weights[$1], $1) }) {

@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Time as a site's clock tells it; the counter orders what has one time.
+/// Time by a site's clock; the counter orders events with equal times.
 struct ClockReading: Sendable, Hashable, Comparable {
     let time: Micros
     let counter: UInt32

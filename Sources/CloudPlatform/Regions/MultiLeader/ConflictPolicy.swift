@@ -2,7 +2,7 @@
 enum ConflictPolicy: String, Sendable, Hashable, CaseIterable {
     /// The larger stamp stays, the other write is dropped.
     case lastWriterWins
-    /// Both stay as siblings until somebody who has read them writes.
+    /// Both stay as siblings until a client that has read them writes.
     case versionVectors
     /// A number that is raised and lowered.
     case counter

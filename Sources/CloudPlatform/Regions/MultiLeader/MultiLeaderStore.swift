@@ -3,10 +3,10 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A key-value store with a leader in each of its regions: every leader takes writes at once and tells the others later.
+/// A key-value store with a leader in each of its regions: every leader takes writes at once and replicates them later.
 ///
 /// Leaders exchange the whole state of a key; joining states is commutative, associative and idempotent, so messages may
-/// be lost, doubled and late. The ledger of writes belongs to nobody in the store: it is there to tell what became of
+/// be lost, doubled and late. The ledger of writes is not part of the store: it records what became of
 /// each write.
 struct MultiLeaderStore: Sendable {
     let name: String
@@ -47,17 +47,17 @@ struct MultiLeaderStore: Sendable {
     /// - Throws: BadValue (2) beyond what a store takes.
     mutating func admit(_ key: String, bytes: Int) throws(CommandError) -> Int {
         guard !key.isEmpty, key.utf8.count <= 255 else {
-            throw .badValue("A key is a text of 1 to 255 bytes.")
+            throw .badValue("A key must be a string of 1 to 255 bytes.")
         }
         guard bytes <= Self.valueLimitBytes else {
-            throw .badValue("A value takes \(Self.valueLimitBytes) bytes at most, not \(bytes).")
+            throw .badValue("A value can have at most \(Self.valueLimitBytes) bytes, not \(bytes).")
         }
         guard writes.count < Self.writeLimit else {
-            throw .badValue("Store \(name) has taken \(Self.writeLimit) writes; it takes no more. Make another one.")
+            throw .badValue("Store \(name) has reached its limit of \(Self.writeLimit) writes. Create another store.")
         }
         if let place = places[key] { return place }
         guard keys.count < Self.keyLimit else {
-            throw .badValue("Store \(name) holds \(Self.keyLimit) keys; it takes no more.")
+            throw .badValue("Store \(name) has reached its limit of \(Self.keyLimit) keys.")
         }
         places[key] = keys.count
         keys.append(key)

@@ -1,4 +1,4 @@
-/// The messages between leaders that are under way.
+/// Messages in flight between leaders.
 struct Post: Sendable {
     struct Message: Sendable, Hashable {
         let from: Int

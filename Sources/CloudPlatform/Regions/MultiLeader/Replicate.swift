@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Leaders tell each other, and compare what they hold after a message was lost.
+/// Leaders replicate to each other, and compare what they hold after a message was lost.
 extension Platform {
     /// From a lost message, or a healed link, to the comparison.
     static let antiEntropyDelay: Micros = .seconds(1)

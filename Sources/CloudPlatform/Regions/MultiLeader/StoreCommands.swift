@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// A learner's reads and writes at a leader. They take no virtual time; what leaders tell each other does.
+/// A learner's reads and writes at a leader. They take no virtual time; replication between leaders does.
 extension Platform {
     mutating func write(_ method: String, _ arguments: Arguments) throws(CommandError) -> BSONValue {
         let index = try store(arguments)
@@ -35,7 +35,7 @@ extension Platform {
         guard let value = arguments.value(3) else { return 1 }
         let limit = PNCounter.stepLimit
         guard let amount = value.int64, (-limit...limit).contains(amount) else {
-            throw .badValue("regions.increment goes by a whole number from -\(limit) to \(limit).")
+            throw .badValue("regions.increment needs a whole number from -\(limit) to \(limit).")
         }
         return amount
     }
@@ -46,7 +46,7 @@ extension Platform {
         guard let given = try options.options("context") else { return nil }
         let store = regions.stores[index]
         guard store.policy == .versionVectors else {
-            throw .badValue("Store \(store.name) has the policy \(store.policy.rawValue), which knows no context.")
+            throw .badValue("Store \(store.name) has the policy \(store.policy.rawValue), which does not use a context.")
         }
         var context = VersionVector(sites: store.sites.count)
         for region in given.document.keys {
@@ -64,7 +64,7 @@ extension Platform {
         if method == "siblings" {
             guard store.policy == .versionVectors else {
                 throw .illegalOperation(
-                    "regions.siblings: store \(store.name) has the policy \(store.policy.rawValue), which keeps none.")
+                    "regions.siblings: store \(store.name) has the policy \(store.policy.rawValue), which does not keep siblings.")
             }
             return .array(store.values(key, at: site))
         }

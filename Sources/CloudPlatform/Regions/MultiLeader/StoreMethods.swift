@@ -8,10 +8,10 @@ extension Platform {
         let name = try options.required("name")
         guard name.utf8.count <= 60 else { throw .badValue("regions.store: name must not be longer than 60 bytes.") }
         guard regions.store(named: name) == nil else {
-            throw .illegalOperation("There is a store \(name) already. Choose another name.")
+            throw .illegalOperation("Store \(name) already exists. Choose another name.")
         }
         guard regions.stores.count < MultiLeaderStore.storeLimit else {
-            throw .badValue("There are \(MultiLeaderStore.storeLimit) stores; a sandbox takes no more.")
+            throw .badValue("A sandbox can have at most \(MultiLeaderStore.storeLimit) stores.")
         }
         var store = MultiLeaderStore(
             name: name, regions: try leaders(options), policy: try policy(options), clock: try clock(options))
@@ -30,7 +30,7 @@ extension Platform {
         for text in try options.strings("regions") {
             let region = try RegionNames.checked(text)
             guard !leaders.contains(region) else {
-                throw .badValue("regions.store: regions names \(region) twice. One leader a region is all there is.")
+                throw .badValue("regions.store: regions names \(region) twice. Each region has only one leader.")
             }
             leaders.append(region)
         }
@@ -44,7 +44,7 @@ extension Platform {
     private func policy(_ options: Options) throws(CommandError) -> ConflictPolicy {
         let word = try options.required("policy")
         guard let policy = ConflictPolicy(rawValue: word) else {
-            throw .badValue("regions.store: there is no policy \"\(word)\". It is one of \(ConflictPolicy.names).")
+            throw .badValue("regions.store: there is no policy \"\(word)\". Expected one of: \(ConflictPolicy.names).")
         }
         return policy
     }
@@ -66,7 +66,7 @@ extension Platform {
 
     /// "2s" is a clock that runs two seconds ahead, "-2s" one that is behind.
     private static func skew(_ value: BSONValue?) throws(CommandError) -> Micros {
-        guard let value else { throw .badValue("skew needs a span such as \"2s\" (ahead) or \"-2s\" (behind).") }
+        guard let value else { throw .badValue("skew needs a duration such as \"2s\" (ahead) or \"-2s\" (behind).") }
         let text = value.string ?? ""
         let number = value.double ?? 0
         let behind = text.hasPrefix("-") || number < 0
@@ -76,7 +76,7 @@ extension Platform {
             : .string(
                 behind ? String(text.dropFirst()) : text)
         let span = try Span.parse(amount, named: "skew")
-        guard span <= .hours(24) else { throw .badValue("skew: a clock is at most a day wrong.") }
+        guard span <= .hours(24) else { throw .badValue("skew must be at most one day.") }
         return behind ? -span : span
     }
 
@@ -90,7 +90,7 @@ extension Platform {
             let names = regions.stores.map(\.name).joined(separator: ", ")
             throw .badValue(
                 "There is no store \"\(name)\". "
-                    + (names.isEmpty ? "regions.store({...}) makes one." : "There are: \(names)."))
+                    + (names.isEmpty ? "regions.store({...}) creates one." : "There are: \(names)."))
         }
         return index
     }

@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension MultiLeaderStore {
-    /// A leader takes a value; nobody else is asked.
+    /// A leader accepts a value without asking the others.
     ///
     /// - Parameter context: what the writer has read, for siblings; without it the write replaces nothing.
     /// - Throws: BadValue (2) for what the store does not take.
@@ -70,7 +70,7 @@ extension MultiLeaderStore {
         let key = try admit(name, bytes: BSONDocument([("v", element)]).bytes.count)
         var set = dotted(sites[site].state(key))
         guard set.entries.contains(where: { BSONValue.compare(writes[$0.write].value, element) == 0 }) else {
-            throw .badValue("\(sites[site].region) holds no such element in \"\(name)\": only what it sees is removed.")
+            throw .badValue("\(sites[site].region) has no such element in \"\(name)\". A leader can only remove elements that it has seen.")
         }
         let write = record(.remove, element, key: key, at: site, now: now)
         set.remove { BSONValue.compare(writes[$0.write].value, element) == 0 }
@@ -97,7 +97,7 @@ extension MultiLeaderStore {
             guard context[site] <= made else {
                 throw .badValue(
                     "context: \(sites[site].region) has made \(made) versions of \"\(keys[key])\", not \(context[site]). "
-                        + "Pass on the context that regions.get gave.")
+                        + "Pass the context that regions.get returned.")
             }
         }
     }

@@ -4,7 +4,7 @@ import SimKernel
 enum WriteFate: Sendable, Hashable {
     /// Some leader shows it, or counts it.
     case visible
-    /// Somebody who had seen it wrote after it.
+    /// A later write had seen it.
     case overwritten
     /// It was dropped for a write that did not know of it, or that it had itself replaced.
     case lost(to: Int, because: Reason)
@@ -35,7 +35,7 @@ extension MultiLeaderStore {
         }
     }
 
-    /// A write is lost if a leader dropped it and nobody who had seen it replaced it.
+    /// A write is lost if a leader dropped it and no write that had seen it replaced it.
     private func registerFates() -> [WriteFate] {
         var replaced = Array(repeating: false, count: writes.count)
         for write in writes {
@@ -51,7 +51,7 @@ extension MultiLeaderStore {
         }
     }
 
-    /// Whether a write was made by somebody who had seen the other one, or what followed from it.
+    /// Whether a write had seen the other one, or what followed from it.
     private func follows(_ write: Int, _ earlier: Int) -> Bool {
         var step = writes[write].seen
         while let index = step, index >= earlier {
@@ -71,7 +71,7 @@ extension MultiLeaderStore {
         return shown
     }
 
-    /// Nothing is lost: what no leader shows was replaced or removed by somebody who had seen it.
+    /// Nothing is lost: what no leader shows was replaced or removed by a write that had seen it.
     private func dottedFates() -> [WriteFate] {
         var shown = Array(repeating: false, count: writes.count)
         for site in sites {

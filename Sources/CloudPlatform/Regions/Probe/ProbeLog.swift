@@ -1,7 +1,7 @@
 import ShardCluster
 import SimKernel
 
-/// The writes that probes have made to one target, whoever made them: what a read is judged by.
+/// The writes that probes have made to one target, from any probe. Reads are judged against them.
 struct ProbeLog: Sendable {
     struct Write: Sendable, Hashable {
         let key: Int
@@ -34,7 +34,7 @@ struct ProbeLog: Sendable {
     /// How long before a read began the first acknowledged write to its key was there that the read does not know of;
     /// nil for a read that knows them all.
     ///
-    /// Whoever knows a write of a leader knows all that had come there before: each chain is walked from its end, until
+    /// Knowing a leader's write implies knowing all earlier ones there: each chain is walked from its end, until
     /// what is left started too early to have been overtaken on the way.
     func staleness(of key: Int, readAt start: Micros, knows: (Int) -> Bool) -> Micros? {
         guard key < chains.count else { return nil }
@@ -55,7 +55,7 @@ struct ProbeLog: Sendable {
     }
 
     /// What a read that shows one write knows: all but the writes that began after that one was acknowledged. Nothing
-    /// if it shows none; all if it shows one that nobody has been told of yet.
+    /// if it shows none; all if it shows one that has not been acknowledged yet.
     func known(showing shown: Int?) -> (Int) -> Bool {
         guard let shown, writes.indices.contains(shown) else { return { _ in false } }
         guard let limit = writes[shown].acknowledged else { return { _ in true } }

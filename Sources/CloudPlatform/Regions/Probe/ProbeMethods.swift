@@ -8,7 +8,7 @@ extension Platform {
 
     mutating func beginProbe(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         guard regions.probes.count < Self.probeLimit else {
-            throw .badValue("There are \(Self.probeLimit) probes; a sandbox takes no more.")
+            throw .badValue("A sandbox can have at most \(Self.probeLimit) probes.")
         }
         let index = startProbe(try probeSpecification(try arguments.options(0)))
         return ["ok": 1, "name": .string(regions.probes[index].specification.name)]

@@ -36,11 +36,11 @@ struct ProbeSample: Sendable {
         by: "probe",
         [
             .counter("probe_operations", "operations", "Operations that a probe has sent.") { Double($0.sent) },
-            .gauge("probe_availability", .ratio, "The part of the last interval's operations that succeeded.") {
+            .gauge("probe_availability", .ratio, "The share of the last interval's operations that succeeded.") {
                 let ended = $0.answered + $0.failed
                 return ended > 0 ? Double($0.answered) / Double(ended) : nil
             },
-            .gauge("probe_stale", .ratio, "The part of the last interval's reads that were stale.") {
+            .gauge("probe_stale", .ratio, "The share of the last interval's reads that were stale.") {
                 $0.readTimes.isEmpty ? nil : Double($0.stale) / Double($0.readTimes.count)
             },
             .gauge("probe_read_p50", .milliseconds, "Median latency of a probe's reads in the last interval.") {

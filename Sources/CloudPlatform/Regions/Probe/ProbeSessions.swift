@@ -19,7 +19,7 @@ struct ProbeSessions: Sendable {
         return Transaction(session: session, number: numbers[session])
     }
 
-    /// One whose last write was never answered is not used again: nobody knows what it still does.
+    /// One whose last write was never answered is not used again: that write may still take effect.
     mutating func end(_ transaction: Transaction) { free.append(transaction.session) }
 
     func fields(_ transaction: Transaction) -> BSONDocument {

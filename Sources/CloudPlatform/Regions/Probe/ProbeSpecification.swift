@@ -15,7 +15,7 @@ struct ProbeSpecification: Sendable, Hashable {
     /// Where the client is.
     let region: String
     let target: Target
-    /// Operations a second.
+    /// Operations per second.
     let reads: Double
     let writes: Double
     /// Keys that the operations spread over: "probe-1", "probe-2" and so on.
@@ -31,7 +31,7 @@ struct ProbeSpecification: Sendable, Hashable {
 
     /// Operations of one probe.
     static let operationLimit: Int64 = 20_000
-    /// Operations a second; a slower one would come after the sandbox's end.
+    /// Operations per second; a slower one would come after the sandbox's end.
     static let leastRate = 0.001
 
     func key(_ index: Int) -> String { "probe-\(index + 1)" }
@@ -48,7 +48,7 @@ extension Platform {
         let reads = try options.number("reads") ?? 0
         let writes = try options.number("writes") ?? 0
         guard reads > 0 || writes > 0 else {
-            throw .badValue("regions.probe needs reads or writes: operations a second.")
+            throw .badValue("regions.probe needs reads or writes: operations per second.")
         }
         for (name, rate) in [("reads", reads), ("writes", writes)]
         where rate > 0 && rate < ProbeSpecification.leastRate {
@@ -60,7 +60,7 @@ extension Platform {
         let span = duration ?? .minutes(1)
         guard (reads + writes) * span.inSeconds <= Double(ProbeSpecification.operationLimit) else {
             throw .badValue(
-                "A probe makes \(ProbeSpecification.operationLimit) operations at most. Make it slower, or shorter.")
+                "A probe can make at most \(ProbeSpecification.operationLimit) operations. Lower its rate or its duration.")
         }
         let timeout = try options.document["timeout"].map { value throws(CommandError) in
             try Span.parse(value, named: "timeout")
@@ -79,11 +79,11 @@ extension Platform {
         case (let name?, nil):
             for option in ["readPreference", "readConcern", "writeConcern", "retry"] where options.value(option) != nil
             {
-                throw .badValue("regions.probe: \(option) is for a collection, not for a store.")
+                throw .badValue("regions.probe: \(option) only applies to a collection, not to a store.")
             }
             return .store(try store(named: name))
         case (nil, let name?): return .collection(try Namespace(parsing: name))
-        default: throw .badValue("regions.probe needs a store or a collection, one of them.")
+        default: throw .badValue("regions.probe needs either a store or a collection.")
         }
     }
 

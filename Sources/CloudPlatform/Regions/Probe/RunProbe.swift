@@ -173,7 +173,7 @@ extension Platform {
         regions.probes[index].operations[operation].staleness = stale
     }
 
-    /// An answer that finds the link cut, or comes too late, is no answer.
+    /// An answer that finds the link cut, or comes too late, is dropped.
     private mutating func send(
         _ outcome: Probe.Outcome, to index: Int, _ operation: Int, from region: String, after latency: Micros = 0
     ) {

@@ -39,13 +39,13 @@ extension Platform {
         }
         guard regions.users.count < RegionUsers.limit, name.utf8.count <= PoolBook.nameLimitBytes else {
             throw .badValue(
-                "\(options.owner): a sandbox takes \(RegionUsers.limit) loads, with names of \(PoolBook.nameLimitBytes) bytes at most."
+                "\(options.owner): a sandbox can have at most \(RegionUsers.limit) loads, with names of up to \(PoolBook.nameLimitBytes) bytes."
             )
         }
         let wishes = try wishes(options)
         guard pools.clients.count + wishes.count <= PoolBook.clientLimit,
             pools.runs.count + wishes.count <= PoolBook.runLimit
-        else { throw .badValue("There have been \(PoolBook.runLimit) pools and runs; a sandbox takes no more.") }
+        else { throw .badValue("A sandbox can create at most \(PoolBook.runLimit) pools and runs.") }
         let namespace = try Namespace(parsing: try options.string("collection") ?? "app.items")
         // Everything is read before anything begins: a mistake in the last region leaves nothing of the first.
         var parts: [(client: ClientSpecification, run: BSONDocument)] = []
@@ -105,7 +105,7 @@ extension Platform {
             throw .badValue("\(options.owner) needs users: their number by region, such as { EU_WEST_1: 20 }.")
         }
         guard users.document.count <= RegionUsers.placeLimit else {
-            throw .badValue("\(options.owner): users in at most \(RegionUsers.placeLimit) regions.")
+            throw .badValue("\(options.owner): users can list at most \(RegionUsers.placeLimit) regions.")
         }
         let common = try options.string("uri")
         let own = try options.options("uris")
@@ -116,7 +116,7 @@ extension Platform {
         for key in users.document.keys {
             let region = try RegionNames.checked(key)
             guard !wishes.contains(where: { $0.region == region }) else {
-                throw .badValue("\(options.owner): \(region) stands in users twice.")
+                throw .badValue("\(options.owner): \(region) is listed twice in users.")
             }
             guard let uri = try own?.string(key) ?? common else {
                 throw .badValue(

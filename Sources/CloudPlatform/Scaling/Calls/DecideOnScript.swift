@@ -12,13 +12,13 @@ extension Platform {
     static let scriptOptions = [
         MethodOption("script", .documents(row), "One row of figures per evaluation."),
         MethodOption(
-            "size", .integer(0...ScalingBounds.countLimit), "Instances at the start; min if it is left out."),
+            "size", .integer(0...ScalingBounds.countLimit), "Instances at the start; min by default."),
     ]
 
     private static let row =
         [
             MethodOption(
-                "at", .span(0 ... .max), "When it is evaluated; one interval after the row before if left out."),
+                "at", .span(0 ... .max), "When it is evaluated; one interval after the row before by default."),
             MethodOption("size", .integer(0...ScalingBounds.countLimit), "How many instances there are."),
             MethodOption("instances", .documents(instance), "The instances' own figures."),
             MethodOption("refuse", .text, "Why the cloud refuses this step."),

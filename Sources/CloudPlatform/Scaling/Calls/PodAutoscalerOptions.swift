@@ -41,12 +41,12 @@ extension ScalerOptions {
         case (let percent?, nil):
             guard metric == .cpu || metric == .memory else {
                 throw .badValue(
-                    "\(row.owner): averageUtilization is of what is requested: cpu or memory. Give averageValue.")
+                    "\(row.owner): averageUtilization only applies to cpu and memory. Use averageValue.")
             }
-            guard percent > 0 else { throw .badValue("\(row.owner): averageUtilization must be over 0.") }
+            guard percent > 0 else { throw .badValue("\(row.owner): averageUtilization must be greater than 0.") }
             return .init(metric: metric, target: .utilisation(percent))
         case (nil, let value?):
-            guard value > 0 else { throw .badValue("\(row.owner): averageValue must be over 0.") }
+            guard value > 0 else { throw .badValue("\(row.owner): averageValue must be greater than 0.") }
             return .init(metric: metric, target: .value(value))
         default:
             throw .badValue("\(row.owner): \(metric.rawValue) needs either averageUtilization or averageValue.")
@@ -58,7 +58,7 @@ extension ScalerOptions {
         if let value = given.value("stabilizationWindow") {
             let window = try Span.parse(value, named: "\(given.owner): stabilizationWindow")
             guard window <= Self.longestWindow else {
-                throw .badValue("\(given.owner): stabilizationWindow must be an hour at most.")
+                throw .badValue("\(given.owner): stabilizationWindow must be at most one hour.")
             }
             rates.window = window
         }
@@ -87,7 +87,7 @@ extension ScalerOptions {
         }
         let period = try Span.parse(row.value("period") ?? "15s", named: "\(row.owner): period")
         guard period > 0, period <= Self.longestPeriod else {
-            throw .badValue("\(row.owner): period must be over 0 and at most 30 minutes.")
+            throw .badValue("\(row.owner): period must be greater than 0 and at most 30 minutes.")
         }
         return ScalingRates.Limit(kind: kind, value: Int(value), period: period)
     }

@@ -15,16 +15,16 @@ extension Platform {
             throw .badValue("scaler.create: a name must not be longer than \(ScalerBook.nameLimitBytes) bytes.")
         }
         guard !scaling.scalers.contains(where: { $0.name == name }) else {
-            throw .illegalOperation("There is a scaler \(name) already. Choose another name, or scaler.configure it.")
+            throw .illegalOperation("Scaler \(name) already exists. Choose another name, or change it with scaler.configure.")
         }
         guard scaling.scalers.count < ScalerBook.limit else {
-            throw .badValue("There are \(ScalerBook.limit) scalers; a sandbox takes no more.")
+            throw .badValue("A sandbox can have at most \(ScalerBook.limit) scalers.")
         }
         let target = try ScalingTarget(try options.required("target"))
         try checkTarget(target)
         if let other = scaling.scalers.first(where: { $0.target == target }) {
             throw .illegalOperation(
-                "\(target.text) is scaled by \(other.name) already: two scalers would contradict each other.")
+                "\(target.text) is already scaled by \(other.name). A target can have only one scaler.")
         }
         let reader = ScalerOptions(options)
         let policy = try reader.policy(keeping: nil)
@@ -43,7 +43,7 @@ extension Platform {
         guard policy.statesResources, case .service(let name) = target else { return }
         guard traffic.services[try traffic.place(ofService: name)].settings.resources.isEmpty else {
             throw .badValue(
-                "Service \(name) states its requests and limits itself. Leave requests and limits out of its scaler, or traffic.resize it."
+                "Service \(name) has its own requests and limits. Remove them from the scaler, or change them with traffic.resize."
             )
         }
     }
@@ -76,7 +76,7 @@ extension Platform {
         let scaler = scaling.scalers[index]
         guard case .manual(var rule) = scaler.policy else {
             throw .illegalOperation(
-                "\(scaler.name) is \(scaler.policy.name): it would undo what is set by hand. Configure it as MANUAL first."
+                "\(scaler.name) is \(scaler.policy.name): it would undo a manual change. Configure it as MANUAL first."
             )
         }
         guard let count = arguments.value(1)?.int64 else {

@@ -45,7 +45,7 @@ extension Platform {
     ]
 
     private static let providerOptions = [
-        MethodOption("available", .integer(0...100_000), "Instances that can be had; null for any number."),
+        MethodOption("available", .integer(0...100_000), "Available instances; null for no limit."),
         MethodOption("startTime", .span(0 ... .max), "How long a new node takes to start."),
         MethodOption("cpus", .integer(1...128), "Processors of a node."),
         MethodOption("memoryGB", .integer(1...4_096), "Memory of a node, in GB."),

@@ -31,12 +31,12 @@ extension ScalerOptions {
                 default: "true"),
         ] + cooldowns,
         "MANUAL": [
-            MethodOption("count", .integer(1...ScalingBounds.countLimit), "MANUAL: how many instances there are to be.")
+            MethodOption("count", .integer(1...ScalingBounds.countLimit), "MANUAL: the number of instances.")
         ],
         "SCHEDULED": [
             MethodOption(
                 "schedule", .documents(entry),
-                "SCHEDULED: how many instances there are to be from which time of day on.")
+                "SCHEDULED: the number of instances by time of day.")
         ],
         "TARGET_TRACKING": [
             MethodOption(
@@ -82,7 +82,7 @@ extension ScalerOptions {
     private static let entry = [
         MethodOption("at", .text, "The time of day, such as \"08:30\"."),
         MethodOption("count", .integer(1...ScalingBounds.countLimit), "How many instances from then on."),
-        MethodOption("days", .texts, "The days that it holds for: \(ScheduleRule.dayNames.joined(separator: ", "))."),
+        MethodOption("days", .texts, "The days on which it applies: \(ScheduleRule.dayNames.joined(separator: ", "))."),
     ]
 
     private static let metric = [
@@ -96,12 +96,12 @@ extension ScalerOptions {
             "stabilizationWindow", .span(0 ... .hours(1)), "How far back earlier recommendations count."),
         MethodOption(
             "selectPolicy", .choice(ScalingRates.Choice.allCases.map(\.rawValue)),
-            "Which of several limits holds.", default: "\"Max\""),
+            "Which of several limits applies.", default: "\"Max\""),
         MethodOption("policies", .documents(limit), "One to ten limits."),
     ]
 
     private static let limit = [
-        MethodOption("type", .choice(ScalingRates.Limit.Kind.allCases.map(\.rawValue)), "What value counts."),
+        MethodOption("type", .choice(ScalingRates.Limit.Kind.allCases.map(\.rawValue)), "The unit of value."),
         MethodOption("value", .integer(1...1_000_000), "How many pods, or percent of them, in a period."),
         MethodOption("period", .span(1 ... .minutes(30)), "The period.", default: "\"15s\""),
     ]

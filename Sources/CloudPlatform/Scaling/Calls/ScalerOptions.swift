@@ -17,7 +17,7 @@ struct ScalerOptions {
         }
         guard let own = Self.own[name] else {
             throw .badValue(
-                "\(options.owner): there is no policy \"\(name)\". It is one of \(ScalingPolicy.names.joined(separator: ", "))."
+                "\(options.owner): there is no policy \"\(name)\". Expected one of: \(ScalingPolicy.names.joined(separator: ", "))."
             )
         }
         let known = (Self.common + own).map(\.name) + extra
@@ -47,12 +47,12 @@ struct ScalerOptions {
         if let count = try options.integer("max") { bounds.maximum = Int(count) }
         guard bounds.minimum <= bounds.maximum else {
             throw .badValue(
-                "\(options.owner): min is \(bounds.minimum) and max is \(bounds.maximum). The minimum must not be over the maximum."
+                "\(options.owner): min is \(bounds.minimum) and max is \(bounds.maximum). min must not be greater than max."
             )
         }
         if let span = try span("interval") {
             guard span >= .seconds(1 as Int64) else {
-                throw .badValue("\(options.owner): interval must be a second or more.")
+                throw .badValue("\(options.owner): interval must be at least one second.")
             }
             bounds.interval = span
         }
@@ -60,7 +60,7 @@ struct ScalerOptions {
         bounds.cooldownDown = try span("cooldownDown") ?? bounds.cooldownDown
         if let span = try span("startTimeout") {
             guard span >= .seconds(1 as Int64) else {
-                throw .badValue("\(options.owner): startTimeout must be a second or more.")
+                throw .badValue("\(options.owner): startTimeout must be at least one second.")
             }
             bounds.startTimeout = span
         }
@@ -98,7 +98,7 @@ struct ScalerOptions {
     func span(_ key: String) throws(CommandError) -> Micros? {
         guard let value = options.value(key) else { return nil }
         let span = try Span.parse(value, named: "\(options.owner): \(key)")
-        guard span <= .hours(24) else { throw .badValue("\(options.owner): \(key) must be a day at most.") }
+        guard span <= .hours(24) else { throw .badValue("\(options.owner): \(key) must be at most one day.") }
         return span
     }
 
@@ -127,7 +127,7 @@ struct ScalerOptions {
             } else {
                 up = try given.number(name, in: 0...1e9)
             }
-            guard let up else { throw .badValue("\(given.owner): \(name) needs up, the trigger for one more.") }
+            guard let up else { throw .badValue("\(given.owner): \(name) needs up, the threshold for adding an instance.") }
             let lower = down ?? (metric.isUtilisation ? min(30, up * 0.375) : up * 0.3)
             guard lower < up else {
                 throw .badValue(
@@ -135,7 +135,7 @@ struct ScalerOptions {
                 )
             }
             guard !metric.isUtilisation || up <= 100 else {
-                throw .badValue("\(given.owner): \(name) is of 100, and never over \(Figure.text(up)).")
+                throw .badValue("\(given.owner): \(name) is a percentage and can never exceed \(Figure.text(up)).")
             }
             triggers.append(TriggerRule.Trigger(metric: metric, up: up, down: lower))
         }
@@ -145,7 +145,7 @@ struct ScalerOptions {
 
     private func manual(_ old: ManualRule?) throws(CommandError) -> ManualRule {
         guard let count = try options.integer("count").map({ Int($0) }) ?? old?.count
-        else { throw .badValue("\(options.owner): MANUAL needs count, how many there shall be.") }
+        else { throw .badValue("\(options.owner): MANUAL needs count, the number of instances.") }
         return ManualRule(count: count)
     }
 
@@ -178,7 +178,7 @@ struct ScalerOptions {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map { Int($0) }
         guard parts.count == 2, let hour = parts[0], let minute = parts[1], (0..<24).contains(hour),
             (0..<60).contains(minute)
-        else { throw .badValue("\(row.owner): \"\(text)\" is no time of day. Write it as \"08:30\".") }
+        else { throw .badValue("\(row.owner): \"\(text)\" is not a valid time of day. Write it as \"08:30\".") }
         return hour * 60 + minute
     }
 
@@ -187,7 +187,7 @@ struct ScalerOptions {
         for name in try row.strings("days") {
             guard let day = ScheduleRule.dayNames.firstIndex(of: name) else {
                 throw .badValue(
-                    "\(row.owner): there is no day \"\(name)\". It is one of \(ScheduleRule.dayNames.joined(separator: ", "))."
+                    "\(row.owner): there is no day \"\(name)\". Expected one of: \(ScheduleRule.dayNames.joined(separator: ", "))."
                 )
             }
             if !days.contains(day) { days.append(day) }
@@ -201,7 +201,7 @@ struct ScalerOptions {
         if let target = try options.number("targetValue") { rule.target = target }
         guard rule.target > 0, !rule.metric.isUtilisation || rule.target <= 100 else {
             throw .badValue(
-                "\(options.owner): targetValue must be over 0\(rule.metric.isUtilisation ? " and at most 100" : ""), not \(Figure.text(rule.target))."
+                "\(options.owner): targetValue must be greater than 0\(rule.metric.isUtilisation ? " and at most 100" : ""), not \(Figure.text(rule.target))."
             )
         }
         if let flag = try options.bool("disableScaleIn") { rule.disablesScaleIn = flag }

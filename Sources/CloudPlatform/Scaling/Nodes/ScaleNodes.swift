@@ -41,7 +41,7 @@ extension Platform {
         let leaving = nodes.nodes.filter(\.isLeaving).prefix(count)
         let missing = count - leaving.count
         guard nodes.nodes.count + scaling.provider.launches.count + missing <= NodeBook.limit else {
-            return "a sandbox takes no more than \(NodeBook.limit) nodes"
+            return "a sandbox can have at most \(NodeBook.limit) nodes"
         }
         if let problem = scaling.provider.take(missing) { return problem }
         for node in leaving { keep(node: node.id) }
@@ -92,7 +92,7 @@ extension Platform {
         let going = nodes.nodes.filter { !$0.isLeaving }.suffix(count - cancelled)
         if !going.isEmpty {
             guard going.count < nodes.nodes.filter({ !$0.isLeaving }).count else {
-                return "the last node cannot leave: its partitions would belong to nobody"
+                return "the last node cannot be removed"
             }
             guard !rebalancing.isUnderWay else { return "a rebalance is under way" }
             if let silent = going.first(where: { !$0.isActive && data.held(by: $0.id) > 0 }) {

@@ -54,7 +54,7 @@ struct PodAutoscalerRule: ScalingRule {
         return ScalingWish(count: limited, reason: reason, seen: proposal.seen)
     }
 
-    /// The largest of what the metrics propose. A metric that nobody tells forbids going down and not going up.
+    /// The largest of what the metrics propose. A missing metric prevents scaling down, but not scaling up.
     private func propose(_ sight: ScalingSight) -> (count: Int?, reason: String, seen: [ScalingDecision.Seen]) {
         var largest: (count: Int, reason: String)?
         var unknown: ScalingMetric?
@@ -76,7 +76,7 @@ struct PodAutoscalerRule: ScalingRule {
         }
         guard let largest else { return (nil, "no metric is known", seen) }
         if let unknown, largest.count < sight.size {
-            return (nil, "\(unknown.rawValue) is not known, so nothing is taken away", seen)
+            return (nil, "\(unknown.rawValue) is unknown, so no pods are removed", seen)
         }
         return (largest.count, largest.reason, seen)
     }

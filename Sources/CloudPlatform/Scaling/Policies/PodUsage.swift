@@ -2,13 +2,13 @@
 struct PodUsage {
     /// What it ought to be.
     let target: Double
-    /// Usage of each pod that tells it, as a part of 100 of its request or as a plain value. For CPU a pod has to be
+    /// Usage of each pod that reports it, as a part of 100 of its request or as a plain value. For CPU a pod has to be
     /// ready, since its start says nothing of its load.
     private var told: [Double] = []
     private var missing = 0
     private var unready = 0
     private let size: Int
-    /// What a pod that does not tell is taken to use when the others would be reduced.
+    /// What a pod without a metric is assumed to use when the others would be reduced.
     private let assumedForMissing: Double
 
     init(_ metric: PodAutoscalerRule.Metric, _ sight: ScalingSight, _ resources: ContainerResources) {
@@ -48,9 +48,9 @@ struct PodUsage {
         return 100 * used / (request ?? limit ?? has)
     }
 
-    /// The mean that is told and the count, or nil if no ready pod tells the metric.
+    /// The reported mean and the count, or nil if no ready pod reports the metric.
     ///
-    /// Going up, pods that do not tell it or are not ready count as idle; going down, those that do not tell it count
+    /// Going up, pods that do not report it or are not ready count as idle; going down, those that do not report it count
     /// as fully used. If that turns the direction, nothing is done.
     func proposal(tolerance: Double) -> (mean: Double, count: Int)? {
         guard !told.isEmpty else { return nil }

@@ -14,7 +14,7 @@ protocol ScalingRule: Sendable {
     func hash(into trace: inout TraceHash)
 }
 
-/// What a rule may know of what was done before.
+/// The earlier scaling actions that a rule may use.
 struct ScalingPast: Sendable, Hashable {
     /// One change of the size.
     struct Change: Sendable, Hashable {
@@ -38,7 +38,7 @@ struct ScalingPast: Sendable, Hashable {
         if change.to > change.from { lastUp = change } else { lastDown = change }
     }
 
-    /// The last change did not come about.
+    /// The last change failed.
     mutating func takeBack(_ change: Change, up: Change?, down: Change?) {
         changes.removeAll { $0 == change }
         (lastUp, lastDown) = (up, down)
@@ -115,7 +115,7 @@ enum ScalingPolicy: Sendable {
         return false
     }
 
-    /// Orders that take too long are taken back and made anew; a pod that waits for its node just waits.
+    /// Orders that take too long are cancelled and placed again; a pod that waits for its node just waits.
     var abandonsLateStarts: Bool {
         if case .podAutoscaler = self { return false }
         return true

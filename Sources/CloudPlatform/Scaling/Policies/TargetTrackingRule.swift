@@ -8,7 +8,7 @@ struct TargetTrackingRule: ScalingRule {
     var metric = ScalingMetric.cpu
     var target = 70.0
     var disablesScaleIn = false
-    /// The last ones, nil where nobody told the metric.
+    /// The last ones, nil where the metric was missing.
     private var datapoints: [Double?] = []
 
     static let highDatapoints = 3
@@ -20,7 +20,7 @@ struct TargetTrackingRule: ScalingRule {
         if datapoints.count == Self.lowDatapoints { datapoints.removeFirst() }
         datapoints.append(mean)
         guard let mean else {
-            return ScalingWish(count: sight.size, reason: "insufficient data: nobody tells \(metric.rawValue)")
+            return ScalingWish(count: sight.size, reason: "insufficient data: no instance reports \(metric.rawValue)")
         }
         let seen = [ScalingDecision.Seen(metric: metric, value: mean, against: target)]
         let what = "\(metric.rawValue) is \(metric.text(mean)) for a target of \(Figure.text(target))"

@@ -52,7 +52,7 @@ struct TriggerRule: ScalingRule {
                 sight.instances.allSatisfy({ $0[trigger.metric] != nil })
             else {
                 under = 0
-                return ScalingWish(count: sight.size, reason: "\(trigger.metric.rawValue) is not known of all")
+                return ScalingWish(count: sight.size, reason: "\(trigger.metric.rawValue) is not known for all instances")
             }
             seen.append(ScalingDecision.Seen(metric: trigger.metric, value: value, against: trigger.down))
             guard value < trigger.down else {

@@ -50,7 +50,7 @@ package struct Scaler: Sendable {
         (self.id, self.name, self.target, self.policy, self.bounds) = (id, name, target, policy, bounds)
     }
 
-    /// One evaluation. A decision to act is remembered; `begin` or `fail` must tell what came of it.
+    /// One evaluation. A decision to act is remembered; `begin` or `fail` must report its outcome.
     mutating func decide(_ sight: ScalingSight) -> ScalingDecision {
         let wish = policy.want(sight, past, bounds)
         var wanted = bounds.clamped(wish.count)
@@ -93,10 +93,10 @@ package struct Scaler: Sendable {
         let (now, isUp) = (sight.at, wanted > sight.size)
         if isSuspended { return .held("it is suspended") }
         if let activity, !(policy.actsWhileStarting && isUp), !actsAtAnyTime {
-            return .held("the change from \(activity.change.from) to \(activity.change.to) is not over")
+            return .held("the change from \(activity.change.from) to \(activity.change.to) is still in progress")
         }
         if now < retryAt {
-            return .held("it has failed and is tried again in \(Figure.text((retryAt - now).inSeconds)) s")
+            return .held("it has failed and will be retried in \(Figure.text((retryAt - now).inSeconds)) s")
         }
         if mendsBounds || ignoresCooldown { return .freeFrom(nil) }
         if isUp {
@@ -140,7 +140,7 @@ package struct Scaler: Sendable {
         counts.failed += 1
         retryAt = now + policy.backOff(failures: failures)
         if let last = acts.indices.last, acts[last].outcome == nil {
-            // What is under way from before goes on.
+            // Continues the change that is in progress.
             acts[last].outcome = .failed(reason)
             return
         }

@@ -20,7 +20,7 @@ package struct ScalerBook: Sendable {
             let names = scalers.map(\.name).joined(separator: ", ")
             throw .badValue(
                 "There is no scaler \"\(name)\". "
-                    + (names.isEmpty ? "scaler.create(name, {...}) makes one." : "There are: \(names)."))
+                    + (names.isEmpty ? "scaler.create(name, {...}) creates one." : "There are: \(names)."))
         }
         return index
     }

@@ -4,12 +4,12 @@ extension Scaler {
     static let meter = Meter<Scaler>(
         by: "scaler",
         [
-            .gauge("scaler_size", .of("instances"), "Instances of a scaler's target when it last looked.") {
+            .gauge("scaler_size", .of("instances"), "Instances of a scaler's target at the last evaluation.") {
                 $0.size.map { Double($0) }
             },
             .gauge(
                 "scaler_desired", .of("instances"),
-                "Instances that a scaler's policy asks for within its bounds, whether or not a cooldown holds it."
+                "Instances that a scaler's policy asks for within its bounds, even during a cooldown."
             ) { $0.desired.map { Double($0) } },
             .counter("scaler_ups", "decisions", "Decisions to scale up.") { Double($0.counts.up) },
             .counter("scaler_downs", "decisions", "Decisions to scale down.") { Double($0.counts.down) },

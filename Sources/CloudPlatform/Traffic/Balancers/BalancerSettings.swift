@@ -10,7 +10,7 @@ package struct BalancerSettings: Sendable, Hashable {
     package enum Layer: Int, Sendable {
         /// A connection sticks to its server; paths and headers are not seen.
         case transport = 4
-        /// Each request is chosen for by itself.
+        /// A server is chosen for each request.
         case application = 7
     }
 

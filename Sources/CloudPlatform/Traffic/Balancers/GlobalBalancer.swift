@@ -5,7 +5,7 @@ package struct GlobalSettings: Sendable, Hashable {
     package enum Policy: String, Sendable, CaseIterable {
         /// The nearest one that is well.
         case latency
-        /// By chance, each as often as its weight says.
+        /// At random, in proportion to the weights.
         case weight
         /// The first one that is well, in the order given.
         case failover
@@ -23,7 +23,7 @@ package struct GlobalSettings: Sendable, Hashable {
     package var name: String
     package var policy = Policy.latency
     package var members: [Member]
-    /// Between two looks at each member.
+    /// Between health checks of each member.
     package var interval: Micros = .seconds(10 as Int64)
     package var rise = 1
     package var fall = 2

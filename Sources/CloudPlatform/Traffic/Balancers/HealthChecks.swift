@@ -35,7 +35,7 @@ extension TrafficWorld {
         noteCheck(of: server, by: b, isWell: isWell)
     }
 
-    /// No answer in time: the server goes on with it, and nobody waits for it.
+    /// No answer in time: the server keeps working on it, but the client has given up.
     mutating func expireCheck(_ request: Int32) {
         let (server, b) = (Int(requests[request].server), Int(requests[request].balancer))
         requests[request].kind = .orphan

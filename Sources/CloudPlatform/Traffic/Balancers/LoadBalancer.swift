@@ -1,6 +1,6 @@
 import SimKernel
 
-/// A balancer: what it was told, and a pool of servers for each of its routes.
+/// A balancer: its settings, and a pool of servers for each of its routes.
 package struct LoadBalancer: Sendable {
     static let limit = 32
 

@@ -86,7 +86,7 @@ package struct ServerPool: Sendable {
         }
     }
 
-    /// Those that are no backups; if none is up the first backup, or with HAProxy's `allbackups` all of them.
+    /// Those that are not backups; if none is up the first backup, or with HAProxy's `allbackups` all of them.
     private mutating func findEligible() {
         let usable = members.indices.filter { members[$0].isUp && (!members[$0].isDraining || isFaulty) }
         let active = usable.filter { !members[$0].isBackup }
@@ -160,7 +160,7 @@ package struct ServerPool: Sendable {
         return best
     }
 
-    /// Two different ones by chance, the one with fewer connections (Mitzenmacher, 1996).
+    /// Of two different random ones, the one with fewer connections (Mitzenmacher, 1996).
     private mutating func twoChoices() -> Int {
         let count = UInt64(eligible.count)
         let first = generator.below(count)

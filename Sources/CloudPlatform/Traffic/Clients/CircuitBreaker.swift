@@ -7,7 +7,7 @@ struct CircuitBreaker: Sendable {
         case open = "OPEN"
         case halfOpen = "HALF_OPEN"
 
-        /// As a series tells it: 0, 1, or between them.
+        /// As a metric: 0, 1, or between them.
         var level: Double {
             switch self {
             case .closed: 0

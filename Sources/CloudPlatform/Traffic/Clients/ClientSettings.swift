@@ -44,7 +44,7 @@ package struct ClientSettings: Sendable, Hashable {
         package var backoff: Micros = .milliseconds(100)
         package var factor = 2.0
         package var longest: Micros = .seconds(10 as Int64)
-        /// A chance part of the pause: from nothing to all of it.
+        /// A random fraction of the pause.
         package var hasJitter = true
         /// Retries for each request that was sent, at most; nil: no bound.
         package var budget: Double?
@@ -79,7 +79,7 @@ package struct ClientSettings: Sendable, Hashable {
     package var retries: Retries?
     package var breaker: Breaker?
     package var duration: Micros?
-    /// Users whose requests an open load's are, one chosen by chance for each; 0: each request is somebody else's.
+    /// The number of users that an open load's requests are randomly assigned to; 0 gives each request a new user.
     package var population = 0
     package var region: String?
     /// Every request is kept as a record until `takeRecords` fetches it.

@@ -5,7 +5,7 @@ package struct RateSchedule: Sendable, Hashable {
     package struct Point: Sendable, Hashable {
         /// Since the client's start.
         package var at: Micros
-        /// Requests a second.
+        /// Requests per second.
         package var rate: Double
 
         package init(at: Micros, rate: Double) {

@@ -22,7 +22,7 @@ extension TrafficWorld {
         }
     }
 
-    /// Requests whose time is over are given up; their servers go on with them.
+    /// Requests whose time is over are given up; their servers continue with them.
     mutating func expire(client c: Int) {
         clients[c].timerAt = nil
         while clients[c].oldest >= 0, requests[clients[c].oldest].deadline <= now { giveUp(clients[c].oldest, of: c) }
@@ -85,7 +85,7 @@ extension TrafficWorld {
             started: call.started, outcome, attempts: Int(call.attempt))
     }
 
-    /// A request has ended; a closed load's user goes on.
+    /// A request has ended; a closed load's user continues.
     mutating func conclude(
         client c: Int, user: Int32, endpoint: Int, intended: Micros, started: Micros, _ outcome: Outcome, attempts: Int
     ) {
@@ -105,7 +105,7 @@ extension TrafficWorld {
         }
     }
 
-    /// Who got an error waits a millisecond at least: else the same moment could last for ever.
+    /// After an error a user waits at least a millisecond; otherwise virtual time might never advance.
     private mutating func goOn(client c: Int, user: Int32, _ users: ClientSettings.Users, isFailure: Bool) {
         let earliest = isFailure ? now &+ 1_000 : now
         var next: Micros

@@ -9,7 +9,7 @@ struct TrafficUser: Sendable {
     var connectionPool: Int16 = 0
     /// Server that his cookie names.
     var cookie: Int32 = -1
-    /// Server, or store, that keeps his session, and that one's life.
+    /// Server, or store, that holds the user's session, and its incarnation.
     var session: Int32 = -1
     var sessionLife: Int32 = 0
     /// When a paced user's request is meant to be sent.
@@ -22,7 +22,7 @@ package struct TrafficClient: Sendable {
     static let userLimit: Int64 = 100_000
 
     package var settings: ClientSettings
-    /// Goes up when it is stopped or told another load.
+    /// Goes up when it is stopped or given another load.
     var epoch: Int32 = 0
     var isRunning = true
     let startedAt: Micros

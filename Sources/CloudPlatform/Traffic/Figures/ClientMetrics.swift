@@ -28,7 +28,7 @@ struct ClientSample: Sendable {
             .gauge("traffic_in_flight", .of("requests"), "Requests that have not ended.") {
                 Double($0.client.inFlight)
             },
-            .gauge("traffic_success", .ratio, "The part of the last interval's requests that were answered.") {
+            .gauge("traffic_success", .ratio, "The share of the last interval's requests that were answered.") {
                 $0.figures.success
             },
             .gauge("traffic_mean", .milliseconds, "Mean latency of the last interval's answers.") {

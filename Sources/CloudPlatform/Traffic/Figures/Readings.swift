@@ -92,7 +92,7 @@ extension TrafficWorld {
             let names = services.flatMap(\.servers).map { servers[Int($0)].name }
             throw .badValue(
                 "There is no server \"\(name)\". "
-                    + (names.isEmpty ? "traffic.service(name, {...}) makes some." : "There are \(Names.list(names))."))
+                    + (names.isEmpty ? "traffic.service(name, {...}) creates some." : "Available: \(Names.list(names))."))
         }
         return index
     }
@@ -103,8 +103,8 @@ extension TrafficWorld {
             throw .badValue(
                 "There are no clients \"\(name)\". "
                     + (clients.isEmpty
-                        ? "traffic.start(name, {...}) begins some."
-                        : "There are \(Names.list(clients.map(\.settings.name)))."))
+                        ? "traffic.start(name, {...}) starts some."
+                        : "Available: \(Names.list(clients.map(\.settings.name)))."))
         }
         return index
     }
@@ -122,7 +122,7 @@ extension TrafficWorld {
 
     package mutating func stop(_ client: String) throws(CommandError) {
         let place = try place(ofClient: client)
-        guard clients[place].isRunning else { throw .illegalOperation("Clients \(client) have stopped already.") }
+        guard clients[place].isRunning else { throw .illegalOperation("Clients \(client) have already stopped.") }
         stop(place)
     }
 

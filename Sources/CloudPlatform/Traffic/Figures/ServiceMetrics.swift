@@ -13,7 +13,7 @@ struct ServiceSample: Sendable {
     static let meter = Meter<ServiceSample>(
         by: "service",
         [
-            .gauge("service_servers", .of("servers"), "Servers of a service, those that start or are down among them.")
+            .gauge("service_servers", .of("servers"), "Servers of a service, including those that are starting or down.")
             {
                 Double($0.servers.count)
             },
@@ -21,16 +21,16 @@ struct ServiceSample: Sendable {
             .gauge("service_queue", .of("requests"), "Requests that wait at a service's servers.") {
                 Double($0.servers.reduce(0) { $0 + Int($1.queued) })
             },
-            .gauge("service_in_service", .of("requests"), "Requests that a service's workers have in hand.") {
+            .gauge("service_in_service", .of("requests"), "Requests that a service's workers are processing.") {
                 Double($0.servers.reduce(0) { $0 + Int($1.busy) })
             },
-            .gauge("service_utilisation", .ratio, "The part of the workers' time of the last interval that was work.") {
+            .gauge("service_utilisation", .ratio, "The share of the last interval in which the workers were busy.") {
                 $0.utilisation
             },
             .gauge("service_sessions", .of("sessions"), "Sessions that a service keeps.") {
                 $0.sessions.map { Double($0) }
             },
-            .counter("service_arrivals", "requests", "Requests that came to a service's servers, no health checks.") {
+            .counter("service_arrivals", "requests", "Requests that came to a service's servers, excluding health checks.") {
                 Double($0.arrivals)
             },
         ])
@@ -45,7 +45,7 @@ struct ServerSample: Sendable {
         by: "server",
         [
             .gauge("server_queue", .of("requests"), "Requests that wait at a server.") { Double($0.queued) },
-            .gauge("server_utilisation", .ratio, "The part of a server's time of the last interval that was work.") {
+            .gauge("server_utilisation", .ratio, "The share of the last interval in which a server was busy.") {
                 $0.utilisation
             },
         ])
@@ -55,7 +55,7 @@ extension LoadBalancer {
     static let meter = Meter<LoadBalancer>(
         by: "balancer",
         [
-            .gauge("balancer_servers_up", .of("servers"), "Servers that a balancer takes for up, in all its routes.") {
+            .gauge("balancer_servers_up", .of("servers"), "Servers that a balancer considers up, in all its routes.") {
                 Double($0.pools.reduce(0) { $0 + $1.members.count { $0.isUp && !$0.isDraining } })
             },
             .gauge("balancer_connections", .of("connections"), "Requests and connections open through a balancer.") {
@@ -69,7 +69,7 @@ extension Outcome {
     static let meter = Meter<Int64>(
         by: "cause",
         [
-            .counter("traffic_errors", "requests", "Requests of all clients that ended so, with all their attempts.") {
+            .counter("traffic_errors", "requests", "Requests of all clients by final outcome, after retries.") {
                 Double($0)
             }
         ])

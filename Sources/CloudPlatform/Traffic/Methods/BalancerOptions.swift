@@ -17,7 +17,7 @@ extension BalancerSettings {
         if let text = try options.string("algorithm") {
             guard let known = BalancingAlgorithm(rawValue: text) else {
                 let all = BalancingAlgorithm.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badValue("\(options.owner): there is no algorithm \"\(text)\". There are \(all).")
+                throw .badValue("\(options.owner): there is no algorithm \"\(text)\". Expected one of: \(all).")
             }
             algorithm = known
         }
@@ -51,7 +51,7 @@ extension BalancerSettings {
         let names = try options.names("to")
         let given = try options.documents("routes")
         guard names.isEmpty || given.isEmpty else {
-            throw .badValue("\(options.owner): to and routes exclude each other. A route has a to of its own.")
+            throw .badValue("\(options.owner): to and routes cannot be combined. Each route has its own to.")
         }
         if !names.isEmpty { routes = [Route(services: names)] }
         if !given.isEmpty { routes = try given.map { route throws(CommandError) in try Self.route(route) } }
@@ -69,7 +69,7 @@ extension BalancerSettings {
             route.path = path
         }
         let headers = try options.pairs("header")
-        guard headers.count <= 1 else { throw .badValue("\(options.owner): header is one name with its value.") }
+        guard headers.count <= 1 else { throw .badValue("\(options.owner): header must have exactly one name and value.") }
         route.header = headers.first.map { Header(name: $0.0.lowercased(), value: $0.1) }
         return route
     }
@@ -91,17 +91,17 @@ extension BalancerSettings {
     private func checkSense(_ owner: String) throws(CommandError) {
         if layer == .transport {
             guard !routes.contains(where: { $0.path != "/" || $0.header != nil }) else {
-                throw .badValue("\(owner): layer 4 sees no paths and no headers. Use layer 7 for routes.")
+                throw .badValue("\(owner): layer 4 cannot see paths or headers. Use layer 7 for routes.")
             }
             guard !hasAffinity else {
-                throw .badValue("\(owner): layer 4 sees no cookies. Use layer 7, or algorithm \"ipHash\".")
+                throw .badValue("\(owner): layer 4 cannot see cookies. Use layer 7, or algorithm \"ipHash\".")
             }
         }
         guard weights.isEmpty || algorithm == .weighted else {
-            throw .badValue("\(owner): weights belong to algorithm \"weighted\".")
+            throw .badValue("\(owner): weights only apply to algorithm \"weighted\".")
         }
         guard slack == nil || algorithm == .consistentHash else {
-            throw .badValue("\(owner): slack belongs to algorithm \"consistentHash\".")
+            throw .badValue("\(owner): slack only applies to algorithm \"consistentHash\".")
         }
         guard routes.count <= 32 else { throw .badValue("\(owner): a balancer has at most 32 routes.") }
         for (place, route) in routes.enumerated() {
@@ -110,7 +110,7 @@ extension BalancerSettings {
                 throw .badValue("\(owner): a route names a service twice.")
             }
             if place < routes.count - 1, route.path == "/", route.header == nil {
-                throw .badValue("\(owner): route \(place + 1) takes everything, so those after it are never reached.")
+                throw .badValue("\(owner): route \(place + 1) matches every request, so the routes after it are never reached.")
             }
         }
     }
@@ -123,19 +123,19 @@ extension GlobalSettings {
         let options = try arguments.options(1)
         let names = try options.names("to")
         guard (1...32).contains(names.count) else {
-            throw .badValue("traffic.global needs to, the balancers that it stands over, in the order of fail-over.")
+            throw .badValue("traffic.global needs to, its balancers in failover order.")
         }
         self.init(name: name, members: names.map { Member(balancer: $0) })
         if let text = try options.string("policy") {
             guard let known = Policy(rawValue: text) else {
                 let all = Policy.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badValue("traffic.global: there is no policy \"\(text)\". There are \(all).")
+                throw .badValue("traffic.global: there is no policy \"\(text)\". Expected one of: \(all).")
             }
             policy = known
         }
         if let given = try options.options("weights") {
             guard policy == .weight else {
-                throw .badValue("traffic.global: weights belong to policy \"weight\".")
+                throw .badValue("traffic.global: weights only apply to policy \"weight\".")
             }
             try given.refuseUnknown(names)
             for place in members.indices {
@@ -147,7 +147,7 @@ extension GlobalSettings {
         fall = Int(try options.integer("fall") ?? Int64(fall))
         ttl = try options.span("ttl") ?? ttl
         guard ttl == 0 || policy != .weight else {
-            throw .badValue("traffic.global: ttl belongs to policies \"latency\" and \"failover\".")
+            throw .badValue("traffic.global: ttl only applies to policies \"latency\" and \"failover\".")
         }
     }
 }

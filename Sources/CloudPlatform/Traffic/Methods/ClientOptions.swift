@@ -11,7 +11,7 @@ extension ClientSettings {
         self.init(name: name, target: try options.required("to"), load: try Self.load(options))
         if let users = try options.integer("population") {
             guard case .open = load else {
-                throw .badValue("\(options.owner): population belongs to a rate; users are their own population.")
+                throw .badValue("\(options.owner): population only applies to a rate, not to users.")
             }
             population = Int(users)
         }
@@ -40,21 +40,21 @@ extension ClientSettings {
         let (isOpen, isClosed) = (options.value("rate") != nil, options.value("users") != nil)
         guard isOpen != isClosed else {
             throw .badValue(
-                "\(options.owner) needs either rate (requests a second, whatever becomes of them) or users (each waits for his answer)."
+                "\(options.owner) needs either rate (requests per second, regardless of answers) or users (each waits for an answer)."
             )
         }
         if isOpen {
             for key in ["thinkTime", "think", "pacing"] where options.value(key) != nil {
-                throw .badValue("\(options.owner): \(key) belongs to users, not to a rate.")
+                throw .badValue("\(options.owner): \(key) only applies to users, not to a rate.")
             }
             return .open(try RateSchedule(options.value("rate"), options, of: options.owner))
         }
         guard options.value("arrivals") == nil else {
-            throw .badValue("\(options.owner): arrivals belongs to a rate, not to users.")
+            throw .badValue("\(options.owner): arrivals only applies to a rate, not to users.")
         }
         let count = try options.integer("users") ?? 1
         guard options.value("pacing") == nil || options.value("thinkTime") == nil else {
-            throw .badValue("\(options.owner): pacing and thinkTime exclude each other.")
+            throw .badValue("\(options.owner): pacing and thinkTime cannot be combined.")
         }
         var users = Users(
             count: Int(count), thinkTime: try options.span("thinkTime") ?? .seconds(1 as Int64))
@@ -117,7 +117,7 @@ extension RateSchedule {
     init(_ value: BSONValue?, _ options: Options, of owner: String) throws(CommandError) {
         if let rate = value?.double {
             guard rate >= 0, rate <= Self.most else {
-                throw .badValue("\(owner): rate must be from 0 to 1000000 requests a second, not \(rate).")
+                throw .badValue("\(owner): rate must be from 0 to 1000000 requests per second, not \(rate).")
             }
             self.init(rate: rate)
         } else {
@@ -139,7 +139,7 @@ extension RateSchedule {
     private static func points(_ value: BSONValue?, _ owner: String) throws(CommandError) -> [Point] {
         guard let array = value?.array, (1...pointLimit).contains(array.count) else {
             throw .badValue(
-                "\(owner): rate is a number of requests a second, or points such as [{ at: \"0s\", rate: 100 }].")
+                "\(owner): rate is a number of requests per second, or points such as [{ at: \"0s\", rate: 100 }].")
         }
         var points: [Point] = []
         for element in array {

@@ -26,7 +26,7 @@ extension ServiceSettings {
             time: ServiceTime(
                 mean: time, distribution, variation: try options.number("variation") ?? 1))
         if options.value("variation") != nil, distribution != .lognormal {
-            throw .badValue("traffic.service: variation belongs to distribution \"lognormal\".")
+            throw .badValue("traffic.service: variation only applies to distribution \"lognormal\".")
         }
         self.endpoints = endpoints
         queueLimit = Int(try options.integer("queue") ?? 1_000)
@@ -43,7 +43,7 @@ extension ServiceSettings {
         resources = try options.containerResources(resources)
         if let given = try options.options("memory") {
             guard let base = try given.bytes("base") else {
-                throw .badValue("\(given.owner) needs base, what a server takes as it starts, such as \"200Mi\".")
+                throw .badValue("\(given.owner) needs base, the memory of a server at startup, such as \"200Mi\".")
             }
             let need = ServiceMemory(
                 base: base, request: try given.bytes("request") ?? 0, session: try given.bytes("session") ?? 0)
@@ -55,11 +55,11 @@ extension ServiceSettings {
         guard let limit = resources.limitGiB else { return }
         guard let memory else {
             throw .badValue(
-                "\(options.owner): a limit of memory needs memory, what a server uses: { base, request, session }.")
+                "\(options.owner): a memory limit needs memory, a server's usage: { base, request, session }.")
         }
         guard Double(memory.base) <= limit * 1_073_741_824 else {
             throw .badValue(
-                "\(options.owner): memory's base is over the limit: a server would be killed as it starts. Raise the limit."
+                "\(options.owner): memory.base exceeds the limit, so a server would be killed at startup. Raise the limit."
             )
         }
     }
@@ -68,7 +68,7 @@ extension ServiceSettings {
         guard let text = try options.string("distribution") else { return .exponential }
         guard let distribution = ServiceTime.Distribution(rawValue: text) else {
             let known = ServiceTime.Distribution.allCases.map(\.rawValue).joined(separator: ", ")
-            throw .badValue("traffic.service: there is no distribution \"\(text)\". There are \(known).")
+            throw .badValue("traffic.service: there is no distribution \"\(text)\". Expected one of: \(known).")
         }
         return distribution
     }
@@ -101,7 +101,7 @@ enum TrafficNames {
 
     static func checkPath(_ path: String, _ owner: String) throws(CommandError) {
         guard path.hasPrefix("/"), path.utf8.count <= 200 else {
-            throw .badValue("\(owner): \"\(path)\" is no path. A path begins with / and has at most 200 bytes.")
+            throw .badValue("\(owner): \"\(path)\" is not a valid path. A path begins with / and has at most 200 bytes.")
         }
     }
 }

@@ -52,7 +52,7 @@ extension Platform {
         },
         figure("errors", "Counts failed requests by kind.") { (_, sum, _, _) in .document(TrafficWorld.errors(sum)) },
         .reads(
-            "utilisation", [service, .window], "Shows the share of each server's time that was work.",
+            "utilisation", [service, .window], "Shows the share of time that each server was busy.",
             #""web", { last: "1m" }"#
         ) { (platform, call, _) throws(CommandError) in try platform.utilisation(call) },
         .reads(

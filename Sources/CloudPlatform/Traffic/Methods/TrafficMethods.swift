@@ -23,7 +23,7 @@ extension Platform {
         try settings.readResources(options)
         if let scaler = scaling.scalers.first(where: { $0.target == .service(name) && $0.policy.statesResources }) {
             throw .illegalOperation(
-                "Scaler \(scaler.name) states requests or limits for \(name) itself. Remove it, or configure it instead."
+                "Scaler \(scaler.name) sets requests or limits for \(name). Remove it, or configure it instead."
             )
         }
         try traffic.resize(place, settings)
@@ -34,7 +34,7 @@ extension Platform {
         let client = try arguments.string(0, "the clients' name")
         let place = try traffic.place(ofClient: client)
         guard traffic.clients[place].isRunning else {
-            throw .illegalOperation("Clients \(client) have stopped. traffic.start begins them again.")
+            throw .illegalOperation("Clients \(client) have stopped. Restart them with traffic.start.")
         }
         guard case .open = traffic.clients[place].settings.load else {
             throw .illegalOperation("Clients \(client) are a closed load: users have no rate of their own.")
@@ -56,7 +56,7 @@ extension Platform {
         let service = try arguments.string(0, "the service's name")
         _ = try traffic.place(ofService: service)
         guard let count = try arguments.count(1, "how many servers", in: 0...Int64(TrafficService.serverLimit))
-        else { throw .badValue("traffic.scale needs how many servers.") }
+        else { throw .badValue("traffic.scale needs the number of servers.") }
         try traffic.scale(service, to: count, grace: try grace(arguments, 2))
         absorbTraffic()
         return try servers(of: service)
@@ -82,10 +82,10 @@ extension Platform {
 
     mutating func killServer(_ server: Int, _ arguments: Arguments) throws(CommandError) {
         let span = try arguments.value(1).map { value throws(CommandError) in
-            try Span.parse(value, named: "traffic.kill: the span")
+            try Span.parse(value, named: "traffic.kill: the downtime")
         }
         guard traffic.servers[server].state != .down else {
-            throw refusal(server, "is down already. traffic.restart starts it")
+            throw refusal(server, "is already down. traffic.restart starts it")
         }
         traffic.kill(server: server, for: span)
     }

@@ -53,7 +53,7 @@ extension Platform {
             try platform.traffic.start(try ClientSettings(call))
             return ["ok": 1]
         },
-        .writes("stop", [clients], "Stops clients; what is under way is still answered.", #""shop""#) {
+        .writes("stop", [clients], "Stops clients; requests in flight are still answered.", #""shop""#) {
             (platform, call, _) throws(CommandError) in
             try platform.traffic.stop(try call.string(0, "the clients' name"))
             return ["ok": 1]
@@ -106,12 +106,12 @@ extension Platform {
             #""web", { limits: { cpu: "500m" } }"#
         ) { (platform, call, _) throws(CommandError) in try platform.resizeServers(call) },
         .writes(
-            "slow", [server, .number("factor")], "Multiplies a server's service times; 1 is the usual pace.",
+            "slow", [server, .number("factor")], "Multiplies a server's service times; 1 is normal speed.",
             #""web-1", 10"#
         ) { (platform, call, _) throws(CommandError) in
             try platform.steerServer(call) { (platform, server) throws(CommandError) in
                 guard let factor = call.value(1)?.double, factor >= 0.01, factor <= 10_000 else {
-                    throw .badValue("traffic.slow needs a factor from 0.01 to 10000; 1 is the usual pace.")
+                    throw .badValue("traffic.slow needs a factor from 0.01 to 10000; 1 is normal speed.")
                 }
                 platform.traffic.servers[server].slowness = factor
             }

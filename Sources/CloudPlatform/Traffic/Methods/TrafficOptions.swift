@@ -1,7 +1,7 @@
 import ShellSyntax
 import SimKernel
 
-private let regionOption = MethodOption("region", .text, "Where it is; the latency between regions counts then.")
+private let regionOption = MethodOption("region", .text, "Its region, which adds latency to requests from other regions.")
 private let spans = MethodOption.Kind.span(.milliseconds(10) ... .hours(1))
 private let services = MethodOption.Kind.other("a name or an array of names")
 
@@ -17,9 +17,9 @@ extension ServiceSettings {
             MethodOption(
                 "variation", .number(0.01...20), "lognormal: the coefficient of variation.", default: "1"),
             MethodOption("endpoints", .names("a document of paths, each with its mean time"), "The service's paths."),
-            MethodOption("queue", .integer(0...100_000), "Requests that wait at a server at most.", default: "1000"),
+            MethodOption("queue", .integer(0...100_000), "Maximum queue length of a server.", default: "1000"),
             MethodOption(
-                "queueTimeout", .span(.milliseconds(1) ... .hours(1)), "How long a request waits in a queue at most."),
+                "queueTimeout", .span(.milliseconds(1) ... .hours(1)), "Maximum time that a request waits in a queue."),
             MethodOption("startup", .span(0 ... .hours(24)), "How long a server takes to start."),
             MethodOption(
                 "sessions", .other("\"memory\" or { store: name }"),
@@ -35,7 +35,7 @@ extension ServiceSettings {
         ]
 
     private static let memory = [
-        MethodOption("base", size, "As it starts."), MethodOption("request", size, "For each request.", default: "0"),
+        MethodOption("base", size, "At startup."), MethodOption("request", size, "For each request.", default: "0"),
         MethodOption("session", size, "For each session.", default: "0"),
     ]
     private static let size = MethodOption.Kind.other("a quantity such as \"200Mi\"")
@@ -64,7 +64,7 @@ extension BalancerSettings {
     ]
 
     private static let route = [
-        MethodOption("path", .text, "The beginning of the path.", default: "\"/\""),
+        MethodOption("path", .text, "The path prefix.", default: "\"/\""),
         MethodOption("header", .names("a document with one header"), "A header that must have this value."),
         MethodOption("to", services, "The services that take these requests."),
     ]
@@ -80,7 +80,7 @@ extension BalancerSettings {
 
 extension GlobalSettings {
     static let options = [
-        MethodOption("to", services, "The balancers, in the order of fail-over."),
+        MethodOption("to", services, "The balancers, in failover order."),
         MethodOption(
             "policy", .choice(Policy.allCases.map(\.rawValue)), "How it chooses a balancer.", default: "\"latency\""),
         MethodOption(
@@ -113,7 +113,7 @@ extension ClientSettings {
     static let open = [
         MethodOption(
             "rate", .other("a number or an array of points", RateSchedule.point),
-            "Requests per second, sent whatever becomes of them."),
+            "Requests per second, sent regardless of answers."),
         RateSchedule.arrivals,
     ]
     static let population = MethodOption(
@@ -131,7 +131,7 @@ extension ClientSettings {
         MethodOption(
             "endpoints", .names("a document of paths, each with its weight"), "The paths that they ask for.",
             default: "{ \"/\": 1 }"),
-        MethodOption("headers", .names("a document of texts"), "Headers that every request carries."),
+        MethodOption("headers", .names("a document of strings"), "Headers that every request carries."),
         MethodOption(
             "timeout", .span(.milliseconds(1) ... .hours(1)), "When a client gives up; null for never.",
             default: "\"10s\""),
@@ -145,15 +145,15 @@ extension ClientSettings {
         "ramp", .other("true or false with a rate, a span of time with users"),
         "Whether the rate changes evenly from point to point, or how long it takes until all users are there.")
     private static let duration = MethodOption(
-        "duration", .span(.milliseconds(1) ... .hours(24 * 60)), "When they stop; never if left out.")
-    static let region = MethodOption("region", .text, "Where they are; the latency between regions counts then.")
+        "duration", .span(.milliseconds(1) ... .hours(24 * 60)), "When they stop; never by default.")
+    static let region = MethodOption("region", .text, "Their region, which adds latency to requests to other regions.")
 
     static let retries = [
-        MethodOption("attempts", .integer(1...21), "Attempts in all.", default: "3"),
+        MethodOption("attempts", .integer(1...21), "Total number of attempts.", default: "3"),
         MethodOption("backoff", .span(.milliseconds(1) ... .hours(1)), "The first pause.", default: "\"100ms\""),
         MethodOption("factor", .number(1...10), "The factor by which each pause is longer.", default: "2"),
         MethodOption("max", .span(.milliseconds(1) ... .hours(1)), "The longest pause.", default: "\"10s\""),
-        MethodOption("jitter", .flag, "Whether pauses vary by chance.", default: "true"),
+        MethodOption("jitter", .flag, "Whether pauses vary at random.", default: "true"),
         MethodOption("budget", .number(0...10), "Retries per request that all clients share."),
     ]
 
@@ -163,6 +163,6 @@ extension ClientSettings {
         MethodOption(
             "minimum", .integer(1...10_000), "Requests that must have been sent before it opens.", default: "20"),
         MethodOption("open", .span(.milliseconds(1) ... .hours(24)), "How long it stays open.", default: "\"30s\""),
-        MethodOption("probes", .integer(1...1_000), "Requests that it lets through to try.", default: "10"),
+        MethodOption("probes", .integer(1...1_000), "Trial requests that it allows while half open.", default: "10"),
     ]
 }

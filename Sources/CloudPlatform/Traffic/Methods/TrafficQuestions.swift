@@ -22,7 +22,7 @@ extension Platform {
         return document
     }
 
-    /// Answered requests a second, in the part of the window in which the clients were there.
+    /// Answered requests per second, in the part of the window in which the clients were there.
     func throughput(_ sum: FigureSum, _ place: Int, _ window: Window) -> Double {
         let seconds = window.seconds(start: traffic.clients[place].startedAt, now: now)
         return seconds > 0 ? Double(sum.answered) / seconds : 0
@@ -57,7 +57,7 @@ extension Platform {
         let names = ["issued", "answered", "failed", "retries", "p50Ms", "p99Ms"]
         guard names.contains(name) else {
             throw .badValue(
-                "traffic.series: there is no figure \"\(name)\". There are \(names.joined(separator: ", ")).")
+                "traffic.series: there is no figure \"\(name)\". Expected one of: \(names.joined(separator: ", ")).")
         }
         let window = try Window(arguments.value(2), now: now)
         let log = traffic.clients[place].log

@@ -21,7 +21,7 @@ extension TrafficWorld {
         return document
     }
 
-    /// What Kubernetes tells of a container, where the service has a figure of memory.
+    /// What Kubernetes reports about a container, where the service has a figure of memory.
     private func appendMemory(of server: TrafficServer, to document: inout BSONDocument) {
         guard let bytes = server.memory.bytes(held: server.held) else { return }
         document.append("memoryMiB", server.isRunning ? .dollars(Double(bytes) / 1_048_576) : .null)
@@ -155,7 +155,7 @@ extension TrafficWorld {
             let names = balancers.filter { !$0.isHidden }.map(\.settings.name)
             throw .badValue(
                 "There is no balancer \"\(name)\". "
-                    + (names.isEmpty ? "traffic.balancer(name, {...}) makes one." : "There are \(Names.list(names))."))
+                    + (names.isEmpty ? "traffic.balancer(name, {...}) creates one." : "Available: \(Names.list(names))."))
         }
         return index
     }

@@ -4,7 +4,7 @@ import SimKernel
 ///
 /// Each worker runs on a core of its own as long as the limit suffices; where it does not, all run slower alike, which is
 /// what the kernel's throttling (the quota of a period, here spread evenly over it) leaves of them on average. Work is
-/// told in microseconds of a core.
+/// measured in microseconds of a core.
 struct CPUQuota: Sendable {
     private struct Entry: Sendable {
         /// The progress at which it is done.
@@ -89,7 +89,7 @@ extension TrafficWorld {
         if servers[s].quota.epoch == before { scheduleQuota(of: s) }
     }
 
-    /// Another limit, for what is being worked on too; who was without one goes on as it is.
+    /// Another limit, for what is being worked on too; who was without one continues as it is.
     mutating func setLimit(ofServer s: Int, millis: Int64) {
         servers[s].account(now)
         servers[s].limitMillis = millis

@@ -170,7 +170,7 @@ extension TrafficWorld {
         }
     }
 
-    /// The store has answered, or not; the worker goes on.
+    /// The store has answered, or not; the worker continues.
     mutating func answerStoreRead(_ read: Int32) {
         let (parent, generation) = (requests[read].parent, requests[read].parentGeneration)
         let outcome = requests[read].outcome

@@ -122,7 +122,7 @@ extension TrafficWorld {
         return lost
     }
 
-    /// No new users, and from the end of the grace on nobody at all; it leaves when it is idle then.
+    /// No new users, and no requests at all after the grace period; then it leaves once it is idle.
     mutating func drain(server s: Int, grace: Micros) {
         guard servers[s].state == .up else {
             if servers[s].state != .draining { leave(s) }
@@ -151,7 +151,7 @@ extension TrafficWorld {
         leave(s)
     }
 
-    /// It is no server of its service any more.
+    /// It no longer belongs to its service.
     private mutating func leave(_ s: Int) {
         disconnectAll(from: s)
         servers[s].account(now)

@@ -2,7 +2,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// What a server of a service has in memory: its working set as a metrics server would tell it.
+/// What a server of a service has in memory: its working set as a metrics server would report it.
 struct ServiceMemory: Sendable, Hashable {
     // In bytes: the process as it starts, and what each request that it holds and each session that it keeps adds.
     var base: Int64
@@ -42,7 +42,7 @@ struct ServerMemory: Sendable {
         limit != .max && bytes(held: held) ?? 0 > limit
     }
 
-    // The kubelet restarts at once, then after 10 s, 20 s, 40 s and so on, and begins anew once a container has run well.
+    // The kubelet restarts at once, then after 10 s, 20 s, 40 s and so on, and resets the back-off once a container has run well.
     private static let firstPause: Micros = .seconds(10 as Int64)
     private static let longestPause: Micros = .minutes(5)
     private static let goodRun: Micros = .minutes(10)
@@ -96,7 +96,7 @@ extension TrafficWorld {
         }
     }
 
-    /// Its user has another one, or is no more.
+    /// Its user has another one, or is gone.
     mutating func forgetSession(keeper: Int32, life: Int32) {
         if keeper >= 0 {
             guard servers[Int(keeper)].sessionLife == life, servers[Int(keeper)].isRunning else { return }
@@ -120,7 +120,7 @@ extension TrafficWorld {
             memory.set(settings)
             guard !memory.isOver(held: server.held) else {
                 throw .illegalOperation(
-                    "\(server.name) has \((memory.bytes(held: server.held) ?? 0) >> 20) MiB in memory, more than the new limit. Give it as much, or fewer requests first."
+                    "\(server.name) has \((memory.bytes(held: server.held) ?? 0) >> 20) MiB in memory, more than the new limit. Raise the limit, or reduce its requests first."
                 )
             }
         }

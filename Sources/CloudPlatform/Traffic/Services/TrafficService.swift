@@ -38,9 +38,9 @@ package struct ServiceSettings: Sendable, Hashable {
     package var isDurable = false
     /// What a server requests and may use at most.
     var resources = ContainerResources()
-    /// Nil: memory is not looked at.
+    /// Nil if memory is not simulated.
     var memory: ServiceMemory?
-    /// Nil: as near as can be to everybody.
+    /// Nil means no latency to any region.
     package var region: String?
 
     /// Thousandths of a core that a server may use, where that is less than its workers could; else 0.

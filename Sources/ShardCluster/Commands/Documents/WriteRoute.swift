@@ -67,7 +67,7 @@ extension Cluster {
         saveUndoCopy(of: name, on: shard)
         shards[shard.slot].collections[name] = try emptyCopy(of: model)
         guard let result = try shards[shard.slot].collections.update(name, body) else {
-            throw .internalError("\(name) could not be made on \(self[shard].name)")
+            throw .internalError("\(name) could not be created on \(self[shard].name)")
         }
         return result
     }

@@ -10,7 +10,7 @@ extension CommandTable {
         ) {
             (cluster, request) throws(CommandError) in try cluster.fsync(request)
         },
-        CommandDefinition("fsyncUnlock", scope: .admin, requires: .onCluster(["unlock"]), help: "let writes in again") {
+        CommandDefinition("fsyncUnlock", scope: .admin, requires: .onCluster(["unlock"]), help: "release the write lock") {
             (cluster, request) throws(CommandError) in try cluster.fsyncUnlock(request)
         },
     ]

@@ -40,7 +40,7 @@ extension Cluster {
         else {
             return abort(
                 resharding,
-                .namespaceNotFound("Collection \(resharding.namespace) was dropped or made anew while it was resharded")
+                .namespaceNotFound("Collection \(resharding.namespace) was dropped or recreated during resharding")
             )
         }
         let donors = donors(of: resharding.namespace)
