@@ -20,23 +20,23 @@ package struct Platform: Sendable {
     var atlas: Atlas
     var files = FileStore()
     var hardware: Hardware
-    var loads = LoadBook()
+    var loads = LoadRegistry()
     var metrics = MetricStore()
-    package var databases = DatabaseBook()
-    var alerts = AlertBook()
-    var charts = ChartBook()
+    package var databases = DatabaseRegistry()
+    var alerts = AlertRegistry()
+    var charts = ChartRegistry()
     var scripts: [ProofScript] = []
     var inserters: [Inserter] = []
-    var regions = RegionBook()
-    package var pools = PoolBook()
-    var rentals = RentalBook()
-    package var nodes: NodeBook
+    var regions = RegionRegistry()
+    package var pools = PoolRegistry()
+    var rentals = RentalLedger()
+    package var nodes: NodeRegistry
     package var data = PartitionMap()
     var elastic = ElasticManager()
-    package var scaling = ScalerBook()
+    package var scaling = ScalerRegistry()
     package var traffic: TrafficWorld
-    var stress = StressBook()
-    package var rebalancing = RebalanceBook()
+    var stress = StressTestRegistry()
+    package var rebalancing = RebalancerState()
     var notices = NoticeLog()
 
     package init(_ configuration: PlatformConfiguration, generator: Generator) {
@@ -44,7 +44,7 @@ package struct Platform: Sendable {
         self.generator = generator
         hasCluster = configuration.hasCluster
         traffic = TrafficWorld(generator: Generator(seed: Self.seed(of: self.generator, for: 0x7_2A_FF_1C)))
-        nodes = NodeBook(generator: Generator(seed: Self.seed(of: self.generator, for: 0x60_55_1B)))
+        nodes = NodeRegistry(generator: Generator(seed: Self.seed(of: self.generator, for: 0x60_55_1B)))
         ec2 = EC2(generator: self.generator.split())
         atlas = Atlas(generator: self.generator.split())
         hardware = Hardware(standard: Volume(tier: configuration.tier, model: rules.tierModel))
@@ -106,12 +106,12 @@ package struct Platform: Sendable {
         case .pool(let event): handle(event, cluster: &cluster)
         case .nodeMonitor: monitorNodes()
         case .gossip: gossip()
-        case .nodeBeats(let node, let life): beat(node: node, life: life)
-        case .nodeStarts(let node, let life): start(node: node, life: life)
-        case .nodeUp(let node, let life): finishStart(node: node, life: life)
-        case .nodeResumes(let node, let life): resume(node: node, life: life)
-        case .scalerDue(let scaler, let life): evaluateScaler(scaler, life: life)
-        case .elasticLook(let life): lookElastic(life: life)
+        case .nodeBeats(let node, let incarnation): beat(node: node, incarnation: incarnation)
+        case .nodeStarts(let node, let incarnation): start(node: node, incarnation: incarnation)
+        case .nodeUp(let node, let incarnation): finishStart(node: node, incarnation: incarnation)
+        case .nodeResumes(let node, let incarnation): resume(node: node, incarnation: incarnation)
+        case .scalerDue(let scaler, let incarnation): evaluateScaler(scaler, incarnation: incarnation)
+        case .elasticTick(let incarnation): tickElastic(incarnation: incarnation)
         case .nodeLaunched(let launch): finishLaunch(launch)
         case .moveDone(let ticket): finishMove(ticket: ticket)
         }

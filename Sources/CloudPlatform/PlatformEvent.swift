@@ -37,17 +37,17 @@ enum PlatformEvent: Sendable, Hashable {
     /// Nodes exchange whom they know.
     case gossip
     /// A node's heartbeat; like the following events, it is valid for one incarnation of its process.
-    case nodeBeats(node: Int, life: Int)
+    case nodeBeats(node: Int, incarnation: Int)
     /// A node that was ended is started again.
-    case nodeStarts(node: Int, life: Int)
+    case nodeStarts(node: Int, incarnation: Int)
     /// A node's process has started.
-    case nodeUp(node: Int, life: Int)
+    case nodeUp(node: Int, incarnation: Int)
     /// A paused node continues.
-    case nodeResumes(node: Int, life: Int)
+    case nodeResumes(node: Int, incarnation: Int)
     /// A scaler's next evaluation; valid for one incarnation of its configuration.
-    case scalerDue(scaler: Int, life: Int)
+    case scalerDue(scaler: Int, incarnation: Int)
     /// The elastic manager's next tick; valid for one run.
-    case elasticLook(life: Int)
+    case elasticTick(incarnation: Int)
     /// A node that a scaler ordered runs.
     case nodeLaunched(launch: Int)
     /// A partition has arrived.
@@ -77,12 +77,12 @@ enum PlatformEvent: Sendable, Hashable {
         case .pool(let event): event.traceWord
         case .nodeMonitor: 17
         case .gossip: 23
-        case .nodeBeats(let node, let life): 18 | UInt64(node) << 8 | UInt64(life) << 32
-        case .nodeStarts(let node, let life): 19 | UInt64(node) << 8 | UInt64(life) << 32
-        case .nodeUp(let node, let life): 20 | UInt64(node) << 8 | UInt64(life) << 32
-        case .nodeResumes(let node, let life): 21 | UInt64(node) << 8 | UInt64(life) << 32
-        case .scalerDue(let scaler, let life): 44 | UInt64(scaler) << 8 | UInt64(life) << 32
-        case .elasticLook(let life): 48 | UInt64(life) << 8
+        case .nodeBeats(let node, let incarnation): 18 | UInt64(node) << 8 | UInt64(incarnation) << 32
+        case .nodeStarts(let node, let incarnation): 19 | UInt64(node) << 8 | UInt64(incarnation) << 32
+        case .nodeUp(let node, let incarnation): 20 | UInt64(node) << 8 | UInt64(incarnation) << 32
+        case .nodeResumes(let node, let incarnation): 21 | UInt64(node) << 8 | UInt64(incarnation) << 32
+        case .scalerDue(let scaler, let incarnation): 44 | UInt64(scaler) << 8 | UInt64(incarnation) << 32
+        case .elasticTick(let incarnation): 48 | UInt64(incarnation) << 8
         case .nodeLaunched(let launch): 45 | UInt64(launch) << 8
         case .moveDone(let ticket): 22 | UInt64(ticket) << 8
         }

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// What a client knows about the result of a write.
-enum SwarmFate: Sendable, Hashable {
+enum SwarmWriteStatus: Sendable, Hashable {
     /// It may have happened, may happen later, and may be rolled back.
     case unknown
     /// A majority has confirmed it.
@@ -27,14 +27,14 @@ struct SwarmModel: Sendable {
         }
 
         let place: Place
-        var fate = SwarmFate.unknown
+        var fate = SwarmWriteStatus.unknown
     }
 
     struct Item: Sendable {
         let key: Int
-        var inserted = SwarmFate.unknown
+        var inserted = SwarmWriteStatus.unknown
         /// Nil if no client has tried to remove it.
-        var removed: SwarmFate?
+        var removed: SwarmWriteStatus?
     }
 
     /// By key.
@@ -51,7 +51,7 @@ struct SwarmModel: Sendable {
         return tokens.count - 1
     }
 
-    mutating func settle(token: Int, _ fate: SwarmFate) {
+    mutating func settle(token: Int, _ fate: SwarmWriteStatus) {
         tokens[token].fate = fate
         if fate == .acknowledged { freshTokens.append(token) }
     }
@@ -61,7 +61,7 @@ struct SwarmModel: Sendable {
         return items.count - 1
     }
 
-    mutating func settle(item: Int, _ fate: SwarmFate) {
+    mutating func settle(item: Int, _ fate: SwarmWriteStatus) {
         items[item].inserted = fate
         if fate == .acknowledged { freshItems.append(item) }
     }

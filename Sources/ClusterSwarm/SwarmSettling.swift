@@ -44,14 +44,14 @@ extension Swarm {
     }
 
     private mutating func recordWrite(_ value: Int64, to key: Int, _ job: SwarmJob, _ outcome: SwarmOutcome) {
-        let isSure = outcome == .acknowledged && job.concern.isMajority
+        let isDefinite = outcome == .acknowledged && job.concern.isMajority
         model.registers[key].append(
-            RegisterOperation(kind: .write(value), call: job.startedAt, end: isSure ? cluster.now : .max))
+            RegisterOperation(kind: .write(value), call: job.startedAt, end: isDefinite ? cluster.now : .max))
     }
 
     /// A retryable write is sent again a few times; after that its outcome is unknown.
     private mutating func finish(
-        _ job: SwarmJob, _ outcome: SwarmOutcome, _ settle: (inout SwarmModel, SwarmFate) -> Void
+        _ job: SwarmJob, _ outcome: SwarmOutcome, _ settle: (inout SwarmModel, SwarmWriteStatus) -> Void
     ) -> SwarmJob? {
         if outcome.isRetryable, job.attempts < SwarmJob.maximumAttempts {
             var next = job

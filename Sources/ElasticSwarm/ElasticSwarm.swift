@@ -111,7 +111,7 @@ package struct ElasticSwarm {
             report.answered += client.answered
         }
         report.decisions = platform.scaling.scalers.reduce(0) { $0 + $1.acts.count }
-        report.moves = platform.rebalancing.movedEver
+        report.moves = platform.rebalancing.totalMoved
         report.time = platform.now
         var hash = TraceHash()
         hash.combine(platform.trace.value)

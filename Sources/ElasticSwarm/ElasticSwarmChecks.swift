@@ -65,9 +65,9 @@ extension ElasticSwarm {
             violate("\(node.name) never restarts")
         }
         for scaler in platform.scaling.scalers where !scaler.isSuspended {
-            guard let sight = platform.sight(of: scaler.target) else { continue }
-            if scaler.bounds.clamped(sight.size) != sight.size {
-                violate("\(scaler.name) leaves \(sight.size) instances, outside of its bounds")
+            guard let observed = platform.scalingMetrics(of: scaler.target) else { continue }
+            if scaler.bounds.clamped(observed.size) != observed.size {
+                violate("\(scaler.name) leaves \(observed.size) instances, outside of its bounds")
             }
         }
     }

@@ -52,7 +52,7 @@ package struct Cluster: Sendable {
     /// The transaction whose statement is being run.
     var active: ActiveTransaction?
     /// The write that is being run, outside of a transaction, conflicts with a transaction's write.
-    var hasMetTransaction = false
+    var conflictsWithTransaction = false
     var failPoints: [FailPoint] = []
     var sessionCache = SessionCache()
     var querySamplers = NamespaceMap<QuerySampler>()
@@ -70,7 +70,7 @@ package struct Cluster: Sendable {
     var isRetryingCommands = false
     var shardsToRetry: [ShardID] = []
     /// Processes that the learner has started.
-    package internal(set) var servers: ServerBook
+    package internal(set) var servers: ServerRegistry
     /// The databases of replica sets that are not shards yet.
     var independentCatalogs: [ShardID: Catalog] = [:]
     /// The set among them whose command is being run.
@@ -90,7 +90,7 @@ package struct Cluster: Sendable {
     package init(_ topology: Topology, generator: Generator, at start: Micros = 0) {
         self.topology = topology
         self.generator = generator
-        servers = ServerBook(hosts: topology.hosts)
+        servers = ServerRegistry(hosts: topology.hosts)
         now = start
         clock = LogicalClock(maker: self.generator.next())
         let first = OpTime(timestamp: clock.tick(at: start), term: 1)

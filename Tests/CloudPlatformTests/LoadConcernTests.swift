@@ -63,7 +63,7 @@ import Testing
     /// A primary that is cut off from its set goes on until it steps down; what it wrote meanwhile is rolled back.
     private func failedOver(
         _ concern: BSONValue?, default defaultConcern: BSONDocument? = nil
-    ) throws -> (told: Int64, found: Int64, longest: Double, failed: Int64) {
+    ) throws -> (reported: Int64, found: Int64, longest: Double, failed: Int64) {
         var world = try loaded(concern)
         if let defaultConcern {
             world.run(["setDefaultRWConcern": 1, "defaultWriteConcern": .document(defaultConcern)])
@@ -86,7 +86,7 @@ import Testing
     @Test func whatThePrimaryAloneHadIsLost() throws {
         for concern in [["w": 1], ["w": 0]] as [BSONValue] {
             let end = try failedOver(concern)
-            #expect(end.found < end.told - 10_000, "\(concern): told \(end.told), found \(end.found)")
+            #expect(end.found < end.reported - 10_000, "\(concern): told \(end.reported), found \(end.found)")
             #expect(end.failed == 0)
         }
     }
@@ -95,7 +95,7 @@ import Testing
     @Test func whatAMajorityHasStays() throws {
         for concern in [["w": "majority"], ["w": 2], nil, [:]] as [BSONValue?] {
             let end = try failedOver(concern)
-            #expect(end.told == end.found, "\(String(describing: concern))")
+            #expect(end.reported == end.found, "\(String(describing: concern))")
             #expect(end.longest > 5)
             #expect(end.failed == 0)
         }
@@ -104,9 +104,9 @@ import Testing
     /// Who says nothing has what `setDefaultRWConcern` says, as with a command.
     @Test func theClustersDefaultHoldsWhereNothingIsSaid() throws {
         let lost = try failedOver(nil, default: ["w": 1])
-        #expect(lost.found < lost.told - 10_000 && lost.failed == 0)
+        #expect(lost.found < lost.reported - 10_000 && lost.failed == 0)
         let kept = try failedOver(["w": "majority"], default: ["w": 1])
-        #expect(kept.found == kept.told)
+        #expect(kept.found == kept.reported)
     }
 
     /// One shard rolls its part of a batch back while another's third member is away: the loss is told when that one is

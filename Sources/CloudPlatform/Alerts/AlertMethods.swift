@@ -9,16 +9,16 @@ extension Platform {
         guard !alerts.rules.contains(where: { $0.rule.name == rule.name }) else {
             throw .illegalOperation("Alert \(rule.name) already exists. Remove it first, or choose another name.")
         }
-        guard alerts.rules.count < AlertBook.ruleLimit else {
-            throw .badValue("A sandbox can have at most \(AlertBook.ruleLimit) rules. Remove one first.")
+        guard alerts.rules.count < AlertRegistry.ruleLimit else {
+            throw .badValue("A sandbox can have at most \(AlertRegistry.ruleLimit) rules. Remove one first.")
         }
-        let watched = AlertBook.Watched(rule: rule)
+        let watched = AlertRegistry.RuleState(rule: rule)
         alerts.rules.append(watched)
         return .document(status(of: watched))
     }
 
     /// The rule, the worst state of its alerts, and each of them.
-    func status(of watched: AlertBook.Watched) -> BSONDocument {
+    func status(of watched: AlertRegistry.RuleState) -> BSONDocument {
         var document = watched.rule.document
         let worst = watched.worst
         document.append("state", .string(worst.name))

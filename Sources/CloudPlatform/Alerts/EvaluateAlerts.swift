@@ -1,9 +1,9 @@
 import BSON
 import SimKernel
 
-extension AlertBook.Watched {
-    static let meter = Meter<AlertBook.Watched>(
-        by: "alert", rhythm: .evaluation,
+extension AlertRegistry.RuleState {
+    static let meter = Meter<AlertRegistry.RuleState>(
+        by: "alert", cadence: .evaluation,
         [
             .gauge("alerts_pending", .of("alerts"), "Pending alerts of a rule.") {
                 $0.count(in: "pending")
@@ -27,21 +27,21 @@ extension Platform {
                 alerts.rules[index].alerts[place].value = value
                 guard new != old else { continue }
                 alerts.rules[index].alerts[place].state = new
-                tell(rule, entry.label, from: old, to: new, value: value)
+                publish(rule, entry.label, from: old, to: new, value: value)
             }
-            AlertBook.Watched.meter.sample(alerts.rules[index], rule.name, at: now, into: &metrics)
+            AlertRegistry.RuleState.meter.sample(alerts.rules[index], rule.name, at: now, into: &metrics)
         }
     }
 
     private mutating func alert(of index: Int, label: String?) -> Int {
         if let place = alerts.rules[index].alerts.firstIndex(where: { $0.label == label }) { return place }
-        alerts.rules[index].alerts.append(AlertBook.Alert(label: label))
+        alerts.rules[index].alerts.append(AlertRegistry.Alert(label: label))
         return alerts.rules[index].alerts.count - 1
     }
 
     /// Records a change, and publishes it unless the alert only ceased to be pending.
-    private mutating func tell(
-        _ rule: AlertRule, _ label: String?, from old: AlertBook.State, to new: AlertBook.State, value: Double?
+    private mutating func publish(
+        _ rule: AlertRule, _ label: String?, from old: AlertRegistry.State, to new: AlertRegistry.State, value: Double?
     ) {
         var fields: [(String, BSONValue)] = [
             ("alert", .string(rule.name)), ("severity", .string(rule.severity.rawValue)),
@@ -53,7 +53,7 @@ extension Platform {
         let way: [(String, BSONValue)] = [("from", .string(old.name)), ("to", .string(new.name))]
         let moment: [(String, BSONValue)] = [("ts", .date(VirtualDate.ms(now)))]
         alerts.remember(
-            AlertBook.Change(at: now, rule: rule.name, document: BSONDocument(moment + way + fields)))
+            AlertRegistry.Change(at: now, rule: rule.name, document: BSONDocument(moment + way + fields)))
         switch new {
         case .pending: notify(.alertPending, fields)
         case .firing: notify(.alertFiring, fields)
@@ -66,7 +66,7 @@ extension Platform {
 extension AlertRule {
     /// As Prometheus has it: pending from the first sample beyond the bound, firing once that has lasted for the rule's
     /// time, and resolved by the first sample that is not.
-    func next(_ state: AlertBook.State, isBeyond: Bool, at now: Micros) -> AlertBook.State {
+    func next(_ state: AlertRegistry.State, isBeyond: Bool, at now: Micros) -> AlertRegistry.State {
         switch state {
         case .inactive, .resolved:
             guard isBeyond else { return state }

@@ -19,7 +19,8 @@ struct Arguments {
     func atMost(_ count: Int) throws(CommandError) {
         guard values.count <= count else {
             throw .badValue(
-                "\(method) takes \(count == 0 ? "no arguments" : count == 1 ? "at most 1 argument" : "at most \(count) arguments"), but got \(values.count).")
+                "\(method) takes \(count == 0 ? "no arguments" : count == 1 ? "at most 1 argument" : "at most \(count) arguments"), but got \(values.count)."
+            )
         }
     }
 

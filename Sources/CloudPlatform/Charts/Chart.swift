@@ -50,7 +50,7 @@ package struct DocumentSource: Sendable, Hashable {
 }
 
 /// The charts of a sandbox, in the order of creation.
-struct ChartBook: Sendable {
+struct ChartRegistry: Sendable {
     private(set) var charts: [Chart] = []
 
     static let limit = 100

@@ -37,9 +37,9 @@ struct BuyVersusRent: Sendable {
         count * watts / 1_000 * Prices.hoursPerMonth * Prices.powerUsageEffectiveness * Prices.electricity.price
     }
     var space: Double { count * Prices.space.price }
-    var hands: Double { count / machinesPerAdministrator * Prices.administrator.price / 12 }
-    var running: Double { power + space + hands }
-    var writtenOff: Double { count * purchase / (lifetimeYears * 12) }
+    var staff: Double { count / machinesPerAdministrator * Prices.administrator.price / 12 }
+    var running: Double { power + space + staff }
+    var depreciation: Double { count * purchase / (lifetimeYears * 12) }
     var rentAtFullUse: Double { count * size.rentPerHour * (1 - discount) * Prices.hoursPerMonth }
     var rent: Double { rentAtFullUse * use }
 
@@ -51,14 +51,14 @@ struct BuyVersusRent: Sendable {
     var breakEvenMonths: Double? { rent > running ? count * purchase / (rent - running) : nil }
 
     /// The use at which a month costs the same, written off against rented. Above 1: rented is cheaper at any use.
-    var breakEvenUse: Double { (running + writtenOff) / rentAtFullUse }
+    var breakEvenUse: Double { (running + depreciation) / rentAtFullUse }
 
     var document: BSONDocument {
         let own: BSONDocument = [
             "purchase": .dollars(count * purchase),
             "perMonth": .document([
-                "writtenOff": .dollars(writtenOff), "power": .dollars(power), "space": .dollars(space),
-                "hands": .dollars(hands), "total": .dollars(running + writtenOff),
+                "writtenOff": .dollars(depreciation), "power": .dollars(power), "space": .dollars(space),
+                "hands": .dollars(staff), "total": .dollars(running + depreciation),
             ]),
             "total": .dollars(ownTotal),
         ]

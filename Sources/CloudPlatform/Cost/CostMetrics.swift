@@ -1,7 +1,7 @@
 import SimKernel
 
-extension RentalBook {
-    static let meter = Meter<RentalBook>([
+extension RentalLedger {
+    static let meter = Meter<RentalLedger>([
         .gauge("cost_per_hour", .dollars, "Hourly cost of all rented resources at the last sample.") {
             $0.open.isEmpty ? nil : $0.open.reduce(0) { $0 + $1.rental.perHour }
         }
@@ -9,5 +9,5 @@ extension RentalBook {
 }
 
 extension Platform {
-    mutating func sampleCost() { RentalBook.meter.sample(rentals, at: now, into: &metrics) }
+    mutating func sampleCost() { RentalLedger.meter.sample(rentals, at: now, into: &metrics) }
 }

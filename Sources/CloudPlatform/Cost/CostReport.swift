@@ -21,7 +21,7 @@ struct CostReport: Sendable {
     /// False if the window begins before what is still known.
     let isComplete: Bool
 
-    init(_ book: RentalBook, from: Micros, to: Micros) {
+    init(_ book: RentalLedger, from: Micros, to: Micros) {
         self.from = from
         self.to = to
         running = book.open.reduce(0) { $0 + $1.rental.perHour }

@@ -32,7 +32,7 @@ extension Platform {
 
     /// The gigabytes by which a managed disk grows, and the fewest that one has (Amazon RDS: 20).
     private static let diskStepGB = 10.0
-    private static let leastDiskGB = 20.0
+    private static let minDiskGB = 20.0
 
     /// Each member is a server of its own, whatever its state; PostgreSQL's have disks that grow with the data.
     func appendDatabases(to rentals: inout [Rental]) {
@@ -46,7 +46,7 @@ extension Platform {
                 ? Prices.postgres(cpus: settings.cpus, memoryGB: memoryGB)
                 : Prices.cache(cpus: settings.cpus, memoryGB: memoryGB)
             let steps = (Double(database.bytesOfData) / gigabyte / Self.diskStepGB).rounded(.up)
-            let diskGB = max(Self.leastDiskGB, steps * Self.diskStepGB)
+            let diskGB = max(Self.minDiskGB, steps * Self.diskStepGB)
             for member in database.members {
                 rentals.append(
                     Rental(

@@ -11,7 +11,7 @@ extension ReplicatedDatabase {
             let leads = member.isRunning && member.id == primary && !isFenced
             let (rise, fall) = (settings.rise, settings.fall)
             if members[index].answers.record(answers, rise: rise, fall: fall, at: now) {
-                tell(
+                publish(
                     .databaseServer,
                     [
                         ("member", .string(member.name)),

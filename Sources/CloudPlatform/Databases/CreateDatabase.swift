@@ -117,7 +117,8 @@ extension DatabaseSettings {
         }
         for key in ["sentinels", "quorum", "downAfter", "minimumReplicas", "minimumReplicasLag"]
         where options.value(key) != nil && engine == .postgres {
-            throw .badValue("\(owner): \(key) only applies to Redis. PostgreSQL's operator has lease, loopWait and maximumLagMB.")
+            throw .badValue(
+                "\(owner): \(key) only applies to Redis. PostgreSQL's operator has lease, loopWait and maximumLagMB.")
         }
         lease = try options.length("lease") ?? lease
         loopWait = try options.length("loopWait") ?? loopWait

@@ -35,7 +35,7 @@ package struct DatabaseMember: Sendable {
     /// Since when it was last cut off.
     var cutOffAt: Micros = 0
     /// Of the clients, the part that is cut off with it and knows no other primary.
-    var clientsBeside = 0.0
+    var strandedClients = 0.0
     /// The balancer sends it nothing new.
     var isDraining = false
 

@@ -10,7 +10,7 @@ struct MemberPlace {
     let member: Int
 }
 
-extension DatabaseBook {
+extension DatabaseRegistry {
     subscript(_ place: MemberPlace) -> DatabaseMember {
         get { all[place.database].members[place.member] }
         set { all[place.database].members[place.member] = newValue }
@@ -89,7 +89,8 @@ extension Platform {
             throw .illegalOperation("\(databases.all[index].name) is not a Redis database, so it has no Sentinels.")
         }
         guard let count = call.value(1)?.int64, (0...Int64(settings.sentinels)).contains(count) else {
-            throw .badValue("databases.sentinels needs the number of running Sentinels, from 0 to \(settings.sentinels).")
+            throw .badValue(
+                "databases.sentinels needs the number of running Sentinels, from 0 to \(settings.sentinels).")
         }
         databases.all[index].startSentinels(Int(count))
     }
@@ -116,7 +117,7 @@ extension Platform {
         guard options.value("clients") == nil || member.id == databases.all[place.database].primary else {
             throw .badValue("databases.cutOff: clients only applies to a primary; \(member.name) is a replica.")
         }
-        databases[place].clientsBeside = try options.number("clients") ?? 0
+        databases[place].strandedClients = try options.number("clients") ?? 0
         databases[place].cutOffAt = now
         databases[place].isCutOff = true
     }

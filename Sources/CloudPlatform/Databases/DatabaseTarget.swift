@@ -3,7 +3,7 @@ import SimKernel
 /// A database as what a scaler scales: the size is the number of replicas, the instances are all members.
 extension Platform {
     /// What a scaler sees: its size is the number of replicas, its instances are all members.
-    func databaseSight(_ name: String) -> ScalingSight? {
+    func databaseScalingMetrics(_ name: String) -> ScalingMetrics? {
         guard let database = databases.all.first(where: { $0.name == name }) else { return nil }
         let instances = database.members.map { member in
             var figures = InstanceFigures(member.name)
@@ -15,7 +15,7 @@ extension Platform {
             figures[.memory] = database.settings.memoryShare(member)
             return figures
         }
-        return ScalingSight(
+        return ScalingMetrics(
             at: now, size: database.replicaCount, instances: instances,
             isSettled: database.members.allSatisfy { $0.id == database.primary || $0.answers.isUp })
     }

@@ -36,7 +36,7 @@ extension Platform {
             "scale", [database, .number("replicas")], "Sets the number of replicas, from 1 to 3.", #""orders", 3"#
         ) { (platform, index, call) throws(CommandError) in try platform.scaleDatabase(index, call) },
         .writes(
-            "hosts", [.options(DatabaseBook.hostOptions, "capacity").optional],
+            "hosts", [.options(DatabaseRegistry.hostOptions, "capacity").optional],
             "Sets or shows what the hosts have for all members together.", "{ cpus: 8, memoryGB: 16 }"
         ) { (platform, call, _) throws(CommandError) in try platform.databaseHosts(call) },
         .writes(
@@ -61,7 +61,7 @@ extension Platform {
         .reads("status", [database], "Shows members, load, and what became of the writes.", #""orders""#) {
             (platform, call, _) throws(CommandError) in
             let index = try platform.databaseIndex(call)
-            platform.tellDatabaseNews(index)
+            platform.publishDatabaseEvents(index)
             return .document(platform.databaseStatus(platform.databases.all[index]))
         },
         reading("replication", "Shows PostgreSQL's pg_stat_replication, or Redis's INFO replication.") {
@@ -130,7 +130,7 @@ extension Platform {
         .writes(name, parameters, summary, example) { (platform, call, _) throws(CommandError) in
             let index = try platform.databaseIndex(call)
             try change(&platform, index, call)
-            platform.tellDatabaseNews(index)
+            platform.publishDatabaseEvents(index)
             return .document(platform.databaseStatus(platform.databases.all[index]))
         }
     }

@@ -31,7 +31,7 @@ extension ReplicatedDatabase {
     }
 
     private mutating func telling(_ index: Int) {
-        tell(
+        publish(
             .databaseMember,
             [("member", .string(members[index].name)), ("state", .string(members[index].state.name))])
     }
@@ -116,12 +116,12 @@ extension ReplicatedDatabase {
     /// Bytes of the present history beyond a position that were never acknowledged.
     ///
     /// A later fork cuts what lies beyond it from what an earlier one left.
-    private func untold(beyond position: Int64) -> Int64 {
+    private func unacknowledgedBytes(beyond position: Int64) -> Int64 {
         var bytes: Int64 = 0
         var top = Int64.max
         for fork in forks.reversed() {
             let upper = min(fork.position, top)
-            bytes += max(0, upper - max(fork.toldTo, position))
+            bytes += max(0, upper - max(fork.acknowledgedUpTo, position))
             top = min(top, fork.position)
         }
         return bytes
@@ -133,7 +133,7 @@ extension ReplicatedDatabase {
         let size = settings.writeBytes
         let oldEnd = whole(end)
         let lost = max(0, oldEnd - kept) / size
-        let keptLost = untold(beyond: kept) / size
+        let keptLost = unacknowledgedBytes(beyond: kept) / size
         let lostAcknowledged = max(0, counts.acknowledgedTo - kept) / size - keptLost
         let lostSynchronous = max(0, min(counts.confirmedTo, counts.acknowledgedTo) - kept) / size
         counts.lostAcknowledged += lostAcknowledged
@@ -141,20 +141,20 @@ extension ReplicatedDatabase {
         counts.lostSynchronous += lostSynchronous
         counts.keptLost += keptLost
         counts.keptUnacknowledged += max(0, kept - counts.acknowledgedTo) / size
-        let toldTo = counts.acknowledgedTo
+        let acknowledgedUpTo = counts.acknowledgedTo
         counts.acknowledgedTo = kept
         counts.confirmedTo = min(counts.confirmedTo, kept)
         keyed.fork(at: kept)
         pace.cut(at: kept)
         if forks.count == Self.forkLimit { forks.removeFirst() }
-        forks.append(Fork(timeline: timeline, position: kept, toldTo: min(toldTo, kept)))
+        forks.append(Fork(timeline: timeline, position: kept, acknowledgedUpTo: min(acknowledgedUpTo, kept)))
         timeline += 1
         members[index].position = kept
         members[index].positionBefore = kept
         members[index].replayed = kept
         members[index].timeline = timeline
         if lost > 0 {
-            tell(
+            publish(
                 .databaseWritesLost,
                 [("lost", .double(Double(lost))), ("acknowledged", .double(Double(lostAcknowledged)))])
         }

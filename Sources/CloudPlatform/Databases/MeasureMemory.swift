@@ -13,7 +13,7 @@ extension ReplicatedDatabase {
                 settings.engine == .postgres ? postgresMemory(index) : redisMemory(index)
             guard members[index].memoryBytes > settings.memoryBytes else { continue }
             members[index].oomKills += 1
-            tell(.databaseOutOfMemory, [("member", .string(members[index].name))])
+            publish(.databaseOutOfMemory, [("member", .string(members[index].name))])
             fail(member: index, until: now + Self.restartTime)
         }
     }

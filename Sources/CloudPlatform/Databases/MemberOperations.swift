@@ -38,7 +38,9 @@ extension ReplicatedDatabase {
         let member = members[index]
         if member.id == primary { return "is the primary" }
         if !member.isRunning { return "is not running: it is \(member.state.name)" }
-        if members.contains(where: { $0.state == .promoting }) { return "has to wait: another member is being promoted" }
+        if members.contains(where: { $0.state == .promoting }) {
+            return "has to wait: another member is being promoted"
+        }
         if member.timeline != timeline { return "is on an older timeline: it has to follow the primary first" }
         return nil
     }
@@ -65,7 +67,8 @@ extension ReplicatedDatabase {
             return keyed.all[keyed.all.count - 1].document
         }
         if let chosen, room(forWrites: chosen, now) == nil {
-            throw .illegalOperation("\(members[chosen].name) cannot accept writes: it is not the primary, or it is fenced.")
+            throw .illegalOperation(
+                "\(members[chosen].name) cannot accept writes: it is not the primary, or it is fenced.")
         }
         guard let index = chosen ?? members.firstIndex(where: { $0.leads.isUp }),
             let room = room(forWrites: index, now), room > 0

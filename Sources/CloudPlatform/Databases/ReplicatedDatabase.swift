@@ -18,11 +18,11 @@ package struct ReplicatedDatabase: Sendable {
         let timeline: Int
         let position: Int64
         /// Up to here the old history was acknowledged: later writes are kept, but were never acknowledged.
-        let toldTo: Int64
+        let acknowledgedUpTo: Int64
     }
 
     /// An event that has not been published yet.
-    struct News: Sendable {
+    struct PendingEvent: Sendable {
         let name: NoticeLog.Name
         let fields: [(String, BSONValue)]
     }
@@ -51,7 +51,7 @@ package struct ReplicatedDatabase: Sendable {
     /// Whose turn it is.
     var turn = 0
     var generator: Generator
-    var news: [News] = []
+    var pendingEvents: [PendingEvent] = []
     /// An injected bug: commits are acknowledged without asking the standbys.
     package var forgetsStandbys = false
     /// Another one: a fenced primary takes writes.
@@ -94,8 +94,8 @@ package struct ReplicatedDatabase: Sendable {
     /// Those that are starting or copying among them.
     var replicaCount: Int { members.count - 1 }
 
-    mutating func tell(_ name: NoticeLog.Name, _ fields: [(String, BSONValue)]) {
-        news.append(News(name: name, fields: [("database", .string(self.name))] + fields))
+    mutating func publish(_ name: NoticeLog.Name, _ fields: [(String, BSONValue)]) {
+        pendingEvents.append(PendingEvent(name: name, fields: [("database", .string(self.name))] + fields))
     }
 
     func hash(into trace: inout TraceHash) {

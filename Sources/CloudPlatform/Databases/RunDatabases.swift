@@ -10,15 +10,15 @@ extension Platform {
         queue.schedule(.databaseTick, at: now + ReplicatedDatabase.tick)
         for index in databases.all.indices {
             databases.all[index].run(until: now)
-            tellDatabaseNews(index)
+            publishDatabaseEvents(index)
         }
     }
 
-    mutating func tellDatabaseNews(_ index: Int) {
-        guard !databases.all[index].news.isEmpty else { return }
-        let news = databases.all[index].news
-        databases.all[index].news = []
-        for item in news { notify(item.name, item.fields) }
+    mutating func publishDatabaseEvents(_ index: Int) {
+        guard !databases.all[index].pendingEvents.isEmpty else { return }
+        let pendingEvents = databases.all[index].pendingEvents
+        databases.all[index].pendingEvents = []
+        for item in pendingEvents { notify(item.name, item.fields) }
     }
 
     /// What is broken in any database; empty when all holds.

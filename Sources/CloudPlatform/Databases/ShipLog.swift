@@ -70,7 +70,7 @@ extension ReplicatedDatabase {
 
     /// It is too far behind to be sent the rest: it starts over with a full copy.
     private mutating func drop(_ index: Int, _ now: Micros) {
-        tell(.databaseMember, [("member", .string(members[index].name)), ("state", .string("dropped"))])
+        publish(.databaseMember, [("member", .string(members[index].name)), ("state", .string("dropped"))])
         beginCopy(index, now)
     }
 

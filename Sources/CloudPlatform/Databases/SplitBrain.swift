@@ -43,9 +43,9 @@ extension ReplicatedDatabase {
         let hasLease = settings.engine == .postgres && settings.failOver == .automatic
         rivals.append(
             RivalPrimary(
-                member: members[index].id, clients: members[index].clientsBeside,
+                member: members[index].id, clients: members[index].strandedClients,
                 leaseUntil: hasLease ? watch.leaseUntil : nil))
-        tell(.databaseSplitBrain, [("member", .string(members[index].name)), ("instead", .string(instead))])
+        publish(.databaseSplitBrain, [("member", .string(members[index].name)), ("instead", .string(instead))])
     }
 
     /// Its history has ended: what it took since the promotion is gone.
@@ -58,7 +58,7 @@ extension ReplicatedDatabase {
         members[index].writesWaiting = 0
         keyed.lose(on: members[index].id)
         guard rival.written > 0 else { return }
-        tell(
+        publish(
             .databaseWritesLost,
             [
                 ("member", .string(members[index].name)), ("lost", .double(Double(rival.written))),

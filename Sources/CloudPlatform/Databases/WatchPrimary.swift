@@ -14,7 +14,7 @@ struct PrimaryWatch: Sendable, Hashable {
     /// When the Sentinels' leader begins.
     var beginsAt: Micros?
     /// It has been reported that no replica can be promoted.
-    var toldOfNobody = false
+    var hasReportedNoCandidate = false
     var failOvers = 0
 
     func hash(into trace: inout TraceHash) {
@@ -42,7 +42,7 @@ extension ReplicatedDatabase {
             watch.leaseUntil = now + settings.lease
             watch.knownPosition = end
             isFenced = false
-            watch.toldOfNobody = false
+            watch.hasReportedNoCandidate = false
         }
         guard now >= watch.leaseUntil else { return }
         isFenced = true
@@ -55,7 +55,7 @@ extension ReplicatedDatabase {
     private mutating func askSentinels(_ now: Micros) {
         if members[primaryIndex].isReachable {
             (watch.silentSince, watch.beginsAt) = (nil, nil)
-            watch.toldOfNobody = false
+            watch.hasReportedNoCandidate = false
             return
         }
         let since = watch.silentSince ?? now
@@ -77,9 +77,9 @@ extension ReplicatedDatabase {
                 && isEligible(member)
         }.max { (members[$0].position, -$0) < (members[$1].position, -$1) }
         guard let chosen else {
-            if !watch.toldOfNobody {
-                watch.toldOfNobody = true
-                tell(.databaseFailOverFailed, [("reason", .string("no replica may be promoted"))])
+            if !watch.hasReportedNoCandidate {
+                watch.hasReportedNoCandidate = true
+                publish(.databaseFailOverFailed, [("reason", .string("no replica may be promoted"))])
             }
             return
         }
@@ -92,7 +92,7 @@ extension ReplicatedDatabase {
         members[index].state = .promoting
         let old = members[primaryIndex]
         if !old.isCutOff || !old.isUp { isFenced = true }
-        tell(.databaseMember, [("member", .string(members[index].name)), ("state", .string("promoting"))])
+        publish(.databaseMember, [("member", .string(members[index].name)), ("state", .string("promoting"))])
     }
 
     /// A member that is promoted first replays all that it has; where the primary still reaches it, all that there is.
@@ -111,7 +111,7 @@ extension ReplicatedDatabase {
         let phases = watch.phases
         watch = PrimaryWatch()
         (watch.failOvers, watch.phases) = (failOvers + 1, phases)
-        tell(
+        publish(
             .databasePromoted,
             [
                 ("member", .string(members[index].name)), ("instead", .string(old)),

@@ -32,7 +32,7 @@ struct ElasticManager: Sendable {
     var price = 0.1
     var isRunning = false
     /// Appointments of an earlier run are void.
-    var life = 0
+    var incarnation = 0
     var state = State.idle
     /// Requests per second, as of the last tick.
     var rate = 0.0
@@ -53,7 +53,7 @@ struct ElasticManager: Sendable {
     }
 
     func hash(into trace: inout TraceHash) {
-        guard life > 0 else { return }
+        guard incarnation > 0 else { return }
         load.hash(into: &trace)
         trace.combine(state.rawValue)
         trace.combine(rate)

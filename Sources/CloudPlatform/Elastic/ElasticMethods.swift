@@ -37,13 +37,13 @@ extension Platform {
             1,
             NodeQueue.sustainable(
                 cores: cores, objective: manager.objective.seconds, part: manager.objective.part))
-        manager.life = elastic.life + 1
+        manager.incarnation = elastic.incarnation + 1
         manager.isRunning = true
         manager.loadSince = now
         manager.rate = min(manager.load.rate(0, now: now), ElasticManager.rateLimit)
         manager.needed = max(1, Int((manager.rate / manager.sustainable).rounded(.up)))
         elastic = manager
-        queue.schedule(.elasticLook(life: manager.life), at: now + ElasticManager.tick)
+        queue.schedule(.elasticTick(incarnation: manager.incarnation), at: now + ElasticManager.tick)
         return .document(elasticStatus)
     }
 
@@ -86,7 +86,9 @@ extension Platform {
             return .steady(rate: try rate("rate"))
         case "daily":
             let (low, high) = (try rate("low"), try rate("high"))
-            guard low <= high else { throw .badValue("\(options.owner): low is \(Figure.text(low)), which is greater than high.") }
+            guard low <= high else {
+                throw .badValue("\(options.owner): low is \(Figure.text(low)), which is greater than high.")
+            }
             return .daily(low: low, high: high, peakHour: try options.number("peakHour") ?? 14)
         case "spike":
             return .spike(

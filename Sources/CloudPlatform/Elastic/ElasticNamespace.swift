@@ -36,7 +36,7 @@ extension Platform {
                 "report", [],
                 "Shows the service level by time and by requests, under- and over-provisioning, reaction time, oscillation, node-hours and cost."
             ) { (platform, _, _) throws(CommandError) in
-                guard platform.elastic.life > 0 else {
+                guard platform.elastic.incarnation > 0 else {
                     throw .illegalOperation("The manager has not run yet. Start it with elastic.start.")
                 }
                 return .document(platform.elastic.tally.document(price: platform.elastic.price))

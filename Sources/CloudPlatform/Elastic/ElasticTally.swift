@@ -19,7 +19,7 @@ struct ElasticTally: Sendable {
     private var secondsUnder = 0.0
     private var secondsOver = 0.0
     private var overshoot = 0.0
-    private var mostNodes = 0
+    private var peakNodes = 0
     /// Times from the first moment with too few nodes until there are enough.
     private var reactions: [Double] = []
     private var underSince: Micros?
@@ -43,7 +43,7 @@ struct ElasticTally: Sendable {
         if size < needed { secondsUnder += span }
         if size > needed { secondsOver += span }
         overshoot = max(overshoot, Double(size - needed) / Double(max(needed, 1)))
-        mostNodes = max(mostNodes, size)
+        peakNodes = max(peakNodes, size)
         follow(size: size, needed: needed, at: now)
     }
 
@@ -75,7 +75,7 @@ struct ElasticTally: Sendable {
             "sloRequests": serviceLevel.map { .double($0) } ?? .null,
             "sloTime": serviceLevelInTime.map { .double($0) } ?? .null,
             "meanResponseMs": part(responseSeconds * 1_000, of: requests - failed),
-            "meanNodes": part(nodes, of: seconds), "mostNodes": .number(Int64(mostNodes)),
+            "meanNodes": part(nodes, of: seconds), "mostNodes": .number(Int64(peakNodes)),
             "underProvisioned": part(missing, of: seconds), "overProvisioned": part(surplus, of: seconds),
             "underProvisionedTime": part(secondsUnder, of: seconds),
             "overProvisionedTime": part(secondsOver, of: seconds), "overshoot": .double(max(0, overshoot)),

@@ -5,7 +5,7 @@ struct NodeQueue: Sendable, Hashable {
     /// A vCPU's time for one request.
     static let serviceSeconds = 1 / NodeLoad.requestsPerCPU
     /// Requests that would wait longer are rejected.
-    static let longestWait = 10.0
+    static let maxWaitSeconds = 10.0
 
     /// Requests that wait.
     private(set) var backlog = 0.0
@@ -23,7 +23,7 @@ struct NodeQueue: Sendable, Hashable {
         var outcome = Outcome(requests: rate * span)
         let capacity = max(cores, 0.05) / Self.serviceSeconds
         let before = backlog
-        let room = capacity * Self.longestWait
+        let room = capacity * Self.maxWaitSeconds
         let left = max(0, backlog + (rate - capacity) * span)
         outcome.failed = min(outcome.requests, max(0, left - room))
         backlog = min(left, room)

@@ -3,9 +3,9 @@ import SimKernel
 
 /// The elastic manager's periodic work.
 extension Platform {
-    mutating func lookElastic(life: Int) {
-        guard elastic.isRunning, elastic.life == life else { return }
-        queue.schedule(.elasticLook(life: life), at: now + ElasticManager.tick)
+    mutating func tickElastic(incarnation: Int) {
+        guard elastic.isRunning, elastic.incarnation == incarnation else { return }
+        queue.schedule(.elasticTick(incarnation: incarnation), at: now + ElasticManager.tick)
         let span = ElasticManager.tick.inSeconds
         serve(span)
         var rate = elastic.load.rate(now - elastic.loadSince, now: now)

@@ -110,7 +110,7 @@ extension Platform {
             if inserters[index].inserted.isMultiple(of: Inserter.report) {
                 logInserter(index, "\(inserters[index].inserted) inserted, \(inserters[index].errors) errors")
             }
-            return goOn(index, cluster: &cluster)
+            return scheduleNextRequest(index, cluster: &cluster)
         }
         if RetryableErrors.ofPersistentClients.contains(error.code),
             inserters[index].properties.connection.retriesWrites,
@@ -126,14 +126,14 @@ extension Platform {
             index,
             "val \(inserters[index].value): \(error.message) (\(error.codeName), \(error.code)): \(action.rawValue)")
         switch action {
-        case .skip: goOn(index, cluster: &cluster)
+        case .skip: scheduleNextRequest(index, cluster: &cluster)
         case .again:
             inserters[index].phase = .sleeping
             queue.schedule(.inserter(index), at: now + Inserter.repeatPause)
         }
     }
 
-    private mutating func goOn(_ index: Int, cluster: inout Cluster) {
+    private mutating func scheduleNextRequest(_ index: Int, cluster: inout Cluster) {
         inserters[index].value += 1
         inserters[index].left -= 1
         guard inserters[index].left == 0 else { return insertNext(index, cluster: &cluster) }

@@ -10,16 +10,16 @@ extension Platform {
     ) -> Micros {
         let commands = (specification.batch + ServiceModel.subInsert - 1) / ServiceModel.subInsert
         let rounds = Int(min(commands, 10))
-        let weather = generator.lognormal(deviation: ServiceModel.weather)
+        let batchDeviation = generator.lognormal(deviation: ServiceModel.batchDeviation)
         var slowest = Array(repeating: 0.0, count: rounds)
         var wait: Micros = 0
         for shard in shards {
             let fraction = shares.fraction(of: shard, among: shards)
             guard fraction > 0 else { continue }
-            let mean = weather * seconds(of: specification, fraction: fraction, on: shard) / Double(rounds)
+            let mean = batchDeviation * seconds(of: specification, fraction: fraction, on: shard) / Double(rounds)
             var total = 0.0
             for round in 0..<rounds {
-                let work = mean * generator.lognormal(deviation: ServiceModel.straggle)
+                let work = mean * generator.lognormal(deviation: ServiceModel.stragglerDeviation)
                 slowest[round] = max(slowest[round], work)
                 total += work
             }

@@ -37,10 +37,10 @@ package enum ServiceModel {
     package static let migrationSlowdown = 1.5
 
     /// Deviation of the logarithm of a shard's time for one sub-insert: stragglers.
-    package static let straggle = 0.12
+    package static let stragglerDeviation = 0.12
 
     /// Deviation of the logarithm of a whole batch's work: neighbours, checkpoints, elections of threads.
-    package static let weather = 0.06
+    package static let batchDeviation = 0.06
 
     /// Documents a second that a shard of this tier sustains, with `documents` on it.
     package static func insertRate(_ tier: Tier, documents: Int64) -> Double {

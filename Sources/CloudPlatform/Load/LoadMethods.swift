@@ -53,7 +53,7 @@ extension Load {
     }
 }
 
-extension LoadBook.Failure {
+extension LoadRegistry.Failure {
     var document: BSONDocument {
         [
             "ts": .date(VirtualDate.ms(first)), "code": .int32(code), "message": .string(message),

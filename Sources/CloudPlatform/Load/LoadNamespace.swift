@@ -60,7 +60,7 @@ extension Platform {
     ]
 
     private static func property(
-        _ name: String, _ summary: String, _ value: @escaping @Sendable (LoadBook) -> BSONValue
+        _ name: String, _ summary: String, _ value: @escaping @Sendable (LoadRegistry) -> BSONValue
     ) -> PlatformMethod {
         .reads(name, [], summary, isProperty: true) { (platform, _, _) throws(CommandError) in value(platform.loads) }
     }

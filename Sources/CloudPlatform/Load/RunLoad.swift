@@ -14,8 +14,8 @@ extension Platform {
     mutating func start(_ specification: LoadSpecification, owner: Load.Owner, host: LoadHost) throws(CommandError)
         -> Int
     {
-        guard loads.loads.count < LoadBook.loadLimit else {
-            throw .badValue("A sandbox can start at most \(LoadBook.loadLimit) loads.")
+        guard loads.loads.count < LoadRegistry.loadLimit else {
+            throw .badValue("A sandbox can start at most \(LoadRegistry.loadLimit) loads.")
         }
         let index = loads.loads.count
         loads.loads.append(Load(id: index + 1, specification, owner: owner, host: host, at: now))

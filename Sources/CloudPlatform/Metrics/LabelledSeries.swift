@@ -7,7 +7,7 @@ package struct LabelledSeries: Sendable {
     package internal(set) var series = Series()
     /// What a histogram held when it was last sampled.
     var histogram: LatencyHistogram?
-    let rhythm: Metric.Rhythm
+    let cadence: Metric.Cadence
     /// A round was made that lacks it.
     private var isStale = false
     private var lastTime = Micros.min
@@ -17,11 +17,11 @@ package struct LabelledSeries: Sendable {
     /// How long a value counts if nothing says that its series has ended: Prometheus's lookback delta.
     static let lookback: Micros = .minutes(5)
 
-    init(metric: String, label: String?, series: Series = Series(), rhythm: Metric.Rhythm) {
+    init(metric: String, label: String?, series: Series = Series(), cadence: Metric.Cadence) {
         self.metric = metric
         self.label = label
         self.series = series
-        self.rhythm = rhythm
+        self.cadence = cadence
     }
 
     /// It has got a value.
@@ -30,7 +30,7 @@ package struct LabelledSeries: Sendable {
         isStale = false
     }
 
-    mutating func endUnlessThere(at now: Micros) { if lastTime < now { isStale = true } }
+    mutating func markStaleUnlessSampled(at now: Micros) { if lastTime < now { isStale = true } }
 
     /// What it stands at, as an instant selector of Prometheus sees it: the last sample for the time of `lookback`, unless
     /// a sample was taken since that lacks it.

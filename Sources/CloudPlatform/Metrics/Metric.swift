@@ -14,7 +14,7 @@ package final class Metric: Sendable {
     }
 
     /// When it is sampled; a series that is missing from its round has ended.
-    enum Rhythm: Sendable {
+    enum Cadence: Sendable {
         /// With all others.
         case sample
         /// Right after those, as the alerts are evaluated on them.
@@ -30,10 +30,10 @@ package final class Metric: Sendable {
     /// The label's key, such as "shard"; nil where there is one series.
     package let label: String?
     package let help: String
-    let rhythm: Rhythm
+    let cadence: Cadence
 
     init(
-        _ name: String, _ kind: Kind, _ unit: MetricUnit, by label: String? = nil, rhythm: Rhythm = .sample,
+        _ name: String, _ kind: Kind, _ unit: MetricUnit, by label: String? = nil, cadence: Cadence = .sample,
         _ help: String
     ) {
         self.name = name
@@ -41,7 +41,7 @@ package final class Metric: Sendable {
         self.unit = unit
         self.label = label
         self.help = help
-        self.rhythm = rhythm
+        self.cadence = cadence
     }
 }
 
@@ -57,11 +57,11 @@ package enum MetricRegistry {
     /// In the order in which they are listed.
     package static let all: [Metric] =
         Metric.ofLoads + PooledClient.meter.metrics + Metric.ofShards + StressSample.meter.metrics
-        + AlertBook.Watched.meter.metrics + DatabaseMemberSample.meter.metrics + ReplicatedDatabase.meter.metrics
-        + NodeBook.meter.metrics + NodeSample.meter.metrics + ElasticSample.meter.metrics + Metric.ofTraffic
+        + AlertRegistry.RuleState.meter.metrics + DatabaseMemberSample.meter.metrics + ReplicatedDatabase.meter.metrics
+        + NodeRegistry.meter.metrics + NodeSample.meter.metrics + ElasticSample.meter.metrics + Metric.ofTraffic
         + Scaler.meter.metrics + PoolRunSample.meter.metrics + ProbeSample.meter.metrics
         + RebalancerSample.meter.metrics
-        + RentalBook.meter.metrics
+        + RentalLedger.meter.metrics
 
     /// Only looked up, never walked.
     private static let byName: [String: Metric] = Dictionary(

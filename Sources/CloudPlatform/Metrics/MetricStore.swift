@@ -60,7 +60,7 @@ package struct MetricStore: Sendable {
             dropped &+= 1
             return nil
         }
-        entries.append(LabelledSeries(metric: metric.name, label: label, rhythm: metric.rhythm))
+        entries.append(LabelledSeries(metric: metric.name, label: label, cadence: metric.cadence))
         places[key] = entries.count - 1
         placesByName[metric.name, default: []].append(entries.count - 1)
         return entries.count - 1
@@ -72,7 +72,9 @@ package struct MetricStore: Sendable {
     }
 
     /// After a round: those series of that rhythm that it lacks have ended.
-    mutating func endMissing(_ rhythm: Metric.Rhythm, at now: Micros) {
-        for place in entries.indices where entries[place].rhythm == rhythm { entries[place].endUnlessThere(at: now) }
+    mutating func endMissing(_ cadence: Metric.Cadence, at now: Micros) {
+        for place in entries.indices where entries[place].cadence == cadence {
+            entries[place].markStaleUnlessSampled(at: now)
+        }
     }
 }

@@ -23,7 +23,7 @@ extension Platform {
     /// A metric's series for charts and views: one without a label, or one for each of the label's values.
     package func series(named name: String) -> [LabelledSeries] {
         name == Metric.batchExecutionTimes.name
-            ? [LabelledSeries(metric: name, label: nil, series: loads.durations, rhythm: .own)]
+            ? [LabelledSeries(metric: name, label: nil, series: loads.durations, cadence: .own)]
             : metrics.series(named: name)
     }
 }

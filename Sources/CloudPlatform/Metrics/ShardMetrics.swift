@@ -3,13 +3,14 @@ import SimKernel
 
 extension Metric {
     static let batchExecutionTimes = Metric(
-        "batch_execution_times", .summary, .seconds, rhythm: .own, "Duration of each batch, recorded when it completes.")
-    static let ofLoads = [batchExecutionTimes] + LoadBook.meter.metrics
+        "batch_execution_times", .summary, .seconds, cadence: .own,
+        "Duration of each batch, recorded when it completes.")
+    static let ofLoads = [batchExecutionTimes] + LoadRegistry.meter.metrics
     static let ofShards = ShardSample.meter.metrics + ShardTotals.meter.metrics
 }
 
-extension LoadBook {
-    static let meter = Meter<LoadBook>([
+extension LoadRegistry {
+    static let meter = Meter<LoadRegistry>([
         .counter("documents_inserted", "documents", "All documents that loads have inserted.") { Double($0.documents) }
     ])
 }
@@ -53,7 +54,7 @@ extension Platform {
             hardware[reading.name].expand(used: reading.diskUsedGB, model: rules.tierModel)
             sample(reading)
         }
-        LoadBook.meter.sample(loads, at: now, into: &metrics)
+        LoadRegistry.meter.sample(loads, at: now, into: &metrics)
         let totals = ShardTotals(disk: disks(readings), migrations: cluster.migrations.active.count)
         ShardTotals.meter.sample(totals, at: now, into: &metrics)
     }

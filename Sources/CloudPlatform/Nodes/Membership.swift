@@ -9,11 +9,11 @@ extension Platform {
         let wasHealthy = nodes.isHealthy
         nodes.nodes.append(node)
         if nodes.gossip.isUsed {
-            nodes.gossip.tellAll(of: node.id)
+            nodes.gossip.announceToAll(of: node.id)
             nodes.gossip.enter(MemberView(of: node.id), knowing: nodes.memberIDs)
         }
         welcome(node, by: nil, wasHealthy: wasHealthy)
-        wakeGossip()
+        resumeGossip()
     }
 
     /// - Parameter seed: The seed that admitted it; nil for the operator's list.
@@ -24,10 +24,10 @@ extension Platform {
         ]
         if let seed { fields.append(("seed", .string(seed))) }
         notify(.nodeAdded, fields)
-        beat(node: node.id, life: node.life)
-        if nodes.memberCount == 1 { queue.schedule(.nodeMonitor, at: now + NodeBook.monitorInterval) }
-        tellHealth(wasHealthy)
-        placeWhatIsEmpty()
+        beat(node: node.id, incarnation: node.incarnation)
+        if nodes.memberCount == 1 { queue.schedule(.nodeMonitor, at: now + NodeRegistry.monitorInterval) }
+        reportHealth(wasHealthy)
+        placeEmptyPartitions()
     }
 
     /// The node is gone; it holds nothing.
@@ -35,9 +35,9 @@ extension Platform {
         guard let index = nodes.index(of: id) else { return }
         let wasHealthy = nodes.isHealthy
         let node = nodes.nodes.remove(at: index)
-        if node.isFromProvider { scaling.provider.giveBack(1) }
+        if node.isFromProvider { scaling.provider.release(1) }
         notify(.nodeRemoved, [("node", .string(node.name)), ("nodes", .number(Int64(nodes.memberCount)))])
-        tellHealth(wasHealthy)
+        reportHealth(wasHealthy)
         forget(node)
     }
 
@@ -46,10 +46,10 @@ extension Platform {
         guard nodes.gossip.isUsed else { return }
         nodes.gossip.removeView(of: node.id)
         let members = nodes.nodes.filter { !$0.isJoining }
-        if !node.isJoining, let teller = members.first(where: \.isRunning) ?? members.first {
-            nodes.gossip.tell(teller.id, gone: node.id, named: node.name, members: members.map(\.id))
+        if !node.isJoining, let informant = members.first(where: \.isRunning) ?? members.first {
+            nodes.gossip.inform(informant.id, gone: node.id, named: node.name, members: members.map(\.id))
         }
-        wakeGossip()
+        resumeGossip()
     }
 
     /// A node that was to leave stays, with what it has not given away.
@@ -61,29 +61,30 @@ extension Platform {
         guard let run = rebalancing.current, run.status == .inProgress, run.involves(id) else { return }
         stopRebalance(because: "\(name) stays")
         if nodes.nodes.contains(where: \.isLeaving) {
-            startRebalance(plan(RebalancePlan.Wish(rebalancing.settings)), because: "removal of the others")
+            startRebalance(plan(RebalancePlan.Request(rebalancing.settings)), because: "removal of the others")
         }
     }
 
     /// The monitor hears of a node, and the node will beat again.
-    mutating func beat(node id: Int, life: Int) {
-        guard let index = nodes.index(of: id), nodes.nodes[index].life == life, nodes.nodes[index].isRunning,
+    mutating func beat(node id: Int, incarnation: Int) {
+        guard let index = nodes.index(of: id), nodes.nodes[index].incarnation == incarnation,
+            nodes.nodes[index].isRunning,
             !nodes.nodes[index].isJoining
         else { return }
         nodes.nodes[index].lastHeartbeat = now
-        queue.schedule(.nodeBeats(node: id, life: life), at: now + NodeBook.heartbeatInterval)
+        queue.schedule(.nodeBeats(node: id, incarnation: incarnation), at: now + NodeRegistry.heartbeatInterval)
         guard !nodes.nodes[index].isActive else { return }
         setActive(true, at: index)
     }
 
     /// Looks for nodes that were silent for too long, every second.
     mutating func monitorNodes() {
-        queue.schedule(.nodeMonitor, at: now + NodeBook.monitorInterval)
+        queue.schedule(.nodeMonitor, at: now + NodeRegistry.monitorInterval)
         for index in nodes.nodes.indices
-        where nodes.nodes[index].isActive && now - nodes.nodes[index].lastHeartbeat >= NodeBook.timeout {
+        where nodes.nodes[index].isActive && now - nodes.nodes[index].lastHeartbeat >= NodeRegistry.timeout {
             setActive(false, at: index)
         }
-        rebalanceByItself()
+        rebalanceAutomatically()
     }
 
     private mutating func setActive(_ active: Bool, at index: Int) {
@@ -97,12 +98,12 @@ extension Platform {
                 ("to", .string(active ? "ACTIVE" : "INACTIVE")),
                 ("lastHeartbeat", .date(VirtualDate.ms(node.lastHeartbeat))),
             ])
-        tellHealth(wasHealthy)
+        reportHealth(wasHealthy)
         if !active { nodeFailed(node.id, because: "\(node.name) has sent no heartbeat for 30 s") }
-        placeWhatIsEmpty()
+        placeEmptyPartitions()
     }
 
-    private mutating func tellHealth(_ wasHealthy: Bool) {
+    private mutating func reportHealth(_ wasHealthy: Bool) {
         guard nodes.isHealthy != wasHealthy else { return }
         notify(
             .health,

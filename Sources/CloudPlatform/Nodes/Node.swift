@@ -20,7 +20,7 @@ package struct Node: Sendable {
     let diskBytes: Int64
     package var process = Process.running
     /// Increases when the process changes state, which invalidates its scheduled events.
-    var life = 0
+    var incarnation = 0
     /// Whether the monitor takes it for alive.
     package var isActive = true
     var lastHeartbeat: Micros

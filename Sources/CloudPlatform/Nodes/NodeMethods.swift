@@ -15,14 +15,14 @@ extension Platform {
     mutating func addNode(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let name = try arguments.string(0, "the node's name")
         let options = try arguments.options(1)
-        guard name.utf8.count <= NodeBook.nameLimitBytes else {
-            throw .badValue("nodes.add: a name must not be longer than \(NodeBook.nameLimitBytes) bytes.")
+        guard name.utf8.count <= NodeRegistry.nameLimitBytes else {
+            throw .badValue("nodes.add: a name must not be longer than \(NodeRegistry.nameLimitBytes) bytes.")
         }
         guard !nodes.nodes.contains(where: { $0.name == name }) else {
             throw .illegalOperation("Node \(name) already exists. Choose another name.")
         }
-        guard nodes.nodes.count < NodeBook.limit else {
-            throw .badValue("A sandbox can have at most \(NodeBook.limit) nodes.")
+        guard nodes.nodes.count < NodeRegistry.limit else {
+            throw .badValue("A sandbox can have at most \(NodeRegistry.limit) nodes.")
         }
         let id = nodes.joined + 1
         let node = Node(
@@ -79,11 +79,11 @@ extension Platform {
             notify(.nodeLeaving, [("node", .string(node.name))])
         }
         if data.isEmpty {
-            placeWhatIsEmpty()
+            placeEmptyPartitions()
             drop(node: node.id)
             return ["ok": 1, "removed": true]
         }
-        let plan = plan(RebalancePlan.Wish(rebalancing.settings))
+        let plan = plan(RebalancePlan.Request(rebalancing.settings))
         startRebalance(plan, because: "removal of \(node.name)")
         return ["ok": 1, "removed": .bool(nodes.index(of: node.id) == nil), "moves": .number(Int64(plan.moves.count))]
     }

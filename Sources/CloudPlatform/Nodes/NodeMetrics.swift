@@ -21,8 +21,8 @@ struct NodeSample: Sendable {
         ])
 }
 
-extension NodeBook {
-    static let meter = Meter<NodeBook>([
+extension NodeRegistry {
+    static let meter = Meter<NodeRegistry>([
         .gauge("nodes_active", .of("nodes"), "Nodes whose heartbeats arrive.") { Double($0.activeCount) }
     ])
 }
@@ -31,7 +31,7 @@ extension Platform {
     /// Nothing where no node has ever joined.
     mutating func sampleNodes() {
         guard nodes.joined > 0 else { return }
-        NodeBook.meter.sample(nodes, at: now, into: &metrics)
+        NodeRegistry.meter.sample(nodes, at: now, into: &metrics)
         for node in nodes.nodes {
             let held = data.totals(of: node.id)
             let sample = NodeSample(held: held, load: load(of: node, held), isRunning: node.isRunning)

@@ -10,7 +10,7 @@ extension Platform {
             "node": .string(node.name), "address": .string(node.address), "port": .number(Int64(node.port)),
             "active": .bool(node.isActive), "leaving": .bool(node.isLeaving),
             "joining": .bool(node.isJoining), "knows": .number(Int64(nodes.known(to: node.id).count)),
-            "knownBy": .number(Int64(nodes.whoKnow(node.id).count)),
+            "knownBy": .number(Int64(nodes.nodesAware(node.id).count)),
             "process": .string(node.process.rawValue),
             "lastHeartbeat": .date(VirtualDate.ms(node.lastHeartbeat)),
             "silentSeconds": .double((now - node.lastHeartbeat).inSeconds),

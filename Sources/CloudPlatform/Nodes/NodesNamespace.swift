@@ -54,7 +54,7 @@ extension Platform {
             let node = platform.nodes.nodes[index]
             guard node.process != .starting else { throw platform.refusal(ofNode: index, "is starting") }
             if node.process != .down { platform.kill(node: index, for: nil) }
-            platform.start(node: node.id, life: platform.nodes.nodes[index].life)
+            platform.start(node: node.id, incarnation: platform.nodes.nodes[index].incarnation)
         },
         onProcess(
             "pause", [.span("length").optional], "Pauses a node's process: it is silent and loses nothing.",
@@ -68,7 +68,7 @@ extension Platform {
         onProcess("resume", [], "Resumes a paused node.", #""n1""#) { (platform, index, _) throws(CommandError) in
             let node = platform.nodes.nodes[index]
             guard node.process == .paused else { throw platform.refusal(ofNode: index, "is not paused") }
-            platform.resume(node: node.id, life: node.life)
+            platform.resume(node: node.id, incarnation: node.incarnation)
         },
     ]
 

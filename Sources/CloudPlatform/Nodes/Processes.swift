@@ -7,7 +7,7 @@ extension Platform {
     mutating func kill(node index: Int, for span: Micros?) {
         change(.down, at: index)
         let node = nodes.nodes[index]
-        if let span { queue.schedule(.nodeStarts(node: node.id, life: node.life), at: now + span) }
+        if let span { queue.schedule(.nodeStarts(node: node.id, incarnation: node.incarnation), at: now + span) }
         nodeFailed(node.id, because: "\(node.name) has died")
     }
 
@@ -15,43 +15,43 @@ extension Platform {
     mutating func pause(node index: Int, for span: Micros?) {
         change(.paused, at: index)
         let node = nodes.nodes[index]
-        if let span { queue.schedule(.nodeResumes(node: node.id, life: node.life), at: now + span) }
+        if let span { queue.schedule(.nodeResumes(node: node.id, incarnation: node.incarnation), at: now + span) }
         stallMoves(of: node.id)
     }
 
-    mutating func resume(node id: Int, life: Int) {
-        guard let index = nodes.index(of: id), nodes.nodes[index].life == life,
+    mutating func resume(node id: Int, incarnation: Int) {
+        guard let index = nodes.index(of: id), nodes.nodes[index].incarnation == incarnation,
             nodes.nodes[index].process == .paused
         else { return }
-        comeUp(index)
+        finishServerStart(index)
         resumeMoves(of: id)
     }
 
     /// The process begins to start.
-    mutating func start(node id: Int, life: Int) {
-        guard let index = nodes.index(of: id), nodes.nodes[index].life == life,
+    mutating func start(node id: Int, incarnation: Int) {
+        guard let index = nodes.index(of: id), nodes.nodes[index].incarnation == incarnation,
             nodes.nodes[index].process == .down
         else { return }
         change(.starting, at: index)
-        queue.schedule(.nodeUp(node: id, life: nodes.nodes[index].life), at: now + NodeBook.startTime)
+        queue.schedule(.nodeUp(node: id, incarnation: nodes.nodes[index].incarnation), at: now + NodeRegistry.startTime)
     }
 
-    mutating func finishStart(node id: Int, life: Int) {
-        guard let index = nodes.index(of: id), nodes.nodes[index].life == life else { return }
-        comeUp(index)
+    mutating func finishStart(node id: Int, incarnation: Int) {
+        guard let index = nodes.index(of: id), nodes.nodes[index].incarnation == incarnation else { return }
+        finishServerStart(index)
         resumeMoves(of: id)
     }
 
-    private mutating func comeUp(_ index: Int) {
+    private mutating func finishServerStart(_ index: Int) {
         change(.running, at: index)
-        beat(node: nodes.nodes[index].id, life: nodes.nodes[index].life)
-        wakeGossip()
+        beat(node: nodes.nodes[index].id, incarnation: nodes.nodes[index].incarnation)
+        resumeGossip()
     }
 
     private mutating func change(_ process: Node.Process, at index: Int) {
         let before = nodes.nodes[index].process
         nodes.nodes[index].process = process
-        nodes.nodes[index].life += 1
+        nodes.nodes[index].incarnation += 1
         notify(
             .nodeProcess,
             [

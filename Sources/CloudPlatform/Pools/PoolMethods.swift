@@ -7,14 +7,14 @@ extension Platform {
     mutating func createPool(_ arguments: Arguments, cluster: Cluster) throws(CommandError) -> BSONValue {
         guard hasCluster else { throw .noCluster }
         let name = try arguments.string(0, "the pool's name")
-        guard name.utf8.count <= PoolBook.nameLimitBytes else {
-            throw .badValue("pools.create: a name must not be longer than \(PoolBook.nameLimitBytes) bytes.")
+        guard name.utf8.count <= PoolRegistry.nameLimitBytes else {
+            throw .badValue("pools.create: a name must not be longer than \(PoolRegistry.nameLimitBytes) bytes.")
         }
         guard !pools.clients.contains(where: { $0.specification.name == name && !$0.isClosed }) else {
             throw .illegalOperation("Pool \(name) already exists. Close it, or choose another name.")
         }
-        guard pools.clients.count < PoolBook.clientLimit else {
-            throw .badValue("A sandbox can create at most \(PoolBook.clientLimit) pools.")
+        guard pools.clients.count < PoolRegistry.clientLimit else {
+            throw .badValue("A sandbox can create at most \(PoolRegistry.clientLimit) pools.")
         }
         let specification = try clientSpecification(name, try arguments.options(1), cluster: cluster)
         return .document(pools.clients[openClient(specification, cluster: cluster)].document)
@@ -22,8 +22,8 @@ extension Platform {
 
     mutating func beginRun(_ arguments: Arguments, cluster: inout Cluster) throws(CommandError) -> BSONValue {
         guard hasCluster else { throw .noCluster }
-        guard pools.runs.count < PoolBook.runLimit else {
-            throw .badValue("A sandbox can start at most \(PoolBook.runLimit) runs.")
+        guard pools.runs.count < PoolRegistry.runLimit else {
+            throw .badValue("A sandbox can start at most \(PoolRegistry.runLimit) runs.")
         }
         let specification = try runSpecification(try arguments.options(0))
         try prepareCollection(specification, cluster: &cluster)

@@ -28,7 +28,8 @@ extension Platform {
         for name in names {
             guard let kind = HashComparison.Kind(rawValue: name) else {
                 let known = HashComparison.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badValue("rebalancer.compare: there is no hashing scheme \"\(name)\". Expected one of: \(known).")
+                throw .badValue(
+                    "rebalancer.compare: there is no hashing scheme \"\(name)\". Expected one of: \(known).")
             }
             if !kinds.contains(kind) { kinds.append(kind) }
         }

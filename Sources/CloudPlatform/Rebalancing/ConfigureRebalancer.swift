@@ -61,7 +61,7 @@ extension Platform {
             rebalancing.settings = settings
             notify(.configured, [("settings", .document(settings.document(partitions: data.count)))])
         }
-        placeWhatIsEmpty()
+        placeEmptyPartitions()
         return .document(settings.document(partitions: data.count))
     }
 }

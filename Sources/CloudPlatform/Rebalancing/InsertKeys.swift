@@ -26,7 +26,7 @@ extension Platform {
         } else {
             counts = data.spread(of: Int(keys))
         }
-        try checkRoom(for: counts, bytesPerKey: bytes)
+        try checkDiskSpace(for: counts, bytesPerKey: bytes)
         data.insert(counts, bytesPerKey: bytes, requests: requests, areNumbered: partitionKey == nil)
         let spread = spread(data.owners, over: nodes.servingIDs, rebalancing.settings.measure)
         return [
@@ -35,7 +35,7 @@ extension Platform {
     }
 
     /// - Throws: HostUnreachable (6) if a node that is to take keys does not answer, OutOfDiskSpace (14031).
-    private func checkRoom(for counts: [Int64], bytesPerKey: Int64) throws(CommandError) {
+    private func checkDiskSpace(for counts: [Int64], bytesPerKey: Int64) throws(CommandError) {
         for node in nodes.nodes {
             var added: Int64 = 0
             for (partition, owner) in data.owners.enumerated() where owner == node.id { added += counts[partition] }

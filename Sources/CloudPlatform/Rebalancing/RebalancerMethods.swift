@@ -7,15 +7,15 @@ extension Platform {
     func showPlan(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         try checkNodes()
-        var wish = RebalancePlan.Wish(rebalancing.settings)
-        try wish.settings.read(options.reading(RebalancerSettings.options))
+        var request = RebalancePlan.Request(rebalancing.settings)
+        try request.settings.read(options.reading(RebalancerSettings.options))
         if let name = try options.string("without") {
             guard nodes.memberCount > 1 else {
                 throw .illegalOperation("\(name) is the last node, so no other node could take its partitions.")
             }
-            wish.without = nodes.nodes[try nodes.index(named: name)].id
+            request.without = nodes.nodes[try nodes.index(named: name)].id
         }
-        return .document(document(of: plan(wish), threshold: wish.settings.threshold))
+        return .document(document(of: plan(request), threshold: request.settings.threshold))
     }
 
     mutating func runRebalance(_ arguments: Arguments) throws(CommandError) -> BSONValue {
@@ -29,7 +29,7 @@ extension Platform {
         }
         var settings = rebalancing.settings
         try settings.read(options.reading(RebalancerSettings.options))
-        let plan = plan(RebalancePlan.Wish(settings))
+        let plan = plan(RebalancePlan.Request(settings))
         let isForced = try options.bool("force") ?? false
         if let reason = idleReason(plan, settings, isForced: isForced) {
             return ["ok": 1, "acted": false, "reason": .string(reason)]

@@ -23,7 +23,7 @@ extension Platform {
         guard nodes.joined > 0 else { return }
         let spread = spread(data.owners, over: nodes.servingIDs, rebalancing.settings.measure)
         let sample = RebalancerSample(
-            imbalance: spread.imbalance, moved: rebalancing.movedEver,
+            imbalance: spread.imbalance, moved: rebalancing.totalMoved,
             underWay: rebalancing.current?.underWay.count ?? 0)
         RebalancerSample.meter.sample(sample, at: now, into: &metrics)
     }

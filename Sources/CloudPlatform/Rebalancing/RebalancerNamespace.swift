@@ -92,7 +92,8 @@ extension RebalancerSettings {
         MethodOption(
             "threshold", .number(-1e9...1e9), "The imbalance, over 0 and up to 1, above which partitions move.",
             default: "0.2"),
-        MethodOption("measure", .choice(["bytes", "requests"]), "How the size of a node is measured.", default: "\"bytes\""),
+        MethodOption(
+            "measure", .choice(["bytes", "requests"]), "How the size of a node is measured.", default: "\"bytes\""),
         virtualNodesOption,
         MethodOption(
             "partitions", .integer(1...PartitionMap.countLimit), "How many partitions; fixed once keys are stored."),

@@ -4,7 +4,7 @@ import SimKernel
 /// What the rebalancer shows.
 extension Platform {
     /// Partitions that were moved since the sandbox began.
-    package var partitionMoves: Int { rebalancing.movedEver }
+    package var partitionMoves: Int { rebalancing.totalMoved }
 
     var rebalancerStatus: BSONDocument {
         let settings = rebalancing.settings

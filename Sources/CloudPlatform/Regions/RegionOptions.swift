@@ -32,7 +32,8 @@ extension ProbeSpecification {
             #"For a collection: what reads may return, such as { level: "majority" }."#),
         MethodOption(
             "writeConcern", .names("a document"), "For a collection: what a write waits for, such as { w: 1 }."),
-        MethodOption("retry", .flag, "For a collection: whether a failed operation is sent once more.", default: "true"),
+        MethodOption(
+            "retry", .flag, "For a collection: whether a failed operation is sent once more.", default: "true"),
     ]
 }
 

@@ -24,7 +24,7 @@ package struct ScalingDecision: Sendable {
     }
 
     /// A figure that counted.
-    struct Seen: Sendable {
+    struct Observation: Sendable {
         let metric: ScalingMetric
         let value: Double
         /// What it was compared with.
@@ -35,11 +35,11 @@ package struct ScalingDecision: Sendable {
     let from: Int
     let wanted: Int
     let reason: String
-    let seen: [Seen]
+    let seen: [Observation]
     /// The rules as they were.
     let bounds: ScalingBounds
     /// The size was outside of its bounds: that is mended whatever the cooldown says.
-    var mendsBounds = false
+    var restoresBounds = false
     /// Within a cooldown a target tracking policy may still add what a larger scale-out would have added at once: the
     /// size before the one that began the cooldown.
     var baseInCooldown: Int?

@@ -9,17 +9,18 @@ extension Platform {
 
     mutating func startStress(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let plan = try StressPlan(try arguments.options(0), name: "stress-\(stress.tests.count + 1)")
-        guard stress.tests.count < StressBook.limit else {
-            throw .badValue("A sandbox can have at most \(StressBook.limit) stress tests.")
+        guard stress.tests.count < StressTestRegistry.limit else {
+            throw .badValue("A sandbox can have at most \(StressTestRegistry.limit) stress tests.")
         }
         guard !stress.tests.contains(where: { $0.plan.name == plan.name && (!rules.reusesNames || !$0.hasEnded) })
         else {
             throw Names.inUse("stress test", plan.name)
         }
         let busy = stress.tests.filter { !$0.hasEnded }.map(\.client)
-        let free = (1...StressBook.runningLimit).map { "stress-\($0)" }.first { !busy.contains($0) }
+        let free = (1...StressTestRegistry.runningLimit).map { "stress-\($0)" }.first { !busy.contains($0) }
         guard let free else {
-            throw .illegalOperation("\(StressBook.runningLimit) stress tests are already running. Wait for one, or stop it.")
+            throw .illegalOperation(
+                "\(StressTestRegistry.runningLimit) stress tests are already running. Wait for one, or stop it.")
         }
         var client = plan.client
         client.name = free

@@ -9,7 +9,7 @@ struct StressSample: Sendable {
     let hasSchedule: Bool
 
     static let meter = Meter<StressSample>(
-        by: "test", rhythm: .own,
+        by: "test", cadence: .own,
         [
             .gauge(
                 "stress_throughput", .of("requests/s"), "Answered requests per second of a stress test's window."

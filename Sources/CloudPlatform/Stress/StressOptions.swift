@@ -28,7 +28,7 @@ extension StressPlan {
             isSteady: try Self.choice("judge", ["whole", "steady"], options) == "steady",
             isCorrected: try Self.choice("latency", ["service", "corrected"], options) == "corrected")
         targets = try Self.targets(options)
-        try checkSense(options.owner)
+        try validate(options.owner)
     }
 
     /// The first of the words where none is given.
@@ -62,7 +62,8 @@ extension StressPlan {
         if case .open(var schedule) = client.load {
             guard schedule.points.count == 1, let rate = schedule.points.first?.rate, rate > 0 else {
                 throw .badValue(
-                    "\(options.owner): rate must be a single number of requests per second, greater than 0. Use ramp to increase it gradually.")
+                    "\(options.owner): rate must be a single number of requests per second, greater than 0. Use ramp to increase it gradually."
+                )
             }
             if ramp > 0 {
                 schedule.points = [.init(at: 0, rate: 0), .init(at: ramp, rate: rate)]
@@ -97,14 +98,14 @@ extension StressPlan {
     }
 
     /// Targets that contradict one another, or that this load can never meet.
-    private func checkSense(_ owner: String) throws(CommandError) {
+    private func validate(_ owner: String) throws(CommandError) {
         let latencies = targets.filter { $0.figure.percent != nil }
         for (lower, higher) in zip(latencies, latencies.dropFirst()) where lower.bound > higher.bound {
             throw .badValue(
                 "\(owner) targets: \(lower.figure.rawValue) \(lower.text) contradicts \(higher.figure.rawValue) \(higher.text): a lower percentile cannot have a higher latency."
             )
         }
-        if let target = targets.first(where: { $0.figure == .throughput }), let most = mostThroughput,
+        if let target = targets.first(where: { $0.figure == .throughput }), let most = maxThroughput,
             most <= target.bound
         {
             throw .badValue(

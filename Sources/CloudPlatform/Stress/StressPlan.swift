@@ -31,7 +31,7 @@ package struct StressPlan: Sendable, Hashable {
     ///
     /// Users who wait for answers send a request each think time if every answer comes at once; a ramp in straight lines
     /// takes half of it away.
-    var mostThroughput: Double? {
+    var maxThroughput: Double? {
         let ramped = isSteady ? 1 : 1 - Double(ramp) / (2 * Double(duration))
         switch client.load {
         case .open(let schedule): return (schedule.points.last?.rate ?? 0) * ramped

@@ -105,7 +105,8 @@ extension TrafficWorld {
         let place = clients.firstIndex { $0.settings.name == settings.name }
         if let place {
             guard !clients[place].isRunning else {
-                throw .illegalOperation("Clients \(settings.name) are already running. Stop them, or choose another name.")
+                throw .illegalOperation(
+                    "Clients \(settings.name) are already running. Stop them, or choose another name.")
             }
             guard clients[place].inFlight == 0 else {
                 throw .illegalOperation(
@@ -126,7 +127,7 @@ extension TrafficWorld {
         client.paths = settings.endpoints.map { intern($0.path) }
         client.headers = intern(settings.headers)
         for user in place.map({ clients[$0].users }) ?? [] {
-            forgetSession(keeper: user.session, life: user.sessionLife)
+            forgetSession(sessionHolder: user.session, incarnation: user.sessionIncarnation)
         }
         let c = place ?? clients.count
         if place == nil { clients.append(client) } else { clients[c] = client }

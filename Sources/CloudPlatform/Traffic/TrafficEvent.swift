@@ -18,15 +18,15 @@ enum TrafficEvent: Sendable, Hashable {
     case deadline(client: Int32)
     case clientEnds(client: Int32, epoch: Int32)
     /// A server's process has started.
-    case serverUp(server: Int32, life: Int32)
+    case serverUp(server: Int32, incarnation: Int32)
     /// A server that was ended is started again.
-    case serverStarts(server: Int32, life: Int32)
+    case serverStarts(server: Int32, incarnation: Int32)
     /// The grace of a draining server is over.
-    case serverCloses(server: Int32, life: Int32)
+    case serverCloses(server: Int32, incarnation: Int32)
     /// The next request of a server with a CPU limit is done.
     case quotaDue(server: Int32, epoch: Int32)
     /// A server has more in memory than its limit.
-    case outOfMemory(server: Int32, life: Int32)
+    case outOfMemory(server: Int32, incarnation: Int32)
     /// A balancer is to ask a server whether it is well.
     case checkDue(balancer: Int32, server: Int32, epoch: Int32)
     /// A check has had no answer in time.
@@ -47,15 +47,15 @@ enum TrafficEvent: Sendable, Hashable {
         case .retry(let request, let generation): 6 | Self.word(request, generation)
         case .deadline(let client): 7 | Self.word(client, 0)
         case .clientEnds(let client, let epoch): 8 | Self.word(client, UInt32(bitPattern: epoch))
-        case .serverUp(let server, let life): 9 | Self.word(server, UInt32(bitPattern: life))
-        case .serverStarts(let server, let life): 10 | Self.word(server, UInt32(bitPattern: life))
-        case .serverCloses(let server, let life): 11 | Self.word(server, UInt32(bitPattern: life))
+        case .serverUp(let server, let incarnation): 9 | Self.word(server, UInt32(bitPattern: incarnation))
+        case .serverStarts(let server, let incarnation): 10 | Self.word(server, UInt32(bitPattern: incarnation))
+        case .serverCloses(let server, let incarnation): 11 | Self.word(server, UInt32(bitPattern: incarnation))
         case .tick: 12
         case .checkDue(let balancer, let server, _): 13 | Self.word(balancer, UInt32(bitPattern: server))
         case .checkExpired(let request, let generation): 14 | Self.word(request, generation)
         case .globalCheck(let global): 15 | Self.word(global, 0)
         case .quotaDue(let server, let epoch): 16 | Self.word(server, UInt32(bitPattern: epoch))
-        case .outOfMemory(let server, let life): 17 | Self.word(server, UInt32(bitPattern: life))
+        case .outOfMemory(let server, let incarnation): 17 | Self.word(server, UInt32(bitPattern: incarnation))
         }
     }
 

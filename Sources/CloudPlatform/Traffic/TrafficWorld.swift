@@ -79,15 +79,16 @@ package struct TrafficWorld: Sendable {
         case .retry(let request, let generation): if requests.holds(request, generation) { sendAgain(request) }
         case .deadline(let client): expire(client: Int(client))
         case .clientEnds(let client, let epoch): if clients[Int(client)].epoch == epoch { stop(Int(client)) }
-        case .serverUp(let server, let life): comeUp(server: Int(server), life: life)
-        case .serverStarts(let server, let life): begin(server: Int(server), life: life)
-        case .serverCloses(let server, let life): if servers[Int(server)].life == life { leaveIfIdle(Int(server)) }
+        case .serverUp(let server, let incarnation): finishServerStart(server: Int(server), incarnation: incarnation)
+        case .serverStarts(let server, let incarnation): begin(server: Int(server), incarnation: incarnation)
+        case .serverCloses(let server, let incarnation):
+            if servers[Int(server)].incarnation == incarnation { leaveIfIdle(Int(server)) }
         case .checkDue(let balancer, let server, let epoch): check(server: Int(server), by: Int(balancer), epoch: epoch)
         case .checkExpired(let request, let generation):
             if requests.holds(request, generation) { expireCheck(request) }
         case .globalCheck(let global): checkMembers(of: Int(global))
         case .quotaDue(let server, let epoch): endWithinQuota(server: Int(server), epoch: epoch)
-        case .outOfMemory(let server, let life): runOutOfMemory(server: Int(server), life: life)
+        case .outOfMemory(let server, let incarnation): runOutOfMemory(server: Int(server), incarnation: incarnation)
         case .tick: mark()
         }
     }

@@ -7,7 +7,7 @@ struct CommandArguments {
     let command: String
     let document: BSONDocument
     /// A fast path for absent fields: most of those that are looked up are absent.
-    private let names: NameMarks
+    private let names: FieldNameFilter
 
     /// Fields that every command takes.
     private static let generic: [StaticString] = [
@@ -52,7 +52,7 @@ struct CommandArguments {
         var unknown: String?
         var hasCollation = false
         var hasSwitches = false
-        var names = NameMarks()
+        var names = FieldNameFilter()
     }
 
     /// A command's first field is its name; the others are its own or generic ones.

@@ -6,7 +6,8 @@ import SimKernel
 extension CommandTable {
     static let diagnosticCommands: [CommandDefinition] = [
         CommandDefinition(
-            "hello", requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet], help: "role and state of this node"
+            "hello", requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet],
+            help: "role and state of this node"
         ) {
             (cluster, request) throws(CommandError) in .reply(cluster.hello(request), latency: CommandCosts.local)
         },
@@ -49,7 +50,8 @@ extension CommandTable {
         CommandDefinition("listCommands", requires: .anybody, traits: .needsNoReplicaSet, help: "all commands") {
             (cluster, _) throws(CommandError) in .reply(cluster.commandList(), latency: CommandCosts.local)
         },
-        CommandDefinition("currentOp", scope: .admin, requires: .onCluster(["inprog"]), help: "operations in progress") {
+        CommandDefinition("currentOp", scope: .admin, requires: .onCluster(["inprog"]), help: "operations in progress")
+        {
             (cluster, request) throws(CommandError) in
             .reply(try cluster.currentOperations(request), latency: CommandCosts.local)
         },

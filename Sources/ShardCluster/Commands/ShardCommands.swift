@@ -36,7 +36,8 @@ extension CommandTable {
         },
         CommandDefinition(
             "movePrimary", aliases: ["moveprimary"], scope: .adminOnRouter, requires: .onNamespace(["moveChunk"]),
-            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock], help: "change a database's primary shard"
+            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock],
+            help: "change a database's primary shard"
         ) {
             (cluster, request) throws(CommandError) in try cluster.movePrimary(request)
         },

@@ -25,7 +25,8 @@ extension CommandTable {
         },
         CommandDefinition(
             "unshardCollection", scope: .adminOnRouter, requires: .onNamespace(["unshardCollection"]),
-            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock], help: "move a sharded collection to one shard"
+            traits: [.changesCatalog, .changesCollection, .waitsForFsyncUnlock],
+            help: "move a sharded collection to one shard"
         ) {
             (cluster, request) throws(CommandError) in try cluster.unshardCollection(request)
         },

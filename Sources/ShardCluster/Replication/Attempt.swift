@@ -25,7 +25,7 @@ extension Cluster {
     /// Runs a command. If it meets an obstacle, its effects are undone and it is retried later.
     mutating func attempt(_ request: CommandRequest, _ definition: CommandDefinition, began: Micros) -> Attempt {
         let isWrite = definition.isWrite
-        let before = mayMeetObstacle(request, isWrite: isWrite) ? snapshot(before: request) : nil
+        let before = mayBeBlocked(request, isWrite: isWrite) ? snapshot(before: request) : nil
         let outer = context
         context.begin(request, isWrite: isWrite)
         let changesStores = isWrite || request.traits.contains(.mayStoreMore) || request.session?.isTransaction == true
@@ -55,7 +55,7 @@ extension Cluster {
 
     /// Whether a command may meet an obstacle, so that it needs a snapshot to undo its effects. A write or a transaction's
     /// statement cannot if each shard has a writable primary.
-    private func mayMeetObstacle(_ request: CommandRequest, isWrite: Bool) -> Bool {
+    private func mayBeBlocked(_ request: CommandRequest, isWrite: Bool) -> Bool {
         guard disturbedSets > 0 else { return false }
         guard isWrite || request.session?.isTransaction == true else { return true }
         return shards.indices.contains { slot in

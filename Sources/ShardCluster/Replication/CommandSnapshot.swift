@@ -16,7 +16,7 @@ enum CommandSnapshot: Sendable {
         fileprivate let cursors: CursorTable
         fileprivate let generator: Generator
         fileprivate let clock: LogicalClock
-        fileprivate let hasMetTransaction: Bool
+        fileprivate let conflictsWithTransaction: Bool
         fileprivate let statement: Statement?
     }
 
@@ -36,7 +36,7 @@ extension Cluster {
         return .part(
             CommandSnapshot.Part(
                 routers: routers, cursors: cursors, generator: generator, clock: clock,
-                hasMetTransaction: hasMetTransaction,
+                conflictsWithTransaction: conflictsWithTransaction,
                 statement: isStatement
                     ? CommandSnapshot.Statement(transactions: transactions, events: events, catalog: catalog) : nil))
     }
@@ -49,7 +49,7 @@ extension Cluster {
             cursors = before.cursors
             generator = before.generator
             clock = before.clock
-            hasMetTransaction = before.hasMetTransaction
+            conflictsWithTransaction = before.conflictsWithTransaction
             guard let statement = before.statement else { return }
             transactions = statement.transactions
             events = statement.events

@@ -21,8 +21,8 @@ extension Cluster {
             servers.processes[old].state = .running
             index = old
         } else {
-            guard servers.processes.count < ServerBook.processLimit else {
-                throw .badValue("A sandbox runs at most \(ServerBook.processLimit) processes.")
+            guard servers.processes.count < ServerRegistry.processLimit else {
+                throw .badValue("A sandbox runs at most \(ServerRegistry.processLimit) processes.")
             }
             servers.processes.append(
                 ServerProcess(host: host, line: line, key: key, pid: servers.takePID(), startedAt: now))

@@ -8,7 +8,7 @@ extension StoredCollection {
     /// If the index cannot hold generated documents, up to `materialiseLimit` of them are converted into stored ones.
     /// Throws `DuplicateKey` if a unique index is impossible, and the server's errors for conflicting names or keys.
     package mutating func createIndex(_ spec: IndexSpec, materialiseLimit: Int) throws(CommandError) {
-        if try spec.isAlready(among: indexes) { return }
+        if try spec.exists(among: indexes) { return }
         var index = try StoredIndex(spec, hash: hash)
         WorkMeter.spend(2 * count)
         var staged = self

@@ -18,12 +18,12 @@ extension Cluster {
     ) throws(CommandError) -> CommandOutcome {
         if changesCollectionInUse(request) { return .waiting(block(request)) }
         let before = snapshot(before: request)
-        hasMetTransaction = false
+        conflictsWithTransaction = false
         do throws(CommandError) {
             let outcome = try definition.run(&self, request)
-            guard hasMetTransaction else { return outcome }
+            guard conflictsWithTransaction else { return outcome }
         } catch {
-            guard hasMetTransaction || error.isBlocked else { throw error }
+            guard conflictsWithTransaction || error.isBlocked else { throw error }
         }
         restore(before)
         return .waiting(block(request))

@@ -79,7 +79,7 @@ extension Cluster {
         else { return }
         let keys =
             operation == .delete ? [stored.idKey(id, on: shard)] : stored.uniqueKeys(of: object, on: shard)
-        if keys.contains(where: { transactions.holder(of: $0) != nil }) { hasMetTransaction = true }
+        if keys.contains(where: { transactions.holder(of: $0) != nil }) { conflictsWithTransaction = true }
     }
 
     /// Makes causally consistent and snapshot reads wait for prepared transactions that may change their result.

@@ -36,7 +36,7 @@ extension Cluster {
         guard takesEffect else { return nil }
         var failure = FailedCommand()
         if data["blockConnection"]?.truthy == true, let time = data["blockTimeMS"]?.int64 {
-            failure.delay = .milliseconds(min(max(0, time), Self.longestBlockMs))
+            failure.delay = .milliseconds(min(max(0, time), Self.maxBlockMs))
         }
         if data["closeConnection"]?.truthy == true {
             failure.error = .hostUnreachable("Connection closed by peer")
@@ -76,7 +76,7 @@ extension Cluster {
     }
 
     /// A day.
-    private static let longestBlockMs: Int64 = 86_400_000
+    private static let maxBlockMs: Int64 = 86_400_000
 }
 
 extension FailPoint {

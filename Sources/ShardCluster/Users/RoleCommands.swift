@@ -36,7 +36,8 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in try cluster.changeParts(of: request, granting: false)
         },
         CommandDefinition(
-            "grantPrivilegesToRole", requires: .onDatabase(["grantRole"]), traits: .write, help: "grant privileges to a role"
+            "grantPrivilegesToRole", requires: .onDatabase(["grantRole"]), traits: .write,
+            help: "grant privileges to a role"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changePrivileges(of: request, granting: true)
         },

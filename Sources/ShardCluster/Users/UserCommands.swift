@@ -34,7 +34,8 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in try cluster.changeRoles(of: request, granting: true)
         },
         CommandDefinition(
-            "revokeRolesFromUser", requires: .onDatabase(["revokeRole"]), traits: .write, help: "revoke roles from a user"
+            "revokeRolesFromUser", requires: .onDatabase(["revokeRole"]), traits: .write,
+            help: "revoke roles from a user"
         ) {
             (cluster, request) throws(CommandError) in try cluster.changeRoles(of: request, granting: false)
         },

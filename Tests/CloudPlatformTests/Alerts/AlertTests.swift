@@ -97,7 +97,7 @@ import Testing
             Options(
                 ["name": "a", "metric": "nodes_active", "under": 3, "for": "30s"], of: "alerts.add", AlertRule.options))
         var generator = Generator(seed: 7)
-        var state = AlertBook.State.inactive
+        var state = AlertRegistry.State.inactive
         var streak = 0
         for step in 0..<10_000 {
             let beyond = generator.unit() < 0.8
@@ -113,7 +113,10 @@ import Testing
         let rules: [(BSONDocument, String)] = [
             (["name": "b", "metric": "warmth", "over": 1], "There is no metric \"warmth\""),
             (["name": "b", "metric": "node_cpu"], "alerts.add needs over or under"),
-            (["name": "b", "metric": "node_cpu", "over": 1, "under": 2], "alerts.add: over and under cannot be combined"),
+            (
+                ["name": "b", "metric": "node_cpu", "over": 1, "under": 2],
+                "alerts.add: over and under cannot be combined"
+            ),
             (["name": "b", "metric": "node_cpu", "over": 100], "alerts.add: node_cpu is a share from 0 to 100"),
             (
                 ["name": "b", "metric": "nodes_active", "over": 1, "label": "n1"],
@@ -124,11 +127,15 @@ import Testing
             (["name": "b", "metric": "node_cpu", "over": 1, "severity": "page"], "alerts.add: severity must be"),
             (["name": "b", "metric": "node_cpu", "over": 1, "percentile": 9], "alerts.add: only a summary has"),
             (["name": "b", "metric": "documents_inserted", "under": 0], "alerts.add: documents_inserted is never"),
-            (["name": "b", "metric": "node_cpu", "over": 1, "window": "1s"], "alerts.add: window must be between 10 s"),
+            (
+                ["name": "b", "metric": "node_cpu", "over": 1, "window": "1s"],
+                "alerts.add: window must be between 10 s"
+            ),
             (["metric": "node_cpu", "over": 1], "alerts.add needs name"),
         ]
         for (rule, message) in rules { world.refuses("alerts.add", [.document(rule)], 2, message) }
-        world.refuses("alerts.add", [["name": "lost", "metric": "node_cpu", "over": 1]], 20, "Alert lost already exists")
+        world.refuses(
+            "alerts.add", [["name": "lost", "metric": "node_cpu", "over": 1]], 20, "Alert lost already exists")
         world.refuses("alerts.remove", ["found"], 2, "There is no alert \"found\". There are: lost.")
     }
 }

@@ -82,7 +82,8 @@ import Testing
         world.refuses("cost.budget", [["perHour": 1, "total": 2]], 2, "cost.budget takes one of")
         world.refuses("cost.budget", [["perHour": -1]], 2, "cost.budget: perHour must be from")
         world.refuses(
-            "cost.budget", [["perHour": 1, "window": ["last": "1h"]]], 2, "cost.budget: perHour applies to what is running now")
+            "cost.budget", [["perHour": 1, "window": ["last": "1h"]]], 2,
+            "cost.budget: perHour applies to what is running now")
     }
 
     @Test func aWindowWithoutTimeIsRefused() {
@@ -114,7 +115,7 @@ import Testing
         let use = choice.breakEvenUse
         #expect(use > 0 && use < 1)
         choice.use = use
-        #expect(abs(choice.rent - choice.running - choice.writtenOff) < 1e-6 * choice.rent)
+        #expect(abs(choice.rent - choice.running - choice.depreciation) < 1e-6 * choice.rent)
         choice.use = 1
         let months = try #require(choice.breakEvenMonths)
         #expect(abs(months * (choice.rent - choice.running) - 20 * choice.purchase) < 1e-3)

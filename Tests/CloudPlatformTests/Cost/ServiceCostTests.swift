@@ -69,9 +69,9 @@ import Testing
             try world.call("scaler.history", "s").array?.first?.document?["ts"]?.date)
         world.wait(.hours(1))
         let found = try lines(&world, "server")
-        let life = world.platform.now.inSeconds - Double(ordered - VirtualDate.ms(0)) / 1_000
+        let incarnation = world.platform.now.inSeconds - Double(ordered - VirtualDate.ms(0)) / 1_000
         #expect(found.count == 3)
-        #expect(found.filter { abs($0.hours - life / 3_600) < 1e-6 }.count == 2)
+        #expect(found.filter { abs($0.hours - incarnation / 3_600) < 1e-6 }.count == 2)
     }
 
     /// A load balancer costs 0.0225 an hour; one over balancers is a DNS zone and a health check for each.

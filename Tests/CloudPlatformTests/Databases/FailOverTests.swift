@@ -135,12 +135,12 @@ import Testing
         var violations: [String] = []
         for _ in 0..<60 {
             let primary = try DatabaseTests.status(&world)["primary"] ?? .null
-            let isWell = world.platform.databases.all[0].members.allSatisfy {
+            let isOK = world.platform.databases.all[0].members.allSatisfy {
                 $0.isRunning && $0.timeline == world.platform.databases.all[0].timeline
             }
-            if isWell, generator.below(4) == 0 {
+            if isOK, generator.below(4) == 0 {
                 _ = try? world.call("databases.kill", "orders", primary, "1m")
-            } else if isWell, generator.below(6) == 0 {
+            } else if isOK, generator.below(6) == 0 {
                 _ = try? world.call("databases.cutOff", "orders", primary, ["clients": 0.3])
             } else if generator.below(3) == 0 {
                 for member in world.platform.databases.all[0].members where member.isCutOff {

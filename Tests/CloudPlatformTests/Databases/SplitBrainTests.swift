@@ -137,7 +137,8 @@ import Testing
     @Test func nonsenseIsRefused() throws {
         var world = try DatabaseTests.made()
         world.refuses(
-            "databases.cutOff", ["orders", "orders-2", ["clients": 0.5]], 2, "databases.cutOff: clients only applies to")
+            "databases.cutOff", ["orders", "orders-2", ["clients": 0.5]], 2, "databases.cutOff: clients only applies to"
+        )
         world.refuses(
             "databases.cutOff", ["orders", "orders-1", ["clients": 2]], 2, "databases.cutOff: clients must be from")
         world.refuses(

@@ -105,7 +105,10 @@ import Testing
         arguments: [
             (["load": ["shape": "wave"]], "elastic.start load: there is no shape \"wave\"."),
             (["load": ["shape": "steady"]], "elastic.start load: steady needs rate"),
-            (["load": ["shape": "daily", "low": 9, "high": 3]], "elastic.start load: low is 9, which is greater than high."),
+            (
+                ["load": ["shape": "daily", "low": 9, "high": 3]],
+                "elastic.start load: low is 9, which is greater than high."
+            ),
             (["load": ["shape": "ramp", "from": 1, "to": 2, "over": "0s"]], "elastic.start load: over must be longer"),
             ([:], "elastic.start needs load"),
         ] as [(BSONDocument, String)])

@@ -62,7 +62,10 @@ import Testing
                 "Chart \"a\": traffic_p99 has no series of \"wed\". Did you mean web? There are web, api."
             ),
             (["title": "a", "metric": "traffic_p99", "last": "1x"], "last: \"1x\" is not a valid duration"),
-            (["title": "a", "metric": "traffic_p99", "last": "1m", "until": .date(0)], "window: last cannot be combined"),
+            (
+                ["title": "a", "metric": "traffic_p99", "last": "1m", "until": .date(0)],
+                "window: last cannot be combined"
+            ),
             (["title": "a", "metric": "traffic_p99", "type": "pie"], "charts.create: type must be"),
             (["metric": "traffic_p99"], "charts.create needs title"),
         ]

@@ -40,7 +40,7 @@ import Testing
         put(&pool, 1, at: 6)
         let next = pool.checkOut(at: 6)
         #expect(next?.request == 4)
-        #expect(pool.counts.mostInUse == 3)
+        #expect(pool.counts.peakInUse == 3)
     }
 
     @Test func makesAsManyAsAreNeededAndNoMoreAtOnceThanItMay() throws {

@@ -121,7 +121,7 @@ import Testing
         #expect(world.platform.poolFaults() == [])
         let pool = try #require(
             world.platform.pools.clients[2].pools.first { $0.counts.checkedOut > 0 })
-        #expect(pool.inUse == 15 && pool.connections.count == 15 && pool.counts.mostInUse == 15)
+        #expect(pool.inUse == 15 && pool.connections.count == 15 && pool.counts.peakInUse == 15)
         #expect(pool.waiting.count > 20)
         world.wait(.seconds(40))
         let figures = try figures(&world, "r")
@@ -276,8 +276,8 @@ import Testing
         #expect(digests[0] == digests[1] && digests[0] != digests[2])
     }
 
-    @Test(arguments: [PoolBook.InjectedBug.leaksConnections, .forgetsRequests])
-    func aPlantedFaultIsFound(plant: PoolBook.InjectedBug) throws {
+    @Test(arguments: [PoolRegistry.InjectedBug.leaksConnections, .forgetsRequests])
+    func aPlantedFaultIsFound(plant: PoolRegistry.InjectedBug) throws {
         var world = try world()
         world.platform.pools.injectedBugs = [plant]
         try world.call(
@@ -304,7 +304,10 @@ import Testing
         )
         refuse(["uri": "mongodb://nowhere:1/"], "pools.create: nowhere:1 is not a router.")
         for (uri, message) in [
-            ("mongodb://mongos/?directConnection=true", "this simulator does not support the option \"directConnection\""),
+            (
+                "mongodb://mongos/?directConnection=true",
+                "this simulator does not support the option \"directConnection\""
+            ),
             ("mongodb+srv://mongos/", "this simulator has no DNS for mongodb+srv://."),
         ] { refuse(["uri": .string(uri)], "Invalid connection string: " + message, 9) }
         refuse(["uri": "mongodb://mongos/?maxPoolSize=5", "maxPoolSize": 6], "pools.create: maxPoolSize stands in")

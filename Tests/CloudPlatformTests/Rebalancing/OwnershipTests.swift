@@ -32,7 +32,7 @@ import Testing
             let data = world.platform.data
             #expect(world.platform.nodes.nodes.reduce(0) { $0 + data.totals(of: $1.id).keys } == data.keys)
         }
-        #expect(world.platform.rebalancing.movedEver > 50)
+        #expect(world.platform.rebalancing.totalMoved > 50)
     }
 
     /// A rebalance that begins while a node starts goes on when it is up.

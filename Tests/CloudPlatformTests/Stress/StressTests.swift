@@ -120,8 +120,8 @@ import Testing
         #expect(missed["passed"] == false)
         #expect(missed["targets"]?.array?.compactMap { $0.document?["passed"] } == [false, true])
         #expect(try world.call("metrics.last", "stress_throughput").document?.keys.sorted() == ["met", "missed"])
-        let told = try world.call("events.list", "STRESS_ENDED").array ?? []
-        #expect(told.compactMap { $0.document?["passed"] } == [true, false])
+        let reported = try world.call("events.list", "STRESS_ENDED").array ?? []
+        #expect(reported.compactMap { $0.document?["passed"] } == [true, false])
     }
 
     @Test func aStoppedTestHasNoVerdict() throws {
@@ -154,7 +154,10 @@ import Testing
                 ["to": "shop", "users": 100, "thinkTime": "1s", "duration": "10s", "targets": ["throughput": 100]],
                 "can never be met: this load sends 100 requests/s on average at most"
             ),
-            (["to": "shop", "users": 5, "duration": "10s", "targets": ["success": 99]], "success must be a fraction of 1"),
+            (
+                ["to": "shop", "users": 5, "duration": "10s", "targets": ["success": 99]],
+                "success must be a fraction of 1"
+            ),
             (
                 ["to": "shop", "users": 5, "duration": "10s", "latency": "corrected"],
                 "needs a rate, or users with pacing"

@@ -143,8 +143,8 @@ import Testing
         #expect(killed["lastExit"]?.document?["reason"] == "OOMKilled")
         #expect(killed["lastExit"]?.document?["exitCode"]?.int64 == 137)
         #expect(try over.call("traffic.errors", "users").document?["reset"]?.int64 == 6)
-        let told = try #require(try over.call("events.list", "SERVER_OUT_OF_MEMORY").array?.first?.document)
-        #expect(told["server"] == "web-1" && told["memoryMiB"]?.int64 == 160)
+        let reported = try #require(try over.call("events.list", "SERVER_OUT_OF_MEMORY").array?.first?.document)
+        #expect(reported["server"] == "web-1" && reported["memoryMiB"]?.int64 == 160)
     }
 
     /// The kubelet starts it again at once, then after 10 s, 20 s, 40 s and so on, five minutes at most. It takes a second.
@@ -192,15 +192,15 @@ import Testing
     @Test(arguments: [(10, false, 0), (11, false, 1), (10, true, 0), (11, true, 1)])
     func sessionsTakeMemory(users: Int32, isStore: Bool, kills: Int) throws {
         var world = World(shards: 0)
-        let keeper: BSONDocument = [
+        let sessionHolder: BSONDocument = [
             "time": "1ms", "startup": "1h", "limits": ["memory": "110Mi"],
             "memory": ["base": "100Mi", "session": "1Mi"],
         ]
         if isStore {
-            try world.call("traffic.service", "redis", .document(keeper))
+            try world.call("traffic.service", "redis", .document(sessionHolder))
             try world.call("traffic.service", "web", ["time": "1ms", "sessions": ["store": "redis"]])
         } else {
-            var web = keeper
+            var web = sessionHolder
             web.append("sessions", "memory")
             try world.call("traffic.service", "web", .document(web))
         }

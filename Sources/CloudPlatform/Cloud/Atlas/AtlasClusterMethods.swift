@@ -67,7 +67,8 @@ extension Platform {
         guard let kind = AtlasCluster.Kind(rawValue: name) else {
             throw .atlas(
                 400, "INVALID_ENUM_VALUE",
-                "An invalid enumeration value \(name) was specified for clusterType. Expected one of: REPLICASET, SHARDED.")
+                "An invalid enumeration value \(name) was specified for clusterType. Expected one of: REPLICASET, SHARDED."
+            )
         }
         return kind
     }

@@ -82,7 +82,8 @@ extension Platform {
         if let shards {
             guard shards >= changed.shards else {
                 throw .atlasInvalid(
-                    "numShards", "Cluster \(changed.name) has \(changed.shards) shards. The simulator cannot reduce that number.")
+                    "numShards",
+                    "Cluster \(changed.name) has \(changed.shards) shards. The simulator cannot reduce that number.")
             }
             changed.wantedShards = shards
         }

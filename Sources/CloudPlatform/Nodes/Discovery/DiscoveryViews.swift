@@ -21,14 +21,14 @@ extension Platform {
             "missing": names(others.filter { !known.contains($0) }),
             "obsolete": .array(
                 nodes.gossip.departed.filter { known.contains($0.id) }.map { .string($0.name) }),
-            "knownBy": names(nodes.whoKnow(node.id)),
+            "knownBy": names(nodes.nodesAware(node.id)),
         ]
     }
 
     private func names(_ ids: [Int]) -> BSONValue { .array(ids.compactMap { nodes.node($0).map { .string($0.name) } }) }
 }
 
-extension NodeBook {
+extension NodeRegistry {
     /// Whom a node takes for a member, itself not.
     func known(to id: Int) -> [Int] {
         guard gossip.isUsed else { return memberIDs.filter { $0 != id } }
@@ -36,7 +36,7 @@ extension NodeBook {
     }
 
     /// Which other nodes take it for a member.
-    func whoKnow(_ id: Int) -> [Int] {
+    func nodesAware(_ id: Int) -> [Int] {
         guard gossip.isUsed else { return memberIDs.filter { $0 != id } }
         return gossip.views.filter { $0.owner != id && $0.knows(id) }.map(\.owner)
     }

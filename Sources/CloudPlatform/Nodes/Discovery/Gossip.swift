@@ -41,15 +41,15 @@ package struct Gossip: Sendable {
     }
 
     /// The operator adds a node to every member's list.
-    mutating func tellAll(of id: Int) {
+    mutating func announceToAll(of id: Int) {
         for index in views.indices where !views[index].members.isEmpty { views[index].add(id) }
     }
 
     /// The operator tells one node that another one is gone for good; the others learn it from each other.
     ///
     /// It gets the operator's whole list: otherwise what only the departed node knew would be lost.
-    mutating func tell(_ teller: Int, gone id: Int, named name: String, members: [Int]) {
-        guard let index = views.firstIndex(where: { $0.owner == teller }) else { return }
+    mutating func inform(_ informant: Int, gone id: Int, named name: String, members: [Int]) {
+        guard let index = views.firstIndex(where: { $0.owner == informant }) else { return }
         departed.append((id, name))
         for member in members { views[index].add(member) }
         for gone in departed { views[index].remove(gone.id) }
@@ -79,7 +79,7 @@ package struct Gossip: Sendable {
     mutating func round(
         entries: [(newcomer: Int, seed: Int)], isUp: (Int) -> Bool, isLive: (Int) -> Bool,
         seedsOf: (MemberView) -> [Int]
-    ) -> [Lesson] {
+    ) -> [ViewUpdate] {
         rounds += 1
         let before = views
         for view in before where isUp(view.owner) {
@@ -93,16 +93,20 @@ package struct Gossip: Sendable {
                 views[index].add(entry.newcomer)
             }
         }
-        var lessons: [Lesson] = []
+        var viewUpdates: [ViewUpdate] = []
         for (old, new) in zip(before, views) where !old.agrees(with: new) && !old.members.isEmpty {
             let (was, now) = (old.members, new.members)
-            for id in now where !was.contains(id) { lessons.append(Lesson(by: new.owner, of: id, isGone: false)) }
-            for id in was where !now.contains(id) { lessons.append(Lesson(by: new.owner, of: id, isGone: true)) }
+            for id in now where !was.contains(id) {
+                viewUpdates.append(ViewUpdate(by: new.owner, of: id, isGone: false))
+            }
+            for id in was where !now.contains(id) {
+                viewUpdates.append(ViewUpdate(by: new.owner, of: id, isGone: true))
+            }
         }
-        return lessons
+        return viewUpdates
     }
 
-    struct Lesson: Sendable, Hashable {
+    struct ViewUpdate: Sendable, Hashable {
         let by: Int
         let of: Int
         let isGone: Bool

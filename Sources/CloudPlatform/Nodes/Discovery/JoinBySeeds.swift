@@ -2,7 +2,7 @@ import QueryLanguage
 import ShardCluster
 
 /// What a node that is to join is told of the others.
-extension NodeBook {
+extension NodeRegistry {
     /// Runs, and has been let in: it answers who asks it.
     package func gossips(_ id: Int) -> Bool { node(id).map { $0.isRunning && !$0.isJoining } ?? false }
 

@@ -18,11 +18,11 @@ extension Platform {
                 ("node", .string(node.name)), ("address", .string(node.address)), ("port", .number(Int64(node.port))),
                 ("seeds", .array(seeds.map { .string($0) })),
             ])
-        wakeGossip()
+        resumeGossip()
     }
 
     /// Resumes gossip while views differ.
-    mutating func wakeGossip() {
+    mutating func resumeGossip() {
         guard nodes.gossip.isUsed else { return }
         let book = nodes
         let agree = nodes.gossip.agree(where: book.gossips)
@@ -42,13 +42,13 @@ extension Platform {
             let seeds = nodes.gossip.view(of: node.id).map(book.seeds) ?? []
             if let seed = seeds.first(where: book.gossips) { entries.append((node.id, seed)) }
         }
-        let lessons = nodes.gossip.round(
+        let viewUpdates = nodes.gossip.round(
             entries: entries, isUp: book.gossips, isLive: { book.node($0)?.isActive ?? false }, seedsOf: book.seeds)
         for entry in entries { admit(entry.newcomer, by: entry.seed) }
-        for lesson in lessons { tell(lesson) }
+        for viewUpdate in viewUpdates { publish(viewUpdate) }
         nodes.gossip.endRound()
-        tellAgreement()
-        wakeGossip()
+        reportAgreement()
+        resumeGossip()
     }
 
     /// A newcomer is a member from its seed's answer on: it beats as the others do.
@@ -60,17 +60,17 @@ extension Platform {
         welcome(nodes.nodes[index], by: nodes.node(seed)?.name, wasHealthy: wasHealthy)
     }
 
-    private mutating func tell(_ lesson: Gossip.Lesson) {
-        let name = nodes.node(lesson.of)?.name ?? nodes.gossip.departed.first { $0.id == lesson.of }?.name
+    private mutating func publish(_ viewUpdate: Gossip.ViewUpdate) {
+        let name = nodes.node(viewUpdate.of)?.name ?? nodes.gossip.departed.first { $0.id == viewUpdate.of }?.name
         notify(
-            lesson.isGone ? .nodeForgotten : .nodeDiscovered,
+            viewUpdate.isGone ? .nodeForgotten : .nodeDiscovered,
             [
-                ("node", .string(name ?? "")), ("by", .string(nodes.node(lesson.by)?.name ?? "")),
+                ("node", .string(name ?? "")), ("by", .string(nodes.node(viewUpdate.by)?.name ?? "")),
                 ("round", .number(Int64(nodes.gossip.rounds))),
             ])
     }
 
-    private mutating func tellAgreement() {
+    private mutating func reportAgreement() {
         let book = nodes
         guard let since = nodes.gossip.differSince, nodes.gossip.agree(where: book.gossips) else { return }
         nodes.gossip.differSince = nil

@@ -17,7 +17,7 @@ extension Platform {
             pools.clients[client].selecting.append(request)
             let settings = pools.clients[client].specification.settings
             scheduleTimeout(of: request, at: pools.requests[request].asked + settings.serverSelectionTimeout)
-            return lookSoon(client)
+            return requestImmediateCheck(client)
         }
         let place = pools.clients[client].pool(of: instance, server: server)
         pools.requests[request].pool = place
@@ -61,11 +61,11 @@ extension Platform {
             return forget(server, of: client, because: "connection failed")
         }
         record(.ready, client, place, id)
-        putBack(client, place, id)
+        returnToPool(client, place, id)
     }
 
     /// A connection comes back, or is new: the oldest waiting request gets it.
-    private mutating func putBack(_ client: Int, _ place: Int, _ id: UInt32) {
+    private mutating func returnToPool(_ client: Int, _ place: Int, _ id: UInt32) {
         if pools.clients[client].pools[place].putIdle(id, at: now) {
             watchIdle(client)
         } else {
@@ -80,7 +80,7 @@ extension Platform {
             pools.requests[request].client, pools.requests[request].pool, pools.requests[request].connection
         )
         record(.checkedIn, client, place, id)
-        guard isBroken || pools.clients[client].isClosed else { return putBack(client, place, id) }
+        guard isBroken || pools.clients[client].isClosed else { return returnToPool(client, place, id) }
         pools.clients[client].pools[place].close(id)
         record(.closed, client, place, id, isBroken ? "error" : "poolClosed")
         if !pools.clients[client].isClosed { pump(client, place) }
@@ -110,13 +110,13 @@ extension Platform {
             fail(request, .waitQueueTimeout)
         case .sent, .unheard, .computing, .reading, .waiting, .returning:
             let server = pools.clients[client].servers[pools.clients[client].pools[place].server]
-            breakOff(request, .timeout(pools.requests[request].connection, server.host))
+            abandon(request, .timeout(pools.requests[request].connection, server.host))
         case .free: return
         }
     }
 
     /// The answer to a request is no longer waited for; its connection is of no use any more.
-    mutating func breakOff(_ request: Int, _ problem: PoolProblem) {
+    mutating func abandon(_ request: Int, _ problem: PoolProblem) {
         leaveStation(request)
         pools.requests[request].serial &+= 1
         pools.requests[request].wait &+= 1

@@ -21,8 +21,8 @@ package struct ConnectionPool: Sendable, Hashable {
         var checkedOut: Int64 = 0
         var checkOutsFailed: Int64 = 0
         var cleared: Int64 = 0
-        var mostInUse = 0
-        var longestQueue = 0
+        var peakInUse = 0
+        var peakQueueLength = 0
     }
 
     init(server: Int) { self.server = server }
@@ -35,7 +35,7 @@ package struct ConnectionPool: Sendable, Hashable {
 
     mutating func enqueue(_ request: Int) {
         waiting.append(request)
-        counts.longestQueue = max(counts.longestQueue, waiting.count)
+        counts.peakQueueLength = max(counts.peakQueueLength, waiting.count)
     }
 
     /// A request that no longer waits. False if it does not stand in the queue.
@@ -58,7 +58,7 @@ package struct ConnectionPool: Sendable, Hashable {
         waiting.removeFirst()
         connections[best.place].state = .inUse(request: request, since: now)
         counts.checkedOut += 1
-        counts.mostInUse = max(counts.mostInUse, inUse)
+        counts.peakInUse = max(counts.peakInUse, inUse)
         return (request, connections[best.place].id)
     }
 

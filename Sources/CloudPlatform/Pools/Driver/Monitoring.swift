@@ -7,16 +7,16 @@ extension Platform {
     /// Asks all servers; what has come or gone shows in the pools.
     mutating func beat(_ client: Int, number: UInt32, cluster: Cluster) {
         guard pools.clients[client].beat == number, !pools.clients[client].isClosed else { return }
-        lookAtServers(of: client, cluster)
+        checkServerViews(of: client, cluster)
         schedule(beatOf: client, at: now + pools.clients[client].specification.settings.heartbeatFrequency)
-        if !pools.clients[client].selecting.isEmpty { lookSoon(client) }
+        if !pools.clients[client].selecting.isEmpty { requestImmediateCheck(client) }
     }
 
-    mutating func lookAtServers(of client: Int, _ cluster: Cluster) {
+    mutating func checkServerViews(of client: Int, _ cluster: Cluster) {
         let specification = pools.clients[client].specification
         for server in pools.clients[client].servers.indices {
             let before = pools.clients[client].servers[server]
-            let view = look(specification, before, cluster)
+            let view = describeServer(specification, before, cluster)
             if view.kind == .unknown {
                 if before.kind != .unknown {
                     forget(server, of: client, because: "the server does not answer")
@@ -44,8 +44,8 @@ extension Platform {
     }
 
     /// A request is waiting for a server, so the driver checks again as soon as it may.
-    mutating func lookSoon(_ client: Int) {
-        let soon = now + PoolSettings.leastHeartbeat
+    mutating func requestImmediateCheck(_ client: Int) {
+        let soon = now + PoolSettings.minHeartbeatInterval
         if pools.clients[client].nextBeat > soon || pools.clients[client].nextBeat <= now {
             schedule(beatOf: client, at: soon)
         }
@@ -71,7 +71,7 @@ extension Platform {
                 fail(request, .cleared(host))
             }
         }
-        lookSoon(client)
+        requestImmediateCheck(client)
     }
 
     /// What is on its way to a server that the monitor has lost will not be answered.
@@ -82,7 +82,7 @@ extension Platform {
                 guard case .inUse(let request, _) = connection.state,
                     pools.requests[request].phase == .unheard
                 else { continue }
-                breakOff(request, .closed(connection.id, host))
+                abandon(request, .closed(connection.id, host))
             }
         }
     }
@@ -91,19 +91,19 @@ extension Platform {
     mutating func doubt(_ server: Int, of client: Int) {
         pools.clients[client].servers[server].kind = .unknown
         for place in pools.clients[client].pools(ofServer: server) { pools.clients[client].pools[place].pause() }
-        lookSoon(client)
+        requestImmediateCheck(client)
     }
 
     /// Idle connections are closed after maxIdleTimeMS.
     mutating func watchIdle(_ client: Int) {
         let span = pools.clients[client].specification.settings.maxIdleTime
-        guard span > 0, !pools.clients[client].idleLookDue else { return }
-        pools.clients[client].idleLookDue = true
+        guard span > 0, !pools.clients[client].isIdleCheckDue else { return }
+        pools.clients[client].isIdleCheckDue = true
         queue.schedule(.pool(.idle(client: Int32(client))), at: now + span)
     }
 
     mutating func closeIdle(_ client: Int) {
-        pools.clients[client].idleLookDue = false
+        pools.clients[client].isIdleCheckDue = false
         guard !pools.clients[client].isClosed else { return }
         let span = pools.clients[client].specification.settings.maxIdleTime
         var next: Micros?
@@ -114,7 +114,7 @@ extension Platform {
             pump(client, place)
         }
         guard let next else { return }
-        pools.clients[client].idleLookDue = true
+        pools.clients[client].isIdleCheckDue = true
         queue.schedule(.pool(.idle(client: Int32(client))), at: next)
     }
 
@@ -129,7 +129,7 @@ extension Platform {
                 ("instances", .number(Int64(specification.instances))),
                 ("maxPoolSize", .number(Int64(specification.settings.maxPoolSize))),
             ])
-        lookAtServers(of: client, cluster)
+        checkServerViews(of: client, cluster)
         schedule(beatOf: client, at: now + specification.settings.heartbeatFrequency)
         return client
     }

@@ -13,7 +13,7 @@ package struct PooledClient: Sendable {
     /// Of the beat that is to come; an earlier one that is still in the queue is no longer asked for.
     var beat: UInt32 = 0
     var nextBeat: Micros = 0
-    var idleLookDue = false
+    var isIdleCheckDue = false
     var nextConnection: UInt32 = 1
     var sessions = ProbeSessions()
     var log = PoolLog()

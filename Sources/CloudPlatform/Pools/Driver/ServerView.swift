@@ -60,7 +60,7 @@ extension Platform {
     }
 
     /// A server's answer to the driver's `hello`.
-    func look(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> ServerView {
+    func describeServer(_ client: ClientSpecification, _ server: ServerView, _ cluster: Cluster) -> ServerView {
         var view = server
         view.kind = .unknown
         guard hears(client, server, cluster) else { return view }

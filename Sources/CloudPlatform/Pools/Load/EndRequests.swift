@@ -26,7 +26,7 @@ extension Platform {
         }
         let number: BSONDocument = ["n": .int64(entry.number)]
         var change: BSONDocument = [run.readsOwnWrites ? "$max" : "$set": .document(number)]
-        if run.keepsTrack { change.append("$push", ["all": .int64(entry.number)]) }
+        if run.tracksWrites { change.append("$push", ["all": .int64(entry.number)]) }
         let update: BSONDocument = ["q": .document(filter), "u": .document(change), "upsert": true]
         var command: BSONDocument = [
             "update": .string(run.namespace.collection), "updates": [.document(update)],
@@ -60,7 +60,7 @@ extension Platform {
         let server = client.pools[entry.pool].server
         guard let error = ProbeReply.error(in: entry.reply) else {
             checkIn(request, isBroken: false)
-            let served = serverThatServed(request, client.servers[server], cluster)
+            let served = servingServer(request, client.servers[server], cluster)
             return end(request, served: served, problem: nil)
         }
         if client.servers[server].kind != .mongos {
@@ -74,7 +74,7 @@ extension Platform {
         fail(request, .server(error, isRetryable: RetryableErrors.ask(for: entry.reply)))
     }
 
-    private func serverThatServed(_ request: Int, _ view: ServerView, _ cluster: Cluster) -> PoolRun.Server {
+    private func servingServer(_ request: Int, _ view: ServerView, _ cluster: Cluster) -> PoolRun.Server {
         pools.requests[request].servedBy ?? PoolRun.Server(host: view.host, state: view.stateName)
     }
 
@@ -126,7 +126,7 @@ extension Platform {
         var pause = think > 0 ? Micros.seconds(generator.exponential(mean: think.inSeconds)) : 0
         if specification.readsOwnWrites {
             let reads = entry.isWrite && problem == nil
-            pools.runs[run].users[entry.user].hasToRead = reads
+            pools.runs[run].users[entry.user].isReadNext = reads
             if reads { pause = 0 }
         }
         // An error that comes at once would be asked for again at the same moment, without end.

@@ -29,7 +29,7 @@ package struct PoolRun: Sendable {
 
     struct User: Sendable, Hashable {
         var written: Int64 = 0
-        var hasToRead = false
+        var isReadNext = false
         var operationTime: BSONTimestamp?
     }
 

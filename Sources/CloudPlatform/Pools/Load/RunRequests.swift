@@ -29,7 +29,7 @@ extension Platform {
         }
         let isWrite =
             specification.readsOwnWrites
-            ? !pools.runs[run].users[user].hasToRead : generator.unit() < specification.writeShare
+            ? !pools.runs[run].users[user].isReadNext : generator.unit() < specification.writeShare
         let client = isWrite ? specification.writes : specification.reads
         let instances = UInt64(pools.clients[client].specification.instances)
         let instance = user >= 0 ? user % Int(instances) : Int(generator.below(instances))
@@ -124,7 +124,7 @@ extension Platform {
         if pools.clients[client].servers[index].kind != .unknown {
             forget(index, of: client, because: "connection \(connection) to \(server.host) closed")
         }
-        breakOff(request, .closed(connection, server.host))
+        abandon(request, .closed(connection, server.host))
     }
 
     /// The work of the operation at the member that serves it.

@@ -38,12 +38,12 @@ package struct RunSpecification: Sendable, Hashable {
     let slowWork: Double
     let duration: Micros
     /// Writes are listed in their documents, so that a lost one is missed.
-    var keepsTrack = false
+    var tracksWrites = false
 
     /// The same, with its writes listed.
-    var keepingTrack: RunSpecification {
+    var trackingWrites: RunSpecification {
         var kept = self
-        kept.keepsTrack = true
+        kept.tracksWrites = true
         return kept
     }
 

@@ -73,7 +73,9 @@ extension Platform {
         var fields = given.document
         for (name, value) in uri?.options ?? BSONDocument() {
             guard given.document[name] ?? .null == .null else {
-                throw .badValue("\(given.owner): \(name) is set both in the connection string and as an option. Remove one of them.")
+                throw .badValue(
+                    "\(given.owner): \(name) is set both in the connection string and as an option. Remove one of them."
+                )
             }
             fields.append(name, value)
         }

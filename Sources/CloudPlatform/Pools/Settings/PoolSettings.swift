@@ -25,7 +25,7 @@ package struct PoolSettings: Sendable, Hashable {
     /// Connections of one pool; drivers have no bound but memory.
     static let sizeLimit: Int64 = 1_000
     /// Between server checks while a request waits for a server: the drivers' minHeartbeatFrequencyMS.
-    static let leastHeartbeat: Micros = .milliseconds(500)
+    static let minHeartbeatInterval: Micros = .milliseconds(500)
 
     /// - Throws: BadValue (2), TypeMismatch (14).
     init(_ options: Options) throws(CommandError) {

@@ -49,8 +49,8 @@ extension Platform {
             "longestUseMs": .double(longest.inSeconds * 1_000), "created": .number(pool.counts.created),
             "closed": .number(pool.counts.closed), "checkedOut": .number(pool.counts.checkedOut),
             "checkOutsFailed": .number(pool.counts.checkOutsFailed), "cleared": .number(pool.counts.cleared),
-            "mostInUse": .number(Int64(pool.counts.mostInUse)),
-            "longestQueue": .number(Int64(pool.counts.longestQueue)),
+            "mostInUse": .number(Int64(pool.counts.peakInUse)),
+            "longestQueue": .number(Int64(pool.counts.peakQueueLength)),
         ]
     }
 }

@@ -11,7 +11,7 @@ struct Rebalance: Sendable {
     }
 
     /// A move that has begun. Its partition belongs to the donor until it is done.
-    struct UnderWay: Sendable {
+    struct ActiveMove: Sendable {
         /// Its place in the plan.
         let move: Int
         var endsAt: Micros
@@ -33,7 +33,7 @@ struct Rebalance: Sendable {
     /// Empty once it is over.
     var moves: [RebalancePlan.Move]
     var schedule: MoveSchedule
-    var underWay: [UnderWay] = []
+    var underWay: [ActiveMove] = []
     var settings: RebalancerSettings
 
     var status = Status.inProgress

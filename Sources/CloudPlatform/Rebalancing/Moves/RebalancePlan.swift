@@ -11,7 +11,7 @@ struct RebalancePlan: Sendable {
     }
 
     /// What it is created with.
-    struct Wish: Sendable {
+    struct Request: Sendable {
         var settings: RebalancerSettings
         /// As if this node had left.
         var without: Int?
@@ -36,9 +36,9 @@ struct RebalancePlan: Sendable {
 
 extension Platform {
     /// Makes a plan for the active nodes that are to stay; nothing is changed.
-    func plan(_ wish: RebalancePlan.Wish) -> RebalancePlan {
-        let settings = wish.settings
-        let members = nodes.nodes.filter { $0.isMember && $0.id != wish.without }
+    func plan(_ request: RebalancePlan.Request) -> RebalancePlan {
+        let settings = request.settings
+        let members = nodes.nodes.filter { $0.isMember && $0.id != request.without }
         let targets = targets(members, settings: settings)
         let answering = Set(nodes.nodes.filter(\.isActive).map(\.id))
         var moves: [RebalancePlan.Move] = []
@@ -55,7 +55,7 @@ extension Platform {
             moves.append(
                 RebalancePlan.Move(partition: partition, from: from, to: target, keys: held.keys, bytes: held.bytes))
         }
-        let leaving = nodes.nodes.contains { ($0.isLeaving || $0.id == wish.without) && data.owners.contains($0.id) }
+        let leaving = nodes.nodes.contains { ($0.isLeaving || $0.id == request.without) && data.owners.contains($0.id) }
         return RebalancePlan(
             strategy: settings.strategy, moves: moves, unreachable: unreachable,
             before: spread(data.owners, over: nodes.servingIDs, settings.measure),

@@ -43,7 +43,7 @@ extension Platform {
             if let obstacle = obstacle(to: move) { return failRebalance(because: obstacle) }
             let end = now + run.settings.span(bytes: move.bytes)
             let ticket = rebalancing.newTicket()
-            run.underWay.append(Rebalance.UnderWay(move: index, endsAt: end, ticket: ticket))
+            run.underWay.append(Rebalance.ActiveMove(move: index, endsAt: end, ticket: ticket))
             rebalancing.current = run
             queue.schedule(.moveDone(ticket: ticket), at: end)
             notify(.moveStarted, fields(of: move))
@@ -71,7 +71,7 @@ extension Platform {
         run.movedKeys += data.partitions[move.partition].keys
         run.movedBytes += data.partitions[move.partition].bytes
         rebalancing.current = run
-        rebalancing.movedEver += 1
+        rebalancing.totalMoved += 1
         data.give(move.partition, to: move.to)
         notify(.moved, fields(of: move))
         startMoves()

@@ -3,7 +3,7 @@
 struct LoadBased: PlacementStrategy {
     func place(_ view: PlacementView) -> [Int] {
         var run = Run(view)
-        run.placeHomeless()
+        run.placeUnassigned()
         var moves = 0
         while moves < 4 * view.owners.count, run.improve() { moves += 1 }
         return run.homes.indices.map { run.homes[$0].map { view.members[$0].id } ?? view.owners[$0] }
@@ -33,9 +33,9 @@ struct LoadBased: PlacementStrategy {
         }
 
         /// Partitions of nodes that are not members: the heaviest first, to the emptiest node.
-        mutating func placeHomeless() {
-            let homeless = homes.indices.filter { homes[$0] == nil && movable[$0] }
-            for partition in homeless.sorted(by: { (-weights[$0], $0) < (-weights[$1], $1) }) {
+        mutating func placeUnassigned() {
+            let unassigned = homes.indices.filter { homes[$0] == nil && movable[$0] }
+            for partition in unassigned.sorted(by: { (-weights[$0], $0) < (-weights[$1], $1) }) {
                 move(partition, to: emptiest)
             }
         }

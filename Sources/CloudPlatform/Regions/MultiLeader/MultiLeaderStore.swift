@@ -16,7 +16,7 @@ struct MultiLeaderStore: Sendable {
     private(set) var keys: [String] = []
     private var places: [String: Int] = [:]
     private(set) var writes = PersistentArray<WriteRecord>()
-    var post = Post()
+    var post = MessageQueue()
     /// When the sites compare what they hold, if that is due.
     var comparesAt: Micros?
     /// Revisions at which two sites were last found equal.

@@ -6,7 +6,7 @@ extension Platform {
     static let antiEntropyDelay: Micros = .seconds(1)
 
     /// A leader sends its state of a key to all others.
-    mutating func tellOthers(store index: Int, from site: Int, key: Int) {
+    mutating func replicateToPeers(store index: Int, from site: Int, key: Int) {
         for other in regions.stores[index].sites.indices where other != site {
             send(store: index, key: key, from: site, to: other, ways: 1)
         }
@@ -19,7 +19,7 @@ extension Platform {
         guard regions.network.connects(home, there) else { return compareSoon(store: index) }
         let bytes = regions.stores[index].bytes(of: state, key: key)
         noteTraffic(bytes, from: home, to: there, for: regions.stores[index].name)
-        let number = regions.stores[index].post.send(Post.Message(from: from, to: to, key: key, state: state))
+        let number = regions.stores[index].post.send(MessageQueue.Message(from: from, to: to, key: key, state: state))
         let delay = regions.network.oneWay(home, there) * ways
         queue.schedule(.regionMessage(store: index, message: number), at: now + delay)
     }

@@ -19,7 +19,7 @@ extension Platform {
         case "add": write = try regions.stores[index].add(try value(arguments), key: key, at: site, now: now)
         default: write = try regions.stores[index].remove(try value(arguments), key: key, at: site, now: now)
         }
-        tellOthers(store: index, from: site, key: regions.stores[index].writes[write].key)
+        replicateToPeers(store: index, from: site, key: regions.stores[index].writes[write].key)
         return [
             "acknowledged": true, "region": .string(regions.stores[index].sites[site].region),
             "ts": .date(VirtualDate.ms(now)),
@@ -46,7 +46,8 @@ extension Platform {
         guard let given = try options.options("context") else { return nil }
         let store = regions.stores[index]
         guard store.policy == .versionVectors else {
-            throw .badValue("Store \(store.name) has the policy \(store.policy.rawValue), which does not use a context.")
+            throw .badValue(
+                "Store \(store.name) has the policy \(store.policy.rawValue), which does not use a context.")
         }
         var context = VersionVector(sites: store.sites.count)
         for region in given.document.keys {
@@ -64,7 +65,8 @@ extension Platform {
         if method == "siblings" {
             guard store.policy == .versionVectors else {
                 throw .illegalOperation(
-                    "regions.siblings: store \(store.name) has the policy \(store.policy.rawValue), which does not keep siblings.")
+                    "regions.siblings: store \(store.name) has the policy \(store.policy.rawValue), which does not keep siblings."
+                )
             }
             return .array(store.values(key, at: site))
         }

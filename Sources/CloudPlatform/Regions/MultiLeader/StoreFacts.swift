@@ -45,7 +45,7 @@ extension MultiLeaderStore {
         }
     }
 
-    func document(ofWrite index: Int, _ fate: WriteFate) -> BSONDocument {
+    func document(ofWrite index: Int, _ fate: WriteResolution) -> BSONDocument {
         var document = document(of: writes[index])
         document.append("fate", .string(fate.word))
         if case .lost(let winner, let because) = fate {

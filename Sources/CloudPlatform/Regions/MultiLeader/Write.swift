@@ -70,7 +70,9 @@ extension MultiLeaderStore {
         let key = try admit(name, bytes: BSONDocument([("v", element)]).bytes.count)
         var set = dotted(sites[site].state(key))
         guard set.entries.contains(where: { BSONValue.compare(writes[$0.write].value, element) == 0 }) else {
-            throw .badValue("\(sites[site].region) has no such element in \"\(name)\". A leader can only remove elements that it has seen.")
+            throw .badValue(
+                "\(sites[site].region) has no such element in \"\(name)\". A leader can only remove elements that it has seen."
+            )
         }
         let write = record(.remove, element, key: key, at: site, now: now)
         set.remove { BSONValue.compare(writes[$0.write].value, element) == 0 }

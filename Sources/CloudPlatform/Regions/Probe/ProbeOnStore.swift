@@ -15,7 +15,7 @@ extension Platform {
         do throws(CommandError) {
             let write = try regions.stores[store].probe(Int64(number), key: key, at: site, now: now)
             regions.logs[regions.probes[index].log].store(number, as: write)
-            tellOthers(store: store, from: site, key: regions.stores[store].writes[write].key)
+            replicateToPeers(store: store, from: site, key: regions.stores[store].writes[write].key)
             return .success
         } catch {
             return regions.probes[index].note(error)

@@ -32,7 +32,7 @@ struct ProbeSpecification: Sendable, Hashable {
     /// Operations of one probe.
     static let operationLimit: Int64 = 20_000
     /// Operations per second; a slower one would come after the sandbox's end.
-    static let leastRate = 0.001
+    static let minRate = 0.001
 
     func key(_ index: Int) -> String { "probe-\(index + 1)" }
 }
@@ -51,7 +51,7 @@ extension Platform {
             throw .badValue("regions.probe needs reads or writes: operations per second.")
         }
         for (name, rate) in [("reads", reads), ("writes", writes)]
-        where rate > 0 && rate < ProbeSpecification.leastRate {
+        where rate > 0 && rate < ProbeSpecification.minRate {
             throw .badValue("regions.probe: \(name) must be 0, or from 0.001 to 1000, not \(rate).")
         }
         let duration = try options.document["for"].map { value throws(CommandError) in
@@ -60,7 +60,8 @@ extension Platform {
         let span = duration ?? .minutes(1)
         guard (reads + writes) * span.inSeconds <= Double(ProbeSpecification.operationLimit) else {
             throw .badValue(
-                "A probe can make at most \(ProbeSpecification.operationLimit) operations. Lower its rate or its duration.")
+                "A probe can make at most \(ProbeSpecification.operationLimit) operations. Lower its rate or its duration."
+            )
         }
         let timeout = try options.document["timeout"].map { value throws(CommandError) in
             try Span.parse(value, named: "timeout")

@@ -37,25 +37,25 @@ extension Platform {
         guard !regions.users.contains(where: { $0.name == name && (!rules.reusesNames || isActive($0)) }) else {
             throw Names.inUse("load", name)
         }
-        guard regions.users.count < RegionUsers.limit, name.utf8.count <= PoolBook.nameLimitBytes else {
+        guard regions.users.count < RegionUsers.limit, name.utf8.count <= PoolRegistry.nameLimitBytes else {
             throw .badValue(
-                "\(options.owner): a sandbox can have at most \(RegionUsers.limit) loads, with names of up to \(PoolBook.nameLimitBytes) bytes."
+                "\(options.owner): a sandbox can have at most \(RegionUsers.limit) loads, with names of up to \(PoolRegistry.nameLimitBytes) bytes."
             )
         }
-        let wishes = try wishes(options)
-        guard pools.clients.count + wishes.count <= PoolBook.clientLimit,
-            pools.runs.count + wishes.count <= PoolBook.runLimit
-        else { throw .badValue("A sandbox can create at most \(PoolBook.runLimit) pools and runs.") }
+        let requests = try requests(options)
+        guard pools.clients.count + requests.count <= PoolRegistry.clientLimit,
+            pools.runs.count + requests.count <= PoolRegistry.runLimit
+        else { throw .badValue("A sandbox can create at most \(PoolRegistry.runLimit) pools and runs.") }
         let namespace = try Namespace(parsing: try options.string("collection") ?? "app.items")
         // Everything is read before anything begins: a mistake in the last region leaves nothing of the first.
         var parts: [(client: ClientSpecification, run: BSONDocument)] = []
-        for wish in wishes {
+        for request in requests {
             let client = try clientSpecification(
-                "\(name)/\(wish.region)",
+                "\(name)/\(request.region)",
                 Options(
-                    ["uri": .string(wish.uri), "from": .string(wish.region)], of: options.owner,
+                    ["uri": .string(request.uri), "from": .string(request.region)], of: options.owner,
                     ClientSpecification.options), cluster: cluster)
-            parts.append((client, runOptions(options, wish, namespace)))
+            parts.append((client, runOptions(options, request, namespace)))
         }
         var trial = self
         trial.closeClients(ofUsers: name)
@@ -66,11 +66,11 @@ extension Platform {
         }
         closeClients(ofUsers: name)
         var places: [RegionUsers.Place] = []
-        for (part, wish) in zip(parts, wishes) {
+        for (part, request) in zip(parts, requests) {
             _ = openClient(part.client, cluster: cluster)
             let specification = try runSpecification(Options(part.run, of: options.owner, RunSpecification.options))
-                .keepingTrack
-            places.append(RegionUsers.Place(region: wish.region, users: wish.users, run: startRun(specification)))
+                .trackingWrites
+            places.append(RegionUsers.Place(region: request.region, users: request.users, run: startRun(specification)))
         }
         let log = regions.log(of: .collection(namespace))
         regions.users.append(RegionUsers(name: name, namespace: namespace, places: places, log: log))
@@ -93,14 +93,14 @@ extension Platform {
         }
     }
 
-    private struct Wish {
+    private struct Request {
         let region: String
         let users: Int
         let uri: String
     }
 
     /// Users by region, each with the region's connection string, or the one for all.
-    private func wishes(_ options: Options) throws(CommandError) -> [Wish] {
+    private func requests(_ options: Options) throws(CommandError) -> [Request] {
         guard let users = try options.options("users"), !users.document.isEmpty else {
             throw .badValue("\(options.owner) needs users: their number by region, such as { EU_WEST_1: 20 }.")
         }
@@ -112,10 +112,10 @@ extension Platform {
         guard common != nil || own != nil else {
             throw .badValue("\(options.owner) needs uri, a connection string for all, or uris, one by region.")
         }
-        var wishes: [Wish] = []
+        var requests: [Request] = []
         for key in users.document.keys {
             let region = try RegionNames.checked(key)
-            guard !wishes.contains(where: { $0.region == region }) else {
+            guard !requests.contains(where: { $0.region == region }) else {
                 throw .badValue("\(options.owner): \(region) is listed twice in users.")
             }
             guard let uri = try own?.string(key) ?? common else {
@@ -123,19 +123,19 @@ extension Platform {
                     "\(options.owner): uris has no connection string for \(key), and there is none for all.")
             }
             let count = try users.integer(key, in: 1...1_000) ?? 1
-            wishes.append(Wish(region: region, users: Int(count), uri: uri))
+            requests.append(Request(region: region, users: Int(count), uri: uri))
         }
         for key in own?.document.keys ?? [] where users.document[key] == nil {
             throw .badValue("\(options.owner): uris names \(key), where there are no users.")
         }
-        return wishes
+        return requests
     }
 
-    private func runOptions(_ options: Options, _ wish: Wish, _ namespace: Namespace) -> BSONDocument {
+    private func runOptions(_ options: Options, _ request: Request, _ namespace: Namespace) -> BSONDocument {
         var run: BSONDocument = [
-            "name": .string("\(options.document["name"]?.string ?? "")/\(wish.region)"),
-            "pool": .string("\(options.document["name"]?.string ?? "")/\(wish.region)"),
-            "clients": .int64(Int64(wish.users)), "collection": .string(namespace.text),
+            "name": .string("\(options.document["name"]?.string ?? "")/\(request.region)"),
+            "pool": .string("\(options.document["name"]?.string ?? "")/\(request.region)"),
+            "clients": .int64(Int64(request.users)), "collection": .string(namespace.text),
         ]
         for name in ["writeShare", "keys", "readWork", "writeWork", "duration"] {
             if let value = options.value(name) { run.append(name, value) }

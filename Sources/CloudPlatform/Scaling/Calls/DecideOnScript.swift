@@ -54,9 +54,9 @@ extension Platform {
         var decisions: [BSONValue] = []
         for (number, row) in rows.enumerated() {
             at = try moment(row, after: at, interval: bounds.interval, isFirst: number == 0)
-            let sight = try scriptedSight(row, at: at, size: &size)
-            _ = scaler.follow(sight)
-            let decision = scaler.decide(sight)
+            let observed = try scriptedScalingMetrics(row, at: at, size: &size)
+            _ = scaler.follow(observed)
+            let decision = scaler.decide(observed)
             if decision.action != .none {
                 if let reason = try row.string("refuse") {
                     scaler.fail(because: reason, at: at)
@@ -81,7 +81,9 @@ extension Platform {
         return at
     }
 
-    private func scriptedSight(_ row: Options, at: Micros, size: inout Int) throws(CommandError) -> ScalingSight {
+    private func scriptedScalingMetrics(_ row: Options, at: Micros, size: inout Int) throws(CommandError)
+        -> ScalingMetrics
+    {
         let given = try row.documents("instances")
         guard given.count <= Self.instanceLimit else {
             throw .badValue("\(row.owner): a row holds at most \(Self.instanceLimit) instances.")
@@ -105,6 +107,6 @@ extension Platform {
             }
             instances.append(instance)
         }
-        return ScalingSight(at: at, size: size, instances: instances, isSettled: true)
+        return ScalingMetrics(at: at, size: size, instances: instances, isSettled: true)
     }
 }

@@ -5,8 +5,8 @@ import SimKernel
 
 /// The fields of a HorizontalPodAutoscaler, in short.
 extension ScalerOptions {
-    private static let longestWindow: Micros = .hours(1)
-    private static let longestPeriod: Micros = .minutes(30)
+    private static let maxWindow: Micros = .hours(1)
+    private static let maxPeriod: Micros = .minutes(30)
     private static let limitLimit = 10
 
     func podAutoscaler(_ old: PodAutoscalerRule?) throws(CommandError) -> PodAutoscalerRule {
@@ -57,7 +57,7 @@ extension ScalerOptions {
         var rates = old
         if let value = given.value("stabilizationWindow") {
             let window = try Span.parse(value, named: "\(given.owner): stabilizationWindow")
-            guard window <= Self.longestWindow else {
+            guard window <= Self.maxWindow else {
                 throw .badValue("\(given.owner): stabilizationWindow must be at most one hour.")
             }
             rates.window = window
@@ -86,7 +86,7 @@ extension ScalerOptions {
             throw .badValue("\(row.owner): a limit needs value.")
         }
         let period = try Span.parse(row.value("period") ?? "15s", named: "\(row.owner): period")
-        guard period > 0, period <= Self.longestPeriod else {
+        guard period > 0, period <= Self.maxPeriod else {
             throw .badValue("\(row.owner): period must be greater than 0 and at most 30 minutes.")
         }
         return ScalingRates.Limit(kind: kind, value: Int(value), period: period)

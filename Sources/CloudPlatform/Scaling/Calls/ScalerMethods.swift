@@ -11,14 +11,15 @@ extension Platform {
     mutating func createScaler(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let name = try arguments.string(0, "the scaler's name")
         let options = try arguments.options(1, refusesUnknown: false)
-        guard name.utf8.count <= ScalerBook.nameLimitBytes else {
-            throw .badValue("scaler.create: a name must not be longer than \(ScalerBook.nameLimitBytes) bytes.")
+        guard name.utf8.count <= ScalerRegistry.nameLimitBytes else {
+            throw .badValue("scaler.create: a name must not be longer than \(ScalerRegistry.nameLimitBytes) bytes.")
         }
         guard !scaling.scalers.contains(where: { $0.name == name }) else {
-            throw .illegalOperation("Scaler \(name) already exists. Choose another name, or change it with scaler.configure.")
+            throw .illegalOperation(
+                "Scaler \(name) already exists. Choose another name, or change it with scaler.configure.")
         }
-        guard scaling.scalers.count < ScalerBook.limit else {
-            throw .badValue("A sandbox can have at most \(ScalerBook.limit) scalers.")
+        guard scaling.scalers.count < ScalerRegistry.limit else {
+            throw .badValue("A sandbox can have at most \(ScalerRegistry.limit) scalers.")
         }
         let target = try ScalingTarget(try options.required("target"))
         try checkTarget(target)
@@ -34,13 +35,13 @@ extension Platform {
             bounds: try reader.bounds(for: policy, keeping: nil))
         scaling.created += 1
         scaling.scalers.append(scaler)
-        queue.schedule(.scalerDue(scaler: scaler.id, life: 0), at: now + scaler.bounds.interval)
+        queue.schedule(.scalerDue(scaler: scaler.id, incarnation: 0), at: now + scaler.bounds.interval)
         return .document(status(of: scaler))
     }
 
     /// Requests stand in one place: with the service, where it states them.
     private func checkResources(of policy: ScalingPolicy, _ target: ScalingTarget) throws(CommandError) {
-        guard policy.statesResources, case .service(let name) = target else { return }
+        guard policy.specifiesResources, case .service(let name) = target else { return }
         guard traffic.services[try traffic.place(ofService: name)].settings.resources.isEmpty else {
             throw .badValue(
                 "Service \(name) has its own requests and limits. Remove them from the scaler, or change them with traffic.resize."
@@ -64,9 +65,9 @@ extension Platform {
         let bounds = try reader.bounds(for: policy, keeping: sameKind ? scaling.scalers[index].bounds : nil)
         scaling.scalers[index].policy = policy
         scaling.scalers[index].bounds = bounds
-        scaling.scalers[index].life += 1
+        scaling.scalers[index].incarnation += 1
         let scaler = scaling.scalers[index]
-        queue.schedule(.scalerDue(scaler: scaler.id, life: scaler.life), at: now + scaler.bounds.interval)
+        queue.schedule(.scalerDue(scaler: scaler.id, incarnation: scaler.incarnation), at: now + scaler.bounds.interval)
         return .document(status(of: scaler))
     }
 
@@ -124,7 +125,7 @@ extension Platform {
     }
 
     func status(of scaler: Scaler) -> BSONDocument {
-        let sight = sight(of: scaler.target)
+        let observed = scalingMetrics(of: scaler.target)
         return [
             "scaler": .string(scaler.name), "target": .string(scaler.target.text),
             "policy": .string(scaler.policy.name), "min": .number(Int64(scaler.bounds.minimum)),
@@ -132,8 +133,8 @@ extension Platform {
             "intervalSeconds": .double(scaler.bounds.interval.inSeconds),
             "cooldownUpSeconds": .double(scaler.bounds.cooldownUp.inSeconds),
             "cooldownDownSeconds": .double(scaler.bounds.cooldownDown.inSeconds),
-            "size": sight.map { .number(Int64($0.size)) } ?? .null,
-            "ready": sight.map { .number(Int64($0.instances.reduce(0) { $0 + ($1.isReady ? 1 : 0) })) } ?? .null,
+            "size": observed.map { .number(Int64($0.size)) } ?? .null,
+            "ready": observed.map { .number(Int64($0.instances.reduce(0) { $0 + ($1.isReady ? 1 : 0) })) } ?? .null,
             "suspended": .bool(scaler.isSuspended), "underWay": .bool(scaler.activity != nil),
             "failures": .number(Int64(scaler.failures)), "evaluations": .number(Int64(scaler.evaluations)),
             "actions": .number(Int64(scaler.acts.count)),

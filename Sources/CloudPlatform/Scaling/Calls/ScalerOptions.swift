@@ -127,7 +127,9 @@ struct ScalerOptions {
             } else {
                 up = try given.number(name, in: 0...1e9)
             }
-            guard let up else { throw .badValue("\(given.owner): \(name) needs up, the threshold for adding an instance.") }
+            guard let up else {
+                throw .badValue("\(given.owner): \(name) needs up, the threshold for adding an instance.")
+            }
             let lower = down ?? (metric.isUtilisation ? min(30, up * 0.375) : up * 0.3)
             guard lower < up else {
                 throw .badValue(

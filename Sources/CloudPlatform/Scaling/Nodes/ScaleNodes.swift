@@ -3,7 +3,7 @@ import SimKernel
 
 /// The nodes of the elastic store as a target of scalers.
 extension Platform {
-    var nodesSight: ScalingSight {
+    var nodeScalingMetrics: ScalingMetrics {
         var instances: [InstanceFigures] = []
         instances.reserveCapacity(nodes.nodes.count + scaling.provider.launches.count)
         for node in nodes.nodes where !node.isLeaving {
@@ -27,7 +27,7 @@ extension Platform {
             figures.isReady = false
             instances.append(figures)
         }
-        return ScalingSight(
+        return ScalingMetrics(
             at: now, size: instances.count, instances: instances,
             isSettled: scaling.provider.launches.isEmpty && !nodes.nodes.contains(where: \.isLeaving))
     }
@@ -40,8 +40,8 @@ extension Platform {
     private mutating func addNodes(_ count: Int) -> String? {
         let leaving = nodes.nodes.filter(\.isLeaving).prefix(count)
         let missing = count - leaving.count
-        guard nodes.nodes.count + scaling.provider.launches.count + missing <= NodeBook.limit else {
-            return "a sandbox can have at most \(NodeBook.limit) nodes"
+        guard nodes.nodes.count + scaling.provider.launches.count + missing <= NodeRegistry.limit else {
+            return "a sandbox can have at most \(NodeRegistry.limit) nodes"
         }
         if let problem = scaling.provider.take(missing) { return problem }
         for node in leaving { keep(node: node.id) }
@@ -104,7 +104,7 @@ extension Platform {
             }
         }
         scaling.provider.launches.removeLast(cancelled)
-        scaling.provider.giveBack(cancelled)
+        scaling.provider.release(cancelled)
         leave(going.map(\.id), because: reason)
         return nil
     }
@@ -117,15 +117,15 @@ extension Platform {
             notify(.nodeScaled, [("node", .string(nodes.nodes[index].name)), ("action", .string("SCALE_DOWN"))])
             notify(.nodeLeaving, [("node", .string(nodes.nodes[index].name))])
         }
-        placeWhatIsEmpty()
+        placeEmptyPartitions()
         for id in ids where data.held(by: id) == 0 { drop(node: id) }
         guard nodes.nodes.contains(where: \.isLeaving) else { return }
-        startRebalance(plan(RebalancePlan.Wish(rebalancing.settings)), because: reason)
+        startRebalance(plan(RebalancePlan.Request(rebalancing.settings)), because: reason)
     }
 
     /// Orders that did not come in time are taken back, and who could not leave stays.
     mutating func abandonNodesResize() {
-        scaling.provider.giveBack(scaling.provider.launches.count)
+        scaling.provider.release(scaling.provider.launches.count)
         scaling.provider.launches = []
         for node in nodes.nodes where node.isLeaving { keep(node: node.id) }
     }

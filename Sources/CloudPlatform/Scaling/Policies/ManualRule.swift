@@ -4,8 +4,9 @@ import SimKernel
 struct ManualRule: ScalingRule {
     var count: Int
 
-    func want(_ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> ScalingWish {
-        ScalingWish(count: count, reason: "set manually to \(count)")
+    func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds) -> ScalingRecommendation
+    {
+        ScalingRecommendation(count: count, reason: "set manually to \(count)")
     }
 
     func hash(into trace: inout TraceHash) { trace.combine(Int64(count)) }

@@ -29,19 +29,23 @@ struct PodAutoscalerRule: ScalingRule {
 
     init(metrics: [Metric]) { self.metrics = metrics }
 
-    mutating func want(_ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> ScalingWish {
-        if sight.size > bounds.maximum {
-            return ScalingWish(count: bounds.maximum, reason: "there are more than the maximum of \(bounds.maximum)")
+    mutating func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
+        -> ScalingRecommendation
+    {
+        if observed.size > bounds.maximum {
+            return ScalingRecommendation(
+                count: bounds.maximum, reason: "there are more than the maximum of \(bounds.maximum)")
         }
-        if sight.size < bounds.minimum {
-            return ScalingWish(count: bounds.minimum, reason: "there are fewer than the minimum of \(bounds.minimum)")
+        if observed.size < bounds.minimum {
+            return ScalingRecommendation(
+                count: bounds.minimum, reason: "there are fewer than the minimum of \(bounds.minimum)")
         }
-        let proposal = propose(sight)
+        let proposal = propose(observed)
         guard let proposed = proposal.count else {
-            return ScalingWish(count: sight.size, reason: proposal.reason, seen: proposal.seen)
+            return ScalingRecommendation(count: observed.size, reason: proposal.reason, seen: proposal.seen)
         }
-        let stable = stabilised(proposed, sight)
-        let limited = limited(stable, sight, past, bounds)
+        let stable = stabilised(proposed, observed)
+        let limited = limited(stable, observed, past, bounds)
         var reason = proposal.reason
         if stable != proposed {
             reason += ", held at \(stable) by the stabilisation window"
@@ -51,21 +55,23 @@ struct PodAutoscalerRule: ScalingRule {
                 limited == bounds.minimum || limited == bounds.maximum
                 ? ", kept within \(bounds.minimum) and \(bounds.maximum)" : ", limited in its rate to \(limited)"
         }
-        return ScalingWish(count: limited, reason: reason, seen: proposal.seen)
+        return ScalingRecommendation(count: limited, reason: reason, seen: proposal.seen)
     }
 
     /// The largest of what the metrics propose. A missing metric prevents scaling down, but not scaling up.
-    private func propose(_ sight: ScalingSight) -> (count: Int?, reason: String, seen: [ScalingDecision.Seen]) {
+    private func propose(_ observed: ScalingMetrics) -> (
+        count: Int?, reason: String, seen: [ScalingDecision.Observation]
+    ) {
         var largest: (count: Int, reason: String)?
         var unknown: ScalingMetric?
-        var seen: [ScalingDecision.Seen] = []
+        var seen: [ScalingDecision.Observation] = []
         for metric in metrics {
-            let usage = PodUsage(metric, sight, resources)
+            let usage = PodUsage(metric, observed, resources)
             guard let (value, count) = usage.proposal(tolerance: tolerance) else {
                 unknown = metric.metric
                 continue
             }
-            seen.append(ScalingDecision.Seen(metric: metric.metric, value: value, against: usage.target))
+            seen.append(ScalingDecision.Observation(metric: metric.metric, value: value, against: usage.target))
             if count > largest?.count ?? -1 {
                 largest = (
                     count,
@@ -75,16 +81,16 @@ struct PodAutoscalerRule: ScalingRule {
             }
         }
         guard let largest else { return (nil, "no metric is known", seen) }
-        if let unknown, largest.count < sight.size {
+        if let unknown, largest.count < observed.size {
             return (nil, "\(unknown.rawValue) is unknown, so no pods are removed", seen)
         }
         return (largest.count, largest.reason, seen)
     }
 
     /// Up to the least that was recommended within the window for going up, down to the most within that for down.
-    private mutating func stabilised(_ proposed: Int, _ sight: ScalingSight) -> Int {
-        let now = sight.at
-        if recommendations.isEmpty { recommendations.append((now, sight.size)) }
+    private mutating func stabilised(_ proposed: Int, _ observed: ScalingMetrics) -> Int {
+        let now = observed.at
+        if recommendations.isEmpty { recommendations.append((now, observed.size)) }
         var (least, most) = (proposed, proposed)
         for past in recommendations {
             if past.at > now - up.window { least = min(least, past.count) }
@@ -92,16 +98,18 @@ struct PodAutoscalerRule: ScalingRule {
         }
         recommendations.removeAll { $0.at <= now - max(up.window, down.window) }
         recommendations.append((now, proposed))
-        return min(max(sight.size, least), most)
+        return min(max(observed.size, least), most)
     }
 
-    private func limited(_ wanted: Int, _ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> Int {
-        if wanted > sight.size {
-            let most = max(up.mostAfterGrowth(of: sight.size, past, now: sight.at), sight.size)
+    private func limited(_ wanted: Int, _ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
+        -> Int
+    {
+        if wanted > observed.size {
+            let most = max(up.scaleUpLimit(of: observed.size, past, now: observed.at), observed.size)
             return min(wanted, min(most, bounds.maximum))
         }
-        if wanted < sight.size {
-            let least = min(down.leastAfterShrinking(of: sight.size, past, now: sight.at), sight.size)
+        if wanted < observed.size {
+            let least = min(down.scaleDownLimit(of: observed.size, past, now: observed.at), observed.size)
             return max(wanted, max(least, bounds.minimum))
         }
         return bounds.clamped(wanted)

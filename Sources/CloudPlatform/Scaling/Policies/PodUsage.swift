@@ -4,21 +4,21 @@ struct PodUsage {
     let target: Double
     /// Usage of each pod that reports it, as a part of 100 of its request or as a plain value. For CPU a pod has to be
     /// ready, since its start says nothing of its load.
-    private var told: [Double] = []
+    private var reported: [Double] = []
     private var missing = 0
     private var unready = 0
     private let size: Int
     /// What a pod without a metric is assumed to use when the others would be reduced.
     private let assumedForMissing: Double
 
-    init(_ metric: PodAutoscalerRule.Metric, _ sight: ScalingSight, _ resources: ContainerResources) {
-        size = sight.size
+    init(_ metric: PodAutoscalerRule.Metric, _ observed: ScalingMetrics, _ resources: ContainerResources) {
+        size = observed.size
         let isUtilisation: Bool
         switch metric.target {
         case .utilisation(let percent): (target, assumedForMissing, isUtilisation) = (percent, max(100, percent), true)
         case .value(let value): (target, assumedForMissing, isUtilisation) = (value, value, false)
         }
-        for instance in sight.instances {
+        for instance in observed.instances {
             guard instance.isReady || (metric.metric != .cpu && instance[metric.metric] != nil) else {
                 unready += 1
                 continue
@@ -27,7 +27,7 @@ struct PodUsage {
                 missing += 1
                 continue
             }
-            told.append(isUtilisation ? Self.ofRequest(value, metric.metric, instance, resources) : value)
+            reported.append(isUtilisation ? Self.ofRequest(value, metric.metric, instance, resources) : value)
         }
     }
 
@@ -53,15 +53,15 @@ struct PodUsage {
     /// Going up, pods that do not report it or are not ready count as idle; going down, those that do not report it count
     /// as fully used. If that turns the direction, nothing is done.
     func proposal(tolerance: Double) -> (mean: Double, count: Int)? {
-        guard !told.isEmpty else { return nil }
-        let sum = told.reduce(0, +)
-        let mean = sum / Double(told.count)
+        guard !reported.isEmpty else { return nil }
+        let sum = reported.reduce(0, +)
+        let mean = sum / Double(reported.count)
         let ratio = mean / target
         let countsUnready = unready > 0 && ratio > 1
         if !countsUnready, missing == 0 {
-            return (mean, abs(1 - ratio) <= tolerance + 1e-12 ? size : rounded(ratio * Double(told.count)))
+            return (mean, abs(1 - ratio) <= tolerance + 1e-12 ? size : rounded(ratio * Double(reported.count)))
         }
-        var (whole, count) = (sum, told.count)
+        var (whole, count) = (sum, reported.count)
         if missing > 0 {
             if ratio < 1 { whole += assumedForMissing * Double(missing) }
             if ratio != 1 { count += missing }

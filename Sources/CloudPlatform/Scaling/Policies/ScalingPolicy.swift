@@ -1,21 +1,22 @@
 import SimKernel
 
 /// What a policy wants, before bounds and cooldowns.
-struct ScalingWish: Sendable {
+struct ScalingRecommendation: Sendable {
     let count: Int
     let reason: String
-    var seen: [ScalingDecision.Seen] = []
+    var seen: [ScalingDecision.Observation] = []
 }
 
 /// A rule that says how many instances there should be.
 protocol ScalingRule: Sendable {
-    /// Called once for each evaluation; `sight.size` instances are its base.
-    mutating func want(_ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> ScalingWish
+    /// Called once for each evaluation; `observed.size` instances are its base.
+    mutating func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
+        -> ScalingRecommendation
     func hash(into trace: inout TraceHash)
 }
 
 /// The earlier scaling actions that a rule may use.
-struct ScalingPast: Sendable, Hashable {
+struct ScalingHistory: Sendable, Hashable {
     /// One change of the size.
     struct Change: Sendable, Hashable {
         let at: Micros
@@ -39,7 +40,7 @@ struct ScalingPast: Sendable, Hashable {
     }
 
     /// The last change failed.
-    mutating func takeBack(_ change: Change, up: Change?, down: Change?) {
+    mutating func revert(_ change: Change, up: Change?, down: Change?) {
         changes.removeAll { $0 == change }
         (lastUp, lastDown) = (up, down)
     }
@@ -75,19 +76,21 @@ enum ScalingPolicy: Sendable {
         }
     }
 
-    mutating func want(_ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> ScalingWish {
+    mutating func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
+        -> ScalingRecommendation
+    {
         switch self {
         case .automatic(var rule):
             defer { self = .automatic(rule) }
-            return rule.want(sight, past, bounds)
-        case .manual(let rule): return rule.want(sight, past, bounds)
-        case .scheduled(let rule): return rule.want(sight, past, bounds)
+            return rule.recommend(observed, past, bounds)
+        case .manual(let rule): return rule.recommend(observed, past, bounds)
+        case .scheduled(let rule): return rule.recommend(observed, past, bounds)
         case .targetTracking(var rule):
             defer { self = .targetTracking(rule) }
-            return rule.want(sight, past, bounds)
+            return rule.recommend(observed, past, bounds)
         case .podAutoscaler(var rule):
             defer { self = .podAutoscaler(rule) }
-            return rule.want(sight, past, bounds)
+            return rule.recommend(observed, past, bounds)
         }
     }
 
@@ -110,7 +113,7 @@ enum ScalingPolicy: Sendable {
     }
 
     /// An HPA that says what its pods request, or may use.
-    var statesResources: Bool {
+    var specifiesResources: Bool {
         if case .podAutoscaler(let rule) = self { return !rule.resources.isEmpty }
         return false
     }

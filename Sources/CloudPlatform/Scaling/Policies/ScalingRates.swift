@@ -34,7 +34,7 @@ struct ScalingRates: Sendable, Hashable {
         window: .seconds(300), limits: [Limit(kind: .percent, value: 100, period: .seconds(15))])
 
     /// As many as there may be now, from what there was at the start of each period; a part is rounded up.
-    func mostAfterGrowth(of size: Int, _ past: ScalingPast, now: Micros) -> Int {
+    func scaleUpLimit(of size: Int, _ past: ScalingHistory, now: Micros) -> Int {
         pick(size) { limit, start in
             switch limit.kind {
             case .pods: start + limit.value
@@ -48,7 +48,7 @@ struct ScalingRates: Sendable, Hashable {
     }
 
     /// As few as there may be now; what stays is rounded down.
-    func leastAfterShrinking(of size: Int, _ past: ScalingPast, now: Micros) -> Int {
+    func scaleDownLimit(of size: Int, _ past: ScalingHistory, now: Micros) -> Int {
         pick(size) { limit, start in
             switch limit.kind {
             case .pods: start - limit.value
@@ -61,7 +61,7 @@ struct ScalingRates: Sendable, Hashable {
         }
     }
 
-    private func start(_ size: Int, _ past: ScalingPast, after time: Micros) -> Int {
+    private func start(_ size: Int, _ past: ScalingHistory, after time: Micros) -> Int {
         let moved = past.moved(after: time)
         return max(0, size - moved.added + moved.removed)
     }

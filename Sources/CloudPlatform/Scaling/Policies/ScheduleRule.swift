@@ -19,13 +19,14 @@ struct ScheduleRule: ScalingRule {
     /// At least one.
     var entries: [Entry]
 
-    func want(_ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> ScalingWish {
-        guard let entry = entry(at: sight.at) else {
-            return ScalingWish(count: sight.size, reason: "the schedule has no entry for this day")
+    func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds) -> ScalingRecommendation
+    {
+        guard let entry = entry(at: observed.at) else {
+            return ScalingRecommendation(count: observed.size, reason: "the schedule has no entry for this day")
         }
         let (hour, minute) = (entry.minute / 60, entry.minute % 60)
         let text = "\(hour < 10 ? "0" : "")\(hour):\(minute < 10 ? "0" : "")\(minute)"
-        return ScalingWish(count: entry.count, reason: "the schedule says \(entry.count) from \(text) on")
+        return ScalingRecommendation(count: entry.count, reason: "the schedule says \(entry.count) from \(text) on")
     }
 
     /// The entry that began last, looked for in the week before.

@@ -15,26 +15,30 @@ struct TargetTrackingRule: ScalingRule {
     static let lowDatapoints = 15
     static let lowPart = 0.9
 
-    mutating func want(_ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> ScalingWish {
-        let mean = sight.mean(metric)
+    mutating func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
+        -> ScalingRecommendation
+    {
+        let mean = observed.mean(metric)
         if datapoints.count == Self.lowDatapoints { datapoints.removeFirst() }
         datapoints.append(mean)
         guard let mean else {
-            return ScalingWish(count: sight.size, reason: "insufficient data: no instance reports \(metric.rawValue)")
+            return ScalingRecommendation(
+                count: observed.size, reason: "insufficient data: no instance reports \(metric.rawValue)")
         }
-        let seen = [ScalingDecision.Seen(metric: metric, value: mean, against: target)]
+        let seen = [ScalingDecision.Observation(metric: metric, value: mean, against: target)]
         let what = "\(metric.rawValue) is \(metric.text(mean)) for a target of \(Figure.text(target))"
         if isHigh {
             // Within its cooldown a scale-out counts as a part of the next one.
-            let base = past.lastUp.map { sight.at < $0.at + bounds.cooldownUp ? $0.from : sight.size } ?? sight.size
-            let count = max(sight.size, proportional(base, mean))
-            return ScalingWish(count: count, reason: "alarm high: \(what)", seen: seen)
+            let base =
+                past.lastUp.map { observed.at < $0.at + bounds.cooldownUp ? $0.from : observed.size } ?? observed.size
+            let count = max(observed.size, proportional(base, mean))
+            return ScalingRecommendation(count: count, reason: "alarm high: \(what)", seen: seen)
         }
         if isLow, !disablesScaleIn {
-            return ScalingWish(
-                count: min(sight.size, proportional(sight.size, mean)), reason: "alarm low: \(what)", seen: seen)
+            return ScalingRecommendation(
+                count: min(observed.size, proportional(observed.size, mean)), reason: "alarm low: \(what)", seen: seen)
         }
-        return ScalingWish(count: sight.size, reason: "no alarm: \(what)", seen: seen)
+        return ScalingRecommendation(count: observed.size, reason: "no alarm: \(what)", seen: seen)
     }
 
     private func proportional(_ base: Int, _ value: Double) -> Int {

@@ -26,57 +26,61 @@ struct TriggerRule: ScalingRule {
         Trigger(metric: .transactionRate, up: 100, down: 30),
     ]
 
-    mutating func want(_ sight: ScalingSight, _ past: ScalingPast, _ bounds: ScalingBounds) -> ScalingWish {
-        var seen: [ScalingDecision.Seen] = []
+    mutating func recommend(_ observed: ScalingMetrics, _ past: ScalingHistory, _ bounds: ScalingBounds)
+        -> ScalingRecommendation
+    {
+        var seen: [ScalingDecision.Observation] = []
         for trigger in triggers {
-            guard let (name, value) = sight.highest(trigger.metric), value > trigger.up else { continue }
+            guard let (name, value) = observed.highest(trigger.metric), value > trigger.up else { continue }
             (over, under) = (over + 1, 0)
-            seen.append(ScalingDecision.Seen(metric: trigger.metric, value: value, against: trigger.up))
+            seen.append(ScalingDecision.Observation(metric: trigger.metric, value: value, against: trigger.up))
             let what =
                 "\(trigger.metric.rawValue) of \(name) is \(trigger.metric.text(value)), over \(Figure.text(trigger.up))"
             guard over >= evaluations else {
-                return ScalingWish(
-                    count: sight.size, reason: "\(what), for \(over) of \(evaluations) evaluations", seen: seen)
+                return ScalingRecommendation(
+                    count: observed.size, reason: "\(what), for \(over) of \(evaluations) evaluations", seen: seen)
             }
-            return ScalingWish(count: sight.size + step, reason: what, seen: seen)
+            return ScalingRecommendation(count: observed.size + step, reason: what, seen: seen)
         }
         over = 0
-        return wantFewer(sight)
+        return recommendScaleDown(observed)
     }
 
-    private mutating func wantFewer(_ sight: ScalingSight) -> ScalingWish {
-        var seen: [ScalingDecision.Seen] = []
-        let after = sight.size - step
+    private mutating func recommendScaleDown(_ observed: ScalingMetrics) -> ScalingRecommendation {
+        var seen: [ScalingDecision.Observation] = []
+        let after = observed.size - step
         for trigger in triggers {
-            guard let (name, value) = sight.highest(trigger.metric),
-                sight.instances.allSatisfy({ $0[trigger.metric] != nil })
+            guard let (name, value) = observed.highest(trigger.metric),
+                observed.instances.allSatisfy({ $0[trigger.metric] != nil })
             else {
                 under = 0
-                return ScalingWish(count: sight.size, reason: "\(trigger.metric.rawValue) is not known for all instances")
+                return ScalingRecommendation(
+                    count: observed.size, reason: "\(trigger.metric.rawValue) is not known for all instances")
             }
-            seen.append(ScalingDecision.Seen(metric: trigger.metric, value: value, against: trigger.down))
+            seen.append(ScalingDecision.Observation(metric: trigger.metric, value: value, against: trigger.down))
             guard value < trigger.down else {
                 under = 0
-                return ScalingWish(
-                    count: sight.size,
+                return ScalingRecommendation(
+                    count: observed.size,
                     reason: "\(trigger.metric.rawValue) of \(name) is \(trigger.metric.text(value)), between "
                         + "\(Figure.text(trigger.down)) and \(Figure.text(trigger.up))", seen: seen)
             }
-            let then = after > 0 ? value * Double(sight.size) / Double(after) : value
+            let then = after > 0 ? value * Double(observed.size) / Double(after) : value
             guard !looksAhead || then <= trigger.up else {
                 under = 0
-                return ScalingWish(
-                    count: sight.size,
+                return ScalingRecommendation(
+                    count: observed.size,
                     reason: "with \(after) instances \(trigger.metric.rawValue) would be \(trigger.metric.text(then)), "
                         + "over \(Figure.text(trigger.up))", seen: seen)
             }
         }
         under += 1
         guard under >= evaluations else {
-            return ScalingWish(
-                count: sight.size, reason: "all are low, for \(under) of \(evaluations) evaluations", seen: seen)
+            return ScalingRecommendation(
+                count: observed.size, reason: "all are low, for \(under) of \(evaluations) evaluations", seen: seen)
         }
-        return ScalingWish(count: max(after, 0), reason: "all instances are under all lower triggers", seen: seen)
+        return ScalingRecommendation(
+            count: max(after, 0), reason: "all instances are under all lower triggers", seen: seen)
     }
 
     func hash(into trace: inout TraceHash) {

@@ -40,7 +40,7 @@ struct CapacityProvider: Sendable {
         return nil
     }
 
-    mutating func giveBack(_ count: Int) { available = available.map { $0 + count } }
+    mutating func release(_ count: Int) { available = available.map { $0 + count } }
 
     func hash(into trace: inout TraceHash) {
         guard available != nil || ordered > 0 || startTime != Self.standardStart || shape != Shape() else { return }

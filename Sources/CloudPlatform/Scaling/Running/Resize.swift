@@ -13,11 +13,11 @@ extension Platform {
     }
 
     /// Nil if the target is gone.
-    package func sight(of target: ScalingTarget) -> ScalingSight? {
+    package func scalingMetrics(of target: ScalingTarget) -> ScalingMetrics? {
         switch target {
-        case .nodes: nodesSight
-        case .database(let name): databaseSight(name)
-        case .service(let name): serviceSight(name)
+        case .nodes: nodeScalingMetrics
+        case .database(let name): databaseScalingMetrics(name)
+        case .service(let name): serviceScalingMetrics(name)
         }
     }
 

@@ -3,23 +3,24 @@ import SimKernel
 
 /// A scaler at its appointments.
 extension Platform {
-    mutating func evaluateScaler(_ id: Int, life: Int) {
-        guard let index = scaling.index(of: id), scaling.scalers[index].life == life else { return }
+    mutating func evaluateScaler(_ id: Int, incarnation: Int) {
+        guard let index = scaling.index(of: id), scaling.scalers[index].incarnation == incarnation else { return }
         let target = scaling.scalers[index].target
-        queue.schedule(.scalerDue(scaler: id, life: life), at: now + scaling.scalers[index].bounds.interval)
-        guard var sight = sight(of: target) else { return }
-        switch scaling.scalers[index].follow(sight) {
+        queue.schedule(
+            .scalerDue(scaler: id, incarnation: incarnation), at: now + scaling.scalers[index].bounds.interval)
+        guard var observed = scalingMetrics(of: target) else { return }
+        switch scaling.scalers[index].follow(observed) {
         case .completed:
-            notify(.scalingCompleted, scalerFields(index) + [("instances", .number(Int64(sight.size)))])
+            notify(.scalingCompleted, scalerFields(index) + [("instances", .number(Int64(observed.size)))])
         case .timedOut:
             let reason = "not up within \(Figure.text(scaling.scalers[index].bounds.startTimeout.inSeconds)) s"
             if scaling.scalers[index].policy.abandonsLateStarts { abandonResize(target) }
             failScaling(index, because: reason)
-            guard let after = self.sight(of: target) else { return }
-            sight = after
+            guard let after = self.scalingMetrics(of: target) else { return }
+            observed = after
         case .none, .underWay: break
         }
-        let decision = scaling.scalers[index].decide(sight)
+        let decision = scaling.scalers[index].decide(observed)
         guard decision.action != .none else { return }
         notify(
             .scalingDecision,

@@ -10,7 +10,7 @@ extension Scaler {
             if act.bounds.clamped(act.wanted) != act.wanted {
                 broken.append("\(name) wanted \(act.wanted) at \(act.at), outside of its bounds")
             }
-            if !act.mendsBounds {
+            if !act.restoresBounds {
                 if act.action == .up, act.baseInCooldown == nil, let lastUp, act.at < lastUp + act.bounds.cooldownUp {
                     broken.append("\(name) scaled up at \(act.at), within its cooldown")
                 }

@@ -9,11 +9,11 @@ package struct Scaler: Sendable {
 
     /// An action that is not over yet.
     struct Activity: Sendable {
-        let change: ScalingPast.Change
+        let change: ScalingHistory.Change
         let deadline: Micros
         /// What the past showed before.
-        let lastUp: ScalingPast.Change?
-        let lastDown: ScalingPast.Change?
+        let lastUp: ScalingHistory.Change?
+        let lastDown: ScalingHistory.Change?
     }
 
     struct Counts: Sendable, Hashable {
@@ -29,8 +29,8 @@ package struct Scaler: Sendable {
     package var bounds: ScalingBounds
     package var isSuspended = false
     /// Appointments of an earlier configuration are void.
-    var life = 0
-    var past = ScalingPast()
+    var incarnation = 0
+    var past = ScalingHistory()
     package private(set) var acts: [ScalingDecision] = []
     private(set) var recent: [ScalingDecision] = []
     private(set) var evaluations = 0
@@ -51,27 +51,28 @@ package struct Scaler: Sendable {
     }
 
     /// One evaluation. A decision to act is remembered; `begin` or `fail` must report its outcome.
-    mutating func decide(_ sight: ScalingSight) -> ScalingDecision {
-        let wish = policy.want(sight, past, bounds)
-        var wanted = bounds.clamped(wish.count)
-        var reason = wish.reason
-        if wanted != wish.count {
-            reason += wanted < wish.count ? ", at most \(bounds.maximum)" : ", at least \(bounds.minimum)"
+    mutating func decide(_ observed: ScalingMetrics) -> ScalingDecision {
+        let recommendation = policy.recommend(observed, past, bounds)
+        var wanted = bounds.clamped(recommendation.count)
+        var reason = recommendation.reason
+        if wanted != recommendation.count {
+            reason += wanted < recommendation.count ? ", at most \(bounds.maximum)" : ", at least \(bounds.minimum)"
         }
-        (size, desired) = (sight.size, wanted)
-        let mendsBounds = bounds.clamped(sight.size) != sight.size
+        (size, desired) = (observed.size, wanted)
+        let restoresBounds = bounds.clamped(observed.size) != observed.size
         var base: Int?
-        if wanted != sight.size {
-            switch hold(wanted, sight, mendsBounds: mendsBounds) {
+        if wanted != observed.size {
+            switch hold(wanted, observed, restoresBounds: restoresBounds) {
             case .held(let why):
                 reason += "; " + why
-                wanted = sight.size
+                wanted = observed.size
             case .freeFrom(let size): base = size
             }
         }
         let decision = ScalingDecision(
-            at: sight.at, from: sight.size, wanted: wanted, reason: reason, seen: wish.seen, bounds: bounds,
-            mendsBounds: mendsBounds, baseInCooldown: base)
+            at: observed.at, from: observed.size, wanted: wanted, reason: reason, seen: recommendation.seen,
+            bounds: bounds,
+            restoresBounds: restoresBounds, baseInCooldown: base)
         evaluations += 1
         Self.keep(decision, in: &recent, limit: Self.recentLimit)
         switch decision.action {
@@ -89,8 +90,8 @@ package struct Scaler: Sendable {
         case freeFrom(Int?)
     }
 
-    private func hold(_ wanted: Int, _ sight: ScalingSight, mendsBounds: Bool) -> Hold {
-        let (now, isUp) = (sight.at, wanted > sight.size)
+    private func hold(_ wanted: Int, _ observed: ScalingMetrics, restoresBounds: Bool) -> Hold {
+        let (now, isUp) = (observed.at, wanted > observed.size)
         if isSuspended { return .held("it is suspended") }
         if let activity, !(policy.actsWhileStarting && isUp), !actsAtAnyTime {
             return .held("the change from \(activity.change.from) to \(activity.change.to) is still in progress")
@@ -98,7 +99,7 @@ package struct Scaler: Sendable {
         if now < retryAt {
             return .held("it has failed and will be retried in \(Figure.text((retryAt - now).inSeconds)) s")
         }
-        if mendsBounds || ignoresCooldown { return .freeFrom(nil) }
+        if restoresBounds || ignoresCooldown { return .freeFrom(nil) }
         if isUp {
             guard let last = past.lastUp, now < last.at + bounds.cooldownUp else { return .freeFrom(nil) }
             if case .targetTracking = policy { return .freeFrom(last.from) }
@@ -126,7 +127,7 @@ package struct Scaler: Sendable {
     /// The last decision is being carried out.
     mutating func begin() {
         guard let decision = acts.last else { return }
-        let change = ScalingPast.Change(at: decision.at, from: decision.from, to: decision.wanted)
+        let change = ScalingHistory.Change(at: decision.at, from: decision.from, to: decision.wanted)
         activity = Activity(
             change: change, deadline: decision.at &+ bounds.startTimeout, lastUp: past.lastUp, lastDown: past.lastDown)
         past.record(change)
@@ -146,7 +147,7 @@ package struct Scaler: Sendable {
         }
         if let begun = acts.lastIndex(where: { $0.outcome == .started }) { acts[begun].outcome = .failed(reason) }
         if let activity, !actsAtAnyTime {
-            past.takeBack(activity.change, up: activity.lastUp, down: activity.lastDown)
+            past.revert(activity.change, up: activity.lastUp, down: activity.lastDown)
         }
         activity = nil
     }
@@ -156,20 +157,20 @@ package struct Scaler: Sendable {
         case none, underWay, completed, timedOut
     }
 
-    mutating func follow(_ sight: ScalingSight) -> Progress {
+    mutating func follow(_ observed: ScalingMetrics) -> Progress {
         guard let activity else { return .none }
-        if sight.isSettled, sight.size == activity.change.to {
-            complete(at: sight.at)
+        if observed.isSettled, observed.size == activity.change.to {
+            complete(at: observed.at)
             return .completed
         }
-        return sight.at >= activity.deadline ? .timedOut : .underWay
+        return observed.at >= activity.deadline ? .timedOut : .underWay
     }
 
     private mutating func complete(at now: Micros) {
         for index in acts.indices.reversed() where acts[index].outcome == .started { acts[index].outcome = .completed }
         // Amazon counts a cooldown from the end of the activity.
         if case .targetTracking = policy, let change = activity?.change {
-            let last = ScalingPast.Change(at: now, from: change.from, to: change.to)
+            let last = ScalingHistory.Change(at: now, from: change.from, to: change.to)
             if change.to > change.from { past.lastUp = last } else { past.lastDown = last }
         }
         activity = nil

@@ -9,7 +9,7 @@ extension Platform {
 
     /// CPU is the part of the time that was work of what the workers, or a limit, allow; memory a part of the limit or else
     /// of the request; the query rate what came to a server. Nil if there is no such service. Servers that are down count as instances that are not ready.
-    func serviceSight(_ name: String) -> ScalingSight? {
+    func serviceScalingMetrics(_ name: String) -> ScalingMetrics? {
         guard let place = traffic.serviceNames.firstIndex(of: name) else { return nil }
         let since = max(0, now - Self.serviceWindow)
         let servers = traffic.services[place].servers.map { traffic.servers[Int($0)] }
@@ -31,7 +31,7 @@ extension Platform {
             }
             return figures
         }
-        return ScalingSight(
+        return ScalingMetrics(
             at: now, size: staying.count, instances: instances,
             isSettled: servers.allSatisfy { $0.state == .up || $0.state == .down })
     }
@@ -48,10 +48,10 @@ extension Platform {
         do throws(CommandError) {
             try traffic.scale(name, to: count)
         } catch {
-            scaling.provider.giveBack(max(0, count - size))
+            scaling.provider.release(max(0, count - size))
             return error.message
         }
-        if count < size { scaling.provider.giveBack(size - count) }
+        if count < size { scaling.provider.release(size - count) }
         absorbTraffic()
         return nil
     }
@@ -61,7 +61,7 @@ extension Platform {
         guard let place = traffic.serviceNames.firstIndex(of: name) else { return }
         let late = traffic.services[place].servers.filter { traffic.servers[Int($0)].state == .starting }
         for server in late { traffic.drain(server: Int(server), grace: 0) }
-        scaling.provider.giveBack(late.count)
+        scaling.provider.release(late.count)
         absorbTraffic()
     }
 }

@@ -108,19 +108,19 @@ extension TrafficWorld {
         queue.schedule(.globalCheck(global: Int32(g)), at: now &+ settings.interval)
         for place in globals[g].members.indices {
             let b = Int(globals[g].members[place].balancer)
-            let isWell = isWell(b)
+            let isOK = isOK(b)
             guard
-                globals[g].members[place].check.record(isWell, rise: settings.rise, fall: settings.fall, at: now)
+                globals[g].members[place].check.record(isOK, rise: settings.rise, fall: settings.fall, at: now)
             else { continue }
             notices.append(
                 TrafficNotice(
                     kind: .backendHealth, at: now, subject: balancers[b].settings.name, owner: settings.name,
-                    from: isWell ? "DOWN" : "UP", to: isWell ? "UP" : "DOWN"))
+                    from: isOK ? "DOWN" : "UP", to: isOK ? "UP" : "DOWN"))
         }
     }
 
     /// Whether every route of a balancer leads to a server that runs.
-    private func isWell(_ b: Int) -> Bool {
+    private func isOK(_ b: Int) -> Bool {
         !balancers[b].isDown
             && balancers[b].pools.allSatisfy { pool in
                 pool.eligible.contains { servers[Int(pool.members[Int($0)].server)].isRunning }

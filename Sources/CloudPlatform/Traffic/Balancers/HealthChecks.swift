@@ -15,8 +15,8 @@ extension TrafficWorld {
             balancers[b].pools.contains(where: { $0.place(of: Int32(s)) != nil })
         else { return }
         queue.schedule(.checkDue(balancer: Int32(b), server: Int32(s), epoch: epoch), at: now &+ check.interval)
-        guard servers[s].isRunning else { return noteCheck(of: s, by: b, isWell: false) }
-        guard check.isRequest, let request = requests.take() else { return noteCheck(of: s, by: b, isWell: true) }
+        guard servers[s].isRunning else { return noteCheck(of: s, by: b, isOK: false) }
+        guard check.isRequest, let request = requests.take() else { return noteCheck(of: s, by: b, isOK: true) }
         requests[request].kind = .check
         requests[request].client = TrafficRequest.none
         requests[request].user = TrafficRequest.none
@@ -30,29 +30,29 @@ extension TrafficWorld {
     /// The server has answered a check, or turned it away.
     mutating func endCheck(_ request: Int32) {
         let (server, b) = (Int(requests[request].server), Int(requests[request].balancer))
-        let isWell = requests[request].outcome == .ok
+        let isOK = requests[request].outcome == .ok
         requests.give(back: request)
-        noteCheck(of: server, by: b, isWell: isWell)
+        noteCheck(of: server, by: b, isOK: isOK)
     }
 
     /// No answer in time: the server keeps working on it, but the client has given up.
     mutating func expireCheck(_ request: Int32) {
         let (server, b) = (Int(requests[request].server), Int(requests[request].balancer))
         requests[request].kind = .orphan
-        noteCheck(of: server, by: b, isWell: false)
+        noteCheck(of: server, by: b, isOK: false)
     }
 
-    private mutating func noteCheck(of s: Int, by b: Int, isWell: Bool) {
+    private mutating func noteCheck(of s: Int, by b: Int, isOK: Bool) {
         guard let check = balancers[b].settings.check else { return }
         var hasChanged = false
         for p in balancers[b].pools.indices {
-            let changed = balancers[b].pools[p].note(Int32(s), isWell: isWell, check, at: now)
+            let changed = balancers[b].pools[p].note(Int32(s), isOK: isOK, check, at: now)
             hasChanged = hasChanged || changed
         }
         guard hasChanged else { return }
         notices.append(
             TrafficNotice(
                 kind: .backendHealth, at: now, subject: servers[s].name, owner: balancers[b].settings.name,
-                from: isWell ? "DOWN" : "UP", to: isWell ? "UP" : "DOWN"))
+                from: isOK ? "DOWN" : "UP", to: isOK ? "UP" : "DOWN"))
     }
 }

@@ -95,9 +95,9 @@ package struct ServerPool: Sendable {
     }
 
     /// What a health check has shown; true if the server counts as up, or as down, from now on.
-    mutating func note(_ server: Int32, isWell: Bool, _ check: BalancerSettings.Check, at now: Micros) -> Bool {
+    mutating func note(_ server: Int32, isOK: Bool, _ check: BalancerSettings.Check, at now: Micros) -> Bool {
         guard let place = place(of: server),
-            members[place].check.record(isWell, rise: check.rise, fall: check.fall, at: now)
+            members[place].check.record(isOK, rise: check.rise, fall: check.fall, at: now)
         else { return false }
         findEligible()
         return true

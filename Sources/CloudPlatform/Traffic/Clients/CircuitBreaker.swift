@@ -35,7 +35,7 @@ struct CircuitBreaker: Sendable {
     }
 
     /// Whether an attempt may be sent; an open one that has waited lets probes through.
-    mutating func lets(at now: Micros) -> Bool {
+    mutating func allows(at now: Micros) -> Bool {
         switch state {
         case .closed: return true
         case .open:

@@ -38,7 +38,7 @@ extension TrafficWorld {
         let endpoint = clients[c].drawEndpoint()
         clients[c].begin(at: now, started: now)
         clients[c].budget.request()
-        guard breakerLets(c) else {
+        guard breakerAllows(c) else {
             return conclude(
                 client: c, user: user, endpoint: endpoint, intended: intended, started: now, .breakerOpen, attempts: 0)
         }
@@ -92,7 +92,7 @@ extension TrafficWorld {
 
     mutating func sendAgain(_ request: Int32) {
         let c = Int(requests[request].client)
-        guard breakerLets(c) else {
+        guard breakerAllows(c) else {
             requests[request].outcome = .breakerOpen
             return finish(request, .breakerOpen)
         }
@@ -102,11 +102,11 @@ extension TrafficWorld {
     }
 
     @inline(__always)
-    private mutating func breakerLets(_ c: Int) -> Bool {
+    private mutating func breakerAllows(_ c: Int) -> Bool {
         guard clients[c].hasBreaker, let before = clients[c].breaker?.state else { return true }
-        let lets = clients[c].breaker?.lets(at: now) ?? true
+        let allows = clients[c].breaker?.allows(at: now) ?? true
         noteBreaker(c, before: before)
-        return lets
+        return allows
     }
 
     mutating func noteBreaker(_ c: Int, before: CircuitBreaker.State) {

@@ -101,12 +101,14 @@ extension TrafficWorld {
         if clients[c].isClosed, clients[c].isRunning, case .closed(let users) = clients[c].settings.load,
             Int(user) < users.count
         {
-            goOn(client: c, user: user, users, isFailure: outcome != .ok)
+            scheduleNextRequest(client: c, user: user, users, isFailure: outcome != .ok)
         }
     }
 
     /// After an error a user waits at least a millisecond; otherwise virtual time might never advance.
-    private mutating func goOn(client c: Int, user: Int32, _ users: ClientSettings.Users, isFailure: Bool) {
+    private mutating func scheduleNextRequest(
+        client c: Int, user: Int32, _ users: ClientSettings.Users, isFailure: Bool
+    ) {
         let earliest = isFailure ? now &+ 1_000 : now
         var next: Micros
         if let pacing = users.pacing {

@@ -11,7 +11,7 @@ struct TrafficUser: Sendable {
     var cookie: Int32 = -1
     /// Server, or store, that holds the user's session, and its incarnation.
     var session: Int32 = -1
-    var sessionLife: Int32 = 0
+    var sessionIncarnation: Int32 = 0
     /// When a paced user's request is meant to be sent.
     var due: Micros = 0
 }
@@ -167,7 +167,8 @@ package struct TrafficClient: Sendable {
         breaker?.hash(into: &trace)
         for user in users {
             trace.combine(UInt64(UInt32(bitPattern: user.connection)) << 32 | UInt64(UInt32(bitPattern: user.cookie)))
-            trace.combine(UInt64(UInt32(bitPattern: user.session)) << 32 | UInt64(UInt32(bitPattern: user.sessionLife)))
+            trace.combine(
+                UInt64(UInt32(bitPattern: user.session)) << 32 | UInt64(UInt32(bitPattern: user.sessionIncarnation)))
         }
     }
 }

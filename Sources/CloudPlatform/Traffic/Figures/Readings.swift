@@ -58,7 +58,7 @@ extension TrafficWorld {
     package mutating func addServers(_ count: Int, to service: String) throws(CommandError) -> [String] {
         let place = try place(ofService: service)
         guard count > 0, services[place].servers.count + count <= TrafficService.serverLimit,
-            servers.count + count <= Self.serversEver
+            servers.count + count <= Self.maxServersCreated
         else {
             throw .badValue("\(service) may have from 1 to \(TrafficService.serverLimit) servers.")
         }
@@ -84,7 +84,7 @@ extension TrafficWorld {
         }
     }
 
-    static let serversEver = 20_000
+    static let maxServersCreated = 20_000
 
     /// - Throws: BadValue (2) naming the servers that there are.
     func place(ofServer name: String) throws(CommandError) -> Int {
@@ -92,7 +92,8 @@ extension TrafficWorld {
             let names = services.flatMap(\.servers).map { servers[Int($0)].name }
             throw .badValue(
                 "There is no server \"\(name)\". "
-                    + (names.isEmpty ? "traffic.service(name, {...}) creates some." : "Available: \(Names.list(names))."))
+                    + (names.isEmpty
+                        ? "traffic.service(name, {...}) creates some." : "Available: \(Names.list(names))."))
         }
         return index
     }

@@ -13,8 +13,9 @@ struct ServiceSample: Sendable {
     static let meter = Meter<ServiceSample>(
         by: "service",
         [
-            .gauge("service_servers", .of("servers"), "Servers of a service, including those that are starting or down.")
-            {
+            .gauge(
+                "service_servers", .of("servers"), "Servers of a service, including those that are starting or down."
+            ) {
                 Double($0.servers.count)
             },
             .gauge("service_servers_up", .of("servers"), "Servers of a service whose processes run.") { Double($0.up) },
@@ -30,7 +31,9 @@ struct ServiceSample: Sendable {
             .gauge("service_sessions", .of("sessions"), "Sessions that a service keeps.") {
                 $0.sessions.map { Double($0) }
             },
-            .counter("service_arrivals", "requests", "Requests that came to a service's servers, excluding health checks.") {
+            .counter(
+                "service_arrivals", "requests", "Requests that came to a service's servers, excluding health checks."
+            ) {
                 Double($0.arrivals)
             },
         ])
@@ -130,12 +133,14 @@ extension TrafficWorld {
         guard held.contains(0) else { return held }
         for client in clients {
             for user in client.users where user.session != -1 {
-                let keeper = Int(user.session)
-                if keeper <= -2 {
-                    let store = -2 - keeper
-                    if services[store].storeLife == user.sessionLife { held[store]? += 1 }
-                } else if servers[keeper].isRunning, servers[keeper].life == user.sessionLife {
-                    held[Int(servers[keeper].service)]? += 1
+                let sessionHolder = Int(user.session)
+                if sessionHolder <= -2 {
+                    let store = -2 - sessionHolder
+                    if services[store].storeIncarnation == user.sessionIncarnation { held[store]? += 1 }
+                } else if servers[sessionHolder].isRunning,
+                    servers[sessionHolder].incarnation == user.sessionIncarnation
+                {
+                    held[Int(servers[sessionHolder].service)]? += 1
                 }
             }
         }

@@ -44,7 +44,7 @@ extension BalancerSettings {
         virtualNodes = Int(try options.integer("virtualNodes") ?? Int64(virtualNodes))
         region =
             try options.string("region").map { text throws(CommandError) in try RegionNames.checked(text) } ?? region
-        try checkSense(options.owner)
+        try validate(options.owner)
     }
 
     private mutating func readRoutes(_ options: Options, isNew: Bool) throws(CommandError) {
@@ -69,7 +69,9 @@ extension BalancerSettings {
             route.path = path
         }
         let headers = try options.pairs("header")
-        guard headers.count <= 1 else { throw .badValue("\(options.owner): header must have exactly one name and value.") }
+        guard headers.count <= 1 else {
+            throw .badValue("\(options.owner): header must have exactly one name and value.")
+        }
         route.header = headers.first.map { Header(name: $0.0.lowercased(), value: $0.1) }
         return route
     }
@@ -88,7 +90,7 @@ extension BalancerSettings {
         return check
     }
 
-    private func checkSense(_ owner: String) throws(CommandError) {
+    private func validate(_ owner: String) throws(CommandError) {
         if layer == .transport {
             guard !routes.contains(where: { $0.path != "/" || $0.header != nil }) else {
                 throw .badValue("\(owner): layer 4 cannot see paths or headers. Use layer 7 for routes.")
@@ -110,7 +112,8 @@ extension BalancerSettings {
                 throw .badValue("\(owner): a route names a service twice.")
             }
             if place < routes.count - 1, route.path == "/", route.header == nil {
-                throw .badValue("\(owner): route \(place + 1) matches every request, so the routes after it are never reached.")
+                throw .badValue(
+                    "\(owner): route \(place + 1) matches every request, so the routes after it are never reached.")
             }
         }
     }

@@ -101,7 +101,8 @@ enum TrafficNames {
 
     static func checkPath(_ path: String, _ owner: String) throws(CommandError) {
         guard path.hasPrefix("/"), path.utf8.count <= 200 else {
-            throw .badValue("\(owner): \"\(path)\" is not a valid path. A path begins with / and has at most 200 bytes.")
+            throw .badValue(
+                "\(owner): \"\(path)\" is not a valid path. A path begins with / and has at most 200 bytes.")
         }
     }
 }

@@ -21,7 +21,7 @@ extension Platform {
         }
         var settings = traffic.services[place].settings
         try settings.readResources(options)
-        if let scaler = scaling.scalers.first(where: { $0.target == .service(name) && $0.policy.statesResources }) {
+        if let scaler = scaling.scalers.first(where: { $0.target == .service(name) && $0.policy.specifiesResources }) {
             throw .illegalOperation(
                 "Scaler \(scaler.name) sets requests or limits for \(name). Remove it, or configure it instead."
             )
@@ -96,7 +96,7 @@ extension Platform {
             throw refusal(server, state == .starting ? "is starting" : "drains")
         }
         if state == .up { traffic.kill(server: server, for: nil) }
-        traffic.begin(server: server, life: traffic.servers[server].life)
+        traffic.begin(server: server, incarnation: traffic.servers[server].incarnation)
     }
 
     private func refusal(_ server: Int, _ reason: String) -> CommandError {

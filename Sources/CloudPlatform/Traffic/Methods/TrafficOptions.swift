@@ -1,7 +1,8 @@
 import ShellSyntax
 import SimKernel
 
-private let regionOption = MethodOption("region", .text, "Its region, which adds latency to requests from other regions.")
+private let regionOption = MethodOption(
+    "region", .text, "Its region, which adds latency to requests from other regions.")
 private let spans = MethodOption.Kind.span(.milliseconds(10) ... .hours(1))
 private let services = MethodOption.Kind.other("a name or an array of names")
 

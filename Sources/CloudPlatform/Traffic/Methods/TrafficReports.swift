@@ -155,7 +155,8 @@ extension TrafficWorld {
             let names = balancers.filter { !$0.isHidden }.map(\.settings.name)
             throw .badValue(
                 "There is no balancer \"\(name)\". "
-                    + (names.isEmpty ? "traffic.balancer(name, {...}) creates one." : "Available: \(Names.list(names))."))
+                    + (names.isEmpty
+                        ? "traffic.balancer(name, {...}) creates one." : "Available: \(Names.list(names))."))
         }
         return index
     }

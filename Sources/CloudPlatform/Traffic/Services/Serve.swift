@@ -10,7 +10,7 @@ extension TrafficWorld {
         if isCall { services[Int(servers[s].service)].tallies[Int(requests[request].path)].arrived &+= 1 }
         if requests[request].kind == .check { servers[s].checks &+= 1 }
         if now >= servers[s].closedFrom, isCall { servers[s].strays += 1 }
-        guard servers[s].isRunning else { return turnAway(request, from: s, .refused) }
+        guard servers[s].isRunning else { return reject(request, from: s, .refused) }
         requests[request].enqueued = now
         if servers[s].busy < servers[s].workers {
             servers[s].account(now)
@@ -19,13 +19,13 @@ extension TrafficWorld {
             requests[request].state = .queued
             servers[s].enqueue(request, in: &requests)
         } else {
-            return turnAway(request, from: s, .overloaded)
+            return reject(request, from: s, .overloaded)
         }
         weigh(s)
     }
 
     /// It ends without an answer of the server.
-    mutating func turnAway(_ request: Int32, from s: Int, _ outcome: Outcome) {
+    mutating func reject(_ request: Int32, from s: Int, _ outcome: Outcome) {
         servers[s].failed &+= 1
         if requests[request].kind == .check { servers[s].checksFailed &+= 1 }
         if requests[request].kind == .call {
@@ -113,7 +113,7 @@ extension TrafficWorld {
             let next = servers[s].dequeue(from: &requests)
             guard next >= 0 else { return }
             if now &- requests[next].enqueued > servers[s].queueTimeout, requests[next].kind != .check {
-                turnAway(next, from: s, .overloaded)
+                reject(next, from: s, .overloaded)
                 continue
             }
             return begin(next, at: s)
@@ -130,15 +130,15 @@ extension TrafficWorld {
         let service = Int(servers[s].service)
         guard services[service].settings.sessions != .none else { return .ok }
         let store = Int(services[service].store)
-        let keeper = store >= 0 ? -2 - Int32(store) : Int32(s)
-        let life = store >= 0 ? services[store].storeLife : servers[s].sessionLife
+        let sessionHolder = store >= 0 ? -2 - Int32(store) : Int32(s)
+        let incarnation = store >= 0 ? services[store].storeIncarnation : servers[s].sessionIncarnation
         let c = Int(requests[request].client)
-        let (known, knownLife) = (clients[c].users[Int(user)].session, clients[c].users[Int(user)].sessionLife)
-        if known == keeper, knownLife == life { return .ok }
-        forgetSession(keeper: known, life: knownLife)
-        keepSession(at: s, store: store)
-        clients[c].users[Int(user)].session = keeper
-        clients[c].users[Int(user)].sessionLife = life
+        let (known, knownLife) = (clients[c].users[Int(user)].session, clients[c].users[Int(user)].sessionIncarnation)
+        if known == sessionHolder, knownLife == incarnation { return .ok }
+        forgetSession(sessionHolder: known, incarnation: knownLife)
+        storeSession(at: s, store: store)
+        clients[c].users[Int(user)].session = sessionHolder
+        clients[c].users[Int(user)].sessionIncarnation = incarnation
         return known == TrafficRequest.none ? .ok : .sessionLost
     }
 

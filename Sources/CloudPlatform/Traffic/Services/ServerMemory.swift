@@ -44,7 +44,7 @@ struct ServerMemory: Sendable {
 
     // The kubelet restarts at once, then after 10 s, 20 s, 40 s and so on, and resets the back-off once a container has run well.
     private static let firstPause: Micros = .seconds(10 as Int64)
-    private static let longestPause: Micros = .minutes(5)
+    private static let maxBackoff: Micros = .minutes(5)
     private static let goodRun: Micros = .minutes(10)
     /// What a process that the kernel has killed exits with: 128 and SIGKILL's number.
     static let exitCode: Int64 = 137
@@ -56,7 +56,7 @@ struct ServerMemory: Sendable {
         restarts += 1
         lastExit = now
         guard failures > 1 else { return 0 }
-        return failures > 6 ? Self.longestPause : min(Self.firstPause << (failures - 2), Self.longestPause)
+        return failures > 6 ? Self.maxBackoff : min(Self.firstPause << (failures - 2), Self.maxBackoff)
     }
 
     func hash(into trace: inout TraceHash) {
@@ -69,12 +69,12 @@ extension TrafficWorld {
     @inline(__always)
     mutating func weigh(_ s: Int) {
         guard servers[s].memory.limit != .max, servers[s].memory.isOver(held: servers[s].held) else { return }
-        queue.schedule(.outOfMemory(server: Int32(s), life: servers[s].life), at: now)
+        queue.schedule(.outOfMemory(server: Int32(s), incarnation: servers[s].incarnation), at: now)
     }
 
     /// OOMKilled: all that it held is lost, and it is started again with back-off.
-    mutating func runOutOfMemory(server s: Int, life: Int32) {
-        guard servers[s].life == life, servers[s].isRunning else { return }
+    mutating func runOutOfMemory(server s: Int, incarnation: Int32) {
+        guard servers[s].incarnation == incarnation, servers[s].isRunning else { return }
         let bytes = servers[s].memory.bytes(held: servers[s].held) ?? 0
         let pause = servers[s].memory.kill(at: now, upFor: now &- servers[s].since)
         notify(.outOfMemory, server: s, count: bytes)
@@ -84,12 +84,12 @@ extension TrafficWorld {
     // MARK: Sessions that are kept
 
     /// A new session at a server, or in all servers of a store.
-    mutating func keepSession(at s: Int, store: Int) {
+    mutating func storeSession(at s: Int, store: Int) {
         guard store >= 0 else {
             servers[s].memory.sessions &+= 1
             return weigh(s)
         }
-        services[store].keptSessions &+= 1
+        services[store].storedSessions &+= 1
         for server in services[store].servers where servers[Int(server)].isRunning {
             servers[Int(server)].memory.sessions &+= 1
             weigh(Int(server))
@@ -97,14 +97,15 @@ extension TrafficWorld {
     }
 
     /// Its user has another one, or is gone.
-    mutating func forgetSession(keeper: Int32, life: Int32) {
-        if keeper >= 0 {
-            guard servers[Int(keeper)].sessionLife == life, servers[Int(keeper)].isRunning else { return }
-            servers[Int(keeper)].memory.sessions &-= 1
-        } else if keeper <= -2 {
-            let store = Int(-2 - keeper)
-            guard services[store].storeLife == life else { return }
-            services[store].keptSessions &-= 1
+    mutating func forgetSession(sessionHolder: Int32, incarnation: Int32) {
+        if sessionHolder >= 0 {
+            guard servers[Int(sessionHolder)].sessionIncarnation == incarnation, servers[Int(sessionHolder)].isRunning
+            else { return }
+            servers[Int(sessionHolder)].memory.sessions &-= 1
+        } else if sessionHolder <= -2 {
+            let store = Int(-2 - sessionHolder)
+            guard services[store].storeIncarnation == incarnation else { return }
+            services[store].storedSessions &-= 1
             for server in services[store].servers where servers[Int(server)].isRunning {
                 servers[Int(server)].memory.sessions &-= 1
             }

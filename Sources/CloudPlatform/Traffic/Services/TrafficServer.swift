@@ -11,7 +11,7 @@ struct TrafficServer: Sendable {
     let workers: Int32
     var state: State
     /// Goes up with each start and end of the process.
-    var life: Int32 = 0
+    var incarnation: Int32 = 0
     /// When it came up last.
     var since: Micros = 0
     /// Service times are multiplied by it.
@@ -24,7 +24,7 @@ struct TrafficServer: Sendable {
     var strays = 0
 
     /// Goes up with each end of the process: sessions of an earlier one are gone.
-    var sessionLife: Int32 = 0
+    var sessionIncarnation: Int32 = 0
     var memory: ServerMemory
     /// Of a core that its workers together may use; 0: each a core.
     var limitMillis: Int64
@@ -156,7 +156,7 @@ struct TrafficServer: Sendable {
     func hash(into trace: inout TraceHash) {
         trace.combine(name)
         trace.combine(state.rawValue)
-        trace.combine(Int64(life))
+        trace.combine(Int64(incarnation))
         trace.combine(slowness)
         trace.combine(closedFrom)
         trace.combine(UInt64(UInt32(bitPattern: busy)) << 32 | UInt64(UInt32(bitPattern: queued)))

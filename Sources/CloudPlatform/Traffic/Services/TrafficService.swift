@@ -72,9 +72,9 @@ struct TrafficService: Sendable {
     /// The service that keeps its sessions.
     var store: Int32 = -1
     /// Goes up when a store has lost all that it held.
-    var storeLife: Int32 = 0
+    var storeIncarnation: Int32 = 0
     /// What it keeps as a store, each of its servers all of them.
-    var keptSessions: Int64 = 0
+    var storedSessions: Int64 = 0
     /// What came of the requests for each of the world's paths.
     var tallies: [PathTally] = []
     var generator: Generator

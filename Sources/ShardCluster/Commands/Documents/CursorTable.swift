@@ -52,13 +52,13 @@ struct CursorTable: Sendable {
 
 extension OpenCursor {
     /// More than any collection has; a request for everything would otherwise overflow.
-    static let mostAtOnce = 1 << 40
+    static let maxPerRequest = 1 << 40
 
     /// The next `count` results that fit into a reply. Each read goes twice as far, which keeps the total cost linear.
     mutating func next(_ count: Int, _ budget: StepBudget) throws(CommandError) -> ([BSONDocument], ReadResult?) {
         var result: ReadResult?
         if pending.count < count, !isExhausted, case .query(let query, let source) = origin {
-            let reach = max(readCount * 2, readCount + min(count, Self.mostAtOnce))
+            let reach = max(readCount * 2, readCount + min(count, Self.maxPerRequest))
             let read = try source.running(query, .getMore) { () throws(CommandError) in
                 try source.read(query, first: reach, budget)
             }

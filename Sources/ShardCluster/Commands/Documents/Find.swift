@@ -16,7 +16,7 @@ extension Cluster {
         let source = try source(of: name, for: query.matcher, request)
         // Read to the end at once: a second read would choose other documents.
         let isRandom = query.matcher.root.isRandom
-        let count = isRandom ? OpenCursor.mostAtOnce : size ?? CrudLimits.firstBatch
+        let count = isRandom ? OpenCursor.maxPerRequest : size ?? CrudLimits.firstBatch
         let budget = StepBudget()
         let result: ReadResult
         if let found = source.lookUp(query, first: count) {

@@ -22,7 +22,7 @@ struct PlanStages {
         switch query.answer {
         case .count(let skip, let limit): count(skip, limit, counts)
         case .number: number(counts)
-        case .documents, .distinct, .oneOfEach: reading(counts)
+        case .documents, .distinct, .distinctGroup: reading(counts)
         }
     }
 

@@ -23,7 +23,7 @@ extension Cluster {
         let created = !exists(name)
         let before = firstShare(of: name)?.indexes ?? [.id]
         var wanted: [IndexSpec] = []
-        for spec in specs where try !spec.isAlready(among: before + wanted) { wanted.append(spec) }
+        for spec in specs where try !spec.exists(among: before + wanted) { wanted.append(spec) }
         guard before.count + wanted.count <= Self.indexLimit else {
             throw .cannotCreateIndex(
                 "add index fails, too many indexes for \(name) key:\(wanted.last?.key.serverText ?? "")")

@@ -10,7 +10,9 @@ extension CommandTable {
         ) {
             (cluster, request) throws(CommandError) in try cluster.fsync(request)
         },
-        CommandDefinition("fsyncUnlock", scope: .admin, requires: .onCluster(["unlock"]), help: "release the write lock") {
+        CommandDefinition(
+            "fsyncUnlock", scope: .admin, requires: .onCluster(["unlock"]), help: "release the write lock"
+        ) {
             (cluster, request) throws(CommandError) in try cluster.fsyncUnlock(request)
         },
     ]

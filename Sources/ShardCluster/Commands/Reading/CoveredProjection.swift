@@ -22,7 +22,7 @@ struct CoveredProjection: Sendable {
         switch query.answer {
         case .documents: query.projection?.inclusions
         case .count, .number: []
-        case .distinct, .oneOfEach: nil
+        case .distinct, .distinctGroup: nil
         }
     }
 

@@ -14,7 +14,7 @@ struct DistinctScan: Sendable {
         var best: (scan: IndexScan, shape: KeyShape, place: Int)?
         for index in part.stored.storedIndexes {
             let shape = index.definition.shape
-            guard index.isComplete, !index.isMultikey, Self.isMeant(index.spec, query.hint),
+            guard index.isComplete, !index.isMultikey, Self.matchesHint(index.spec, query.hint),
                 let place = shape.fields.firstIndex(where: { $0.isOrdered && $0.name == path.text }),
                 shape.fields[..<place].allSatisfy(\.isOrdered),
                 best.map({ shape.fields.count < $0.shape.fields.count }) ?? true
@@ -38,7 +38,7 @@ struct DistinctScan: Sendable {
             && bounds.fields.prefix(place).allSatisfy { $0?.intervals.count == 1 }
     }
 
-    private static func isMeant(_ spec: IndexSpec, _ hint: BSONValue?) -> Bool {
+    private static func matchesHint(_ spec: IndexSpec, _ hint: BSONValue?) -> Bool {
         guard let hint else { return true }
         return spec.name == hint.string
             || hint.document != nil && BSONValue.compare(.document(spec.key), hint) == 0

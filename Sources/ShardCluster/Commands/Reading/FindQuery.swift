@@ -10,7 +10,7 @@ struct FindQuery: Sendable {
         /// The number of documents, for a pipeline that only counts.
         case number
         /// One document per value of a field, for a `$group`.
-        case oneOfEach(OneOfEach)
+        case distinctGroup(DistinctGroup)
     }
 
     /// What is returned of each document found.

@@ -5,7 +5,7 @@ extension IndexSpec {
     /// Whether the same index already exists.
     ///
     /// - Throws: IndexOptionsConflict (85), IndexKeySpecsConflict (86).
-    func isAlready(among existing: [IndexSpec]) throws(CommandError) -> Bool {
+    func exists(among existing: [IndexSpec]) throws(CommandError) -> Bool {
         if let same = existing.first(where: { $0.name == name }) {
             guard isSameIndex(as: same) else {
                 throw .indexKeySpecsConflict(

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// What was rented when.
-struct RentalBook: Sendable {
+struct RentalLedger: Sendable {
     struct Entry: Sendable {
         let rental: Rental
         let from: Micros

@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 /// The rules, the alerts that they raised, and what happened to those.
-struct AlertBook: Sendable {
+struct AlertRegistry: Sendable {
     enum State: Sendable, Hashable {
         case inactive
         /// Beyond the bound, not yet for long enough.
@@ -46,7 +46,7 @@ struct AlertBook: Sendable {
         var value: Double?
     }
 
-    struct Watched: Sendable, Hashable {
+    struct RuleState: Sendable, Hashable {
         let rule: AlertRule
         /// One for each series that there was, in the order of their first samples.
         var alerts: [Alert] = []
@@ -66,7 +66,7 @@ struct AlertBook: Sendable {
     /// The newest that are kept, at least; twice as many at most.
     static let historyLimit = 1_000
 
-    var rules: [Watched] = []
+    var rules: [RuleState] = []
     private(set) var history: [Change] = []
 
     mutating func remember(_ change: Change) {

@@ -4,7 +4,7 @@ import SimKernel
 /// Automatic rebalancing.
 extension Platform {
     /// Empty partitions move at no cost, so they are always where the strategy wants them.
-    mutating func placeWhatIsEmpty() {
+    mutating func placeEmptyPartitions() {
         guard data.isEmpty, let first = nodes.memberIDs.first else { return }
         let before = data.owners
         if before.isEmpty { data.place(Array(repeating: first, count: data.count)) }
@@ -20,18 +20,18 @@ extension Platform {
 
     /// Once a second, if it is set to: acts as `rebalancer.run` does. It looks again only when something has changed,
     /// and after a failure not before silent nodes have been noticed.
-    mutating func rebalanceByItself() {
+    mutating func rebalanceAutomatically() {
         let settings = rebalancing.settings
         guard settings.automatic, !rebalancing.isUnderWay, !data.isEmpty, nodes.isHealthy else { return }
         if let last = rebalancing.current, last.status == .failed, let ended = last.endedAt,
-            now - ended <= NodeBook.timeout
+            now - ended <= NodeRegistry.timeout
         {
             return
         }
         let seen = [Int64(notices.total), data.keys, data.bytes]
-        guard rebalancing.looked != seen else { return }
-        rebalancing.looked = seen
-        let plan = plan(RebalancePlan.Wish(settings))
+        guard rebalancing.lastObserved != seen else { return }
+        rebalancing.lastObserved = seen
+        let plan = plan(RebalancePlan.Request(settings))
         guard plan.isForced || plan.before.imbalance > settings.threshold, !plan.moves.isEmpty else { return }
         startRebalance(plan, because: "the threshold")
     }

@@ -3,7 +3,7 @@ import QueryLanguage
 import ShardCluster
 
 /// Larger machines, more machines, or both: the cheapest of each that reaches a throughput.
-struct ScalingWays: Sendable {
+struct ScalingStrategies: Sendable {
     /// What one machine of a size does, and costs an hour.
     struct Size: Sendable {
         let name: String
@@ -20,7 +20,7 @@ struct ScalingWays: Sendable {
     /// The size that horizontal scaling counts in.
     let unit: Int
 
-    struct Way: Sendable {
+    struct Strategy: Sendable {
         let size: Size
         let machines: Int
         let throughput: Double
@@ -31,23 +31,24 @@ struct ScalingWays: Sendable {
         UniversalScalability(lambda: size.throughput, sigma: sigma, kappa: kappa)
     }
 
-    func many(of size: Size, reaching target: Double) -> Way? {
+    func many(of size: Size, reaching target: Double) -> Strategy? {
         law(size).size(reaching: target, bound: Self.machineLimit).map {
-            Way(size: size, machines: $0, throughput: law(size).throughput(at: Double($0)))
+            Strategy(size: size, machines: $0, throughput: law(size).throughput(at: Double($0)))
         }
     }
 
-    func horizontal(reaching target: Double) -> Way? { many(of: sizes[unit], reaching: target) }
+    func horizontal(reaching target: Double) -> Strategy? { many(of: sizes[unit], reaching: target) }
 
-    func vertical(reaching target: Double) -> Way? {
-        cheapest(sizes.filter { $0.throughput >= target }.map { Way(size: $0, machines: 1, throughput: $0.throughput) })
+    func vertical(reaching target: Double) -> Strategy? {
+        cheapest(
+            sizes.filter { $0.throughput >= target }.map { Strategy(size: $0, machines: 1, throughput: $0.throughput) })
     }
 
-    func hybrid(reaching target: Double) -> Way? {
+    func hybrid(reaching target: Double) -> Strategy? {
         cheapest(sizes.compactMap { many(of: $0, reaching: target) })
     }
 
-    private func cheapest(_ ways: [Way]) -> Way? { ways.min { $0.perHour < $1.perHour } }
+    private func cheapest(_ ways: [Strategy]) -> Strategy? { ways.min { $0.perHour < $1.perHour } }
 
     func document(target: Double) -> BSONDocument {
         let (horizontal, vertical) = (horizontal(reaching: target), vertical(reaching: target))
@@ -62,7 +63,7 @@ struct ScalingWays: Sendable {
         ]
     }
 
-    private static func value(_ way: Way?) -> BSONValue {
+    private static func value(_ way: Strategy?) -> BSONValue {
         guard let way else { return .null }
         return [
             "size": .string(way.size.name), "machines": .number(Int64(way.machines)),
@@ -81,7 +82,7 @@ extension Platform {
             throw .badValue(
                 "cost.scaling: unit must be one of the sizes, \(sizes.map(\.name).joined(separator: ", ")).")
         }
-        let ways = ScalingWays(
+        let ways = ScalingStrategies(
             sizes: sizes, sigma: try options.number("sigma") ?? 0,
             kappa: try options.number("kappa") ?? 0, unit: index)
         let many = try Self.numbers(options, "targets", in: 1e-9...1e15)
@@ -95,13 +96,13 @@ extension Platform {
         return .array(many.map { .document(ways.document(target: $0)) })
     }
 
-    private func scalingSizes(_ options: Options) throws(CommandError) -> [ScalingWays.Size] {
+    private func scalingSizes(_ options: Options) throws(CommandError) -> [ScalingStrategies.Size] {
         let given = try options.documents("sizes")
         guard (1...100).contains(given.count) else {
             throw .badValue(
                 "cost.scaling needs sizes, 1 to 100 of them, such as [{ name: \"M10\", throughput: 12000 }].")
         }
-        var sizes: [ScalingWays.Size] = []
+        var sizes: [ScalingStrategies.Size] = []
         for entry in given {
             let name = try entry.required("name")
             guard !sizes.contains(where: { $0.name == name }) else {
@@ -114,7 +115,7 @@ extension Platform {
             guard let price = try entry.number("perHour") ?? listed else {
                 throw .badValue("cost.scaling: there is no list price for \(name). Give its perHour, in dollars.")
             }
-            sizes.append(ScalingWays.Size(name: name, throughput: throughput, perHour: price))
+            sizes.append(ScalingStrategies.Size(name: name, throughput: throughput, perHour: price))
         }
         return sizes
     }

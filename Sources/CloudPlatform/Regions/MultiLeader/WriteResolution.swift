@@ -1,7 +1,7 @@
 import SimKernel
 
 /// What became of an acknowledged write.
-enum WriteFate: Sendable, Hashable {
+enum WriteResolution: Sendable, Hashable {
     /// Some leader shows it, or counts it.
     case visible
     /// A later write had seen it.
@@ -27,7 +27,7 @@ enum WriteFate: Sendable, Hashable {
 
 extension MultiLeaderStore {
     /// The fate of every write, in the order of writing. Takes time in proportion to the writes.
-    func fates() -> [WriteFate] {
+    func fates() -> [WriteResolution] {
         switch policy {
         case .lastWriterWins: return registerFates()
         case .versionVectors, .set: return dottedFates()
@@ -36,7 +36,7 @@ extension MultiLeaderStore {
     }
 
     /// A write is lost if a leader dropped it and no write that had seen it replaced it.
-    private func registerFates() -> [WriteFate] {
+    private func registerFates() -> [WriteResolution] {
         var replaced = Array(repeating: false, count: writes.count)
         for write in writes {
             guard let seen = write.seen, let own = write.stamp, let other = writes[seen].stamp else { continue }
@@ -72,7 +72,7 @@ extension MultiLeaderStore {
     }
 
     /// Nothing is lost: what no leader shows was replaced or removed by a write that had seen it.
-    private func dottedFates() -> [WriteFate] {
+    private func dottedFates() -> [WriteResolution] {
         var shown = Array(repeating: false, count: writes.count)
         for site in sites {
             for key in keys.indices {

@@ -1,5 +1,5 @@
 /// A small Bloom filter of a document's field names, by length and first byte. It has no false negatives.
-struct NameMarks {
+struct FieldNameFilter {
     private var marks: UInt64 = 0
 
     mutating func insert(_ name: UnsafeRawBufferPointer) { marks |= Self.mark(name.count, name.first) }

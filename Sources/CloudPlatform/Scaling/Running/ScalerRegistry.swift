@@ -3,7 +3,7 @@ import ShardCluster
 import SimKernel
 
 /// The scalers, and who gives them instances.
-package struct ScalerBook: Sendable {
+package struct ScalerRegistry: Sendable {
     static let limit = 32
     static let nameLimitBytes = 60
 

@@ -16,8 +16,8 @@ extension TrafficWorld {
         if isUp {
             enrol(s, isUp: true)
         } else {
-            servers[s].life = 1
-            queue.schedule(.serverUp(server: Int32(s), life: 1), at: now &+ services[service].settings.startup)
+            servers[s].incarnation = 1
+            queue.schedule(.serverUp(server: Int32(s), incarnation: 1), at: now &+ services[service].settings.startup)
         }
         return s
     }
@@ -48,24 +48,24 @@ extension TrafficWorld {
         if isNew { scheduleCheck(of: s, by: b) }
     }
 
-    mutating func comeUp(server s: Int, life: Int32) {
-        guard servers[s].life == life, servers[s].state == .starting else { return }
+    mutating func finishServerStart(server s: Int, incarnation: Int32) {
+        guard servers[s].incarnation == incarnation, servers[s].state == .starting else { return }
         servers[s].account(now)
         servers[s].state = .up
         servers[s].since = now
-        servers[s].memory.sessions = services[Int(servers[s].service)].keptSessions
+        servers[s].memory.sessions = services[Int(servers[s].service)].storedSessions
         notify(.serverUp, server: s)
         enrol(s, isUp: false)
         weigh(s)
     }
 
     /// A process that is down begins to start.
-    mutating func begin(server s: Int, life: Int32) {
-        guard servers[s].life == life, servers[s].state == .down else { return }
+    mutating func begin(server s: Int, incarnation: Int32) {
+        guard servers[s].incarnation == incarnation, servers[s].state == .down else { return }
         servers[s].state = .starting
-        servers[s].life &+= 1
+        servers[s].incarnation &+= 1
         let startup = services[Int(servers[s].service)].settings.startup
-        queue.schedule(.serverUp(server: Int32(s), life: servers[s].life), at: now &+ startup)
+        queue.schedule(.serverUp(server: Int32(s), incarnation: servers[s].incarnation), at: now &+ startup)
     }
 
     /// The process ends at once and all that it had is lost; with a span it is started again when that is over.
@@ -73,14 +73,16 @@ extension TrafficWorld {
         let wasDraining = servers[s].state == .draining
         servers[s].account(now)
         servers[s].state = .down
-        servers[s].life &+= 1
-        servers[s].sessionLife &+= 1
+        servers[s].incarnation &+= 1
+        servers[s].sessionIncarnation &+= 1
         notify(.serverDown, server: s, count: loseSessions(of: s))
         servers[s].memory.sessions = 0
         disconnectAll(from: s)
         dropAll(from: s)
         if wasDraining { return leave(s) }
-        if let span { queue.schedule(.serverStarts(server: Int32(s), life: servers[s].life), at: now &+ span) }
+        if let span {
+            queue.schedule(.serverStarts(server: Int32(s), incarnation: servers[s].incarnation), at: now &+ span)
+        }
     }
 
     /// Every request that it held ends with a reset connection.
@@ -96,27 +98,27 @@ extension TrafficWorld {
             requests.slots[slot].next = TrafficRequest.none
             // An appointment for its service is void: the generation it was made for is over.
             requests.slots[slot].generation &+= 1
-            turnAway(Int32(slot), from: s, .reset)
+            reject(Int32(slot), from: s, .reset)
         }
     }
 
     /// Sessions in the memory of a server, or in a store whose last server it was.
     private mutating func loseSessions(of s: Int) -> Int64 {
         let service = Int(servers[s].service)
-        let keeper: Int32
+        let sessionHolder: Int32
         if services.contains(where: { $0.store == Int32(service) }) {
             let settings = services[service].settings
             let anyLeft = services[service].servers.contains { Int($0) != s && servers[Int($0)].isRunning }
             guard !settings.isDurable, !anyLeft else { return 0 }
-            services[service].storeLife &+= 1
-            services[service].keptSessions = 0
-            keeper = -2 - Int32(service)
+            services[service].storeIncarnation &+= 1
+            services[service].storedSessions = 0
+            sessionHolder = -2 - Int32(service)
         } else {
             guard services[service].settings.sessions == .memory else { return 0 }
-            keeper = Int32(s)
+            sessionHolder = Int32(s)
         }
         let lost = clients.reduce(0 as Int64) { sum, client in
-            sum + client.users.reduce(0) { $0 + ($1.session == keeper ? 1 : 0) }
+            sum + client.users.reduce(0) { $0 + ($1.session == sessionHolder ? 1 : 0) }
         }
         if lost > 0 { notify(.sessionsLost, server: s, count: lost) }
         return lost
@@ -130,7 +132,7 @@ extension TrafficWorld {
         }
         servers[s].state = .draining
         servers[s].closedFrom = now &+ grace
-        servers[s].life &+= 1
+        servers[s].incarnation &+= 1
         notify(.serverDraining, server: s)
         for b in balancers.indices {
             for p in balancers[b].pools.indices {
@@ -139,7 +141,7 @@ extension TrafficWorld {
             }
         }
         if grace > 0 {
-            queue.schedule(.serverCloses(server: Int32(s), life: servers[s].life), at: now &+ grace)
+            queue.schedule(.serverCloses(server: Int32(s), incarnation: servers[s].incarnation), at: now &+ grace)
         }
         leaveIfIdle(s)
     }
@@ -157,7 +159,7 @@ extension TrafficWorld {
         servers[s].account(now)
         servers[s].state = .removed
         servers[s].memory.sessions = 0
-        servers[s].life &+= 1
+        servers[s].incarnation &+= 1
         servers[s].marks = []
         let service = Int(servers[s].service)
         services[service].servers.removeAll { $0 == Int32(s) }

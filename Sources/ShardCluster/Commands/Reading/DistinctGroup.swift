@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 
 /// A `$group` that needs only one document per value of a field.
-struct OneOfEach: Sendable, Hashable {
+struct DistinctGroup: Sendable, Hashable {
     let path: FieldPath
     /// Whether it needs the last one in sort order, not the first.
     let isLast: Bool
@@ -12,7 +12,7 @@ struct OneOfEach: Sendable, Hashable {
 
 extension GroupStage {
     /// `_id: "$a"` with only `$first` accumulators, or only `$last` ones.
-    var oneOfEach: OneOfEach? {
+    var distinctGroup: DistinctGroup? {
         guard case .field(let path) = id else { return nil }
         var lasts = 0
         var fields: [String]? = []
@@ -25,16 +25,16 @@ extension GroupStage {
             if case .field(let field) = accumulator.input { fields?.append(field.text) } else { fields = nil }
         }
         guard lasts == 0 || lasts == accumulators.count else { return nil }
-        return OneOfEach(path: path, isLast: lasts > 0, fields: fields)
+        return DistinctGroup(path: path, isLast: lasts > 0, fields: fields)
     }
 }
 
 extension Pipeline {
     /// The same for a leading `$group`, or one after a leading `$sort`.
-    fileprivate var oneOfEach: OneOfEach? {
+    fileprivate var distinctGroup: DistinctGroup? {
         let front = stages.drop { if case .sort = $0 { true } else { false } }
         guard stages.count - front.count <= 1, case .group(let group)? = front.first else { return nil }
-        return group.oneOfEach
+        return group.distinctGroup
     }
 
     /// The query that the shards run for a pipeline: its leading filters, the sort after them, and the fields that the
@@ -46,8 +46,8 @@ extension Pipeline {
         (query.sort, query.limit) = (rest.leadingSort?.sort, rest.leadingSort?.limit)
         if case .group(let group)? = rest.stages.first, group.countOnly != nil {
             query.answer = .number
-        } else if let group = rest.oneOfEach {
-            query.answer = .oneOfEach(group)
+        } else if let group = rest.distinctGroup {
+            query.answer = .distinctGroup(group)
         }
         return query
     }
@@ -57,7 +57,7 @@ extension ReadSource {
     /// The scan that finds one document per value, and the part that it scans. Nil where all documents are read, as on
     /// sharded collections, whose documents may be orphans.
     func distinctScan(_ query: FindQuery) -> (walk: DistinctScan, part: Part)? {
-        guard case .oneOfEach(let group) = query.answer, pattern == nil, parts.count == 1,
+        guard case .distinctGroup(let group) = query.answer, pattern == nil, parts.count == 1,
             let walk = DistinctScan(parts[0], query, group.path, isBackward: group.isLast)
         else { return nil }
         return (walk, parts[0])
@@ -67,7 +67,7 @@ extension ReadSource {
 extension DistinctScan {
     /// Whether the keys hold all fields that the query needs.
     func covers(_ query: FindQuery) -> Bool {
-        guard case .oneOfEach(let group) = query.answer else { return true }
+        guard case .distinctGroup(let group) = query.answer else { return true }
         let held = scan.index.key.filter { $0.value.double != nil }.map(\.key)
         return group.fields?.allSatisfy(held.contains) ?? false
     }
@@ -77,7 +77,7 @@ extension DistinctScan {
         var fields: [String] = []
         switch query.answer {
         case .distinct(let path): fields = [path.text]
-        case .oneOfEach(let group): fields = [group.path.text] + (group.fields ?? [])
+        case .distinctGroup(let group): fields = [group.path.text] + (group.fields ?? [])
         default: break
         }
         var shown: BSONDocument = fields.contains("_id") ? [:] : ["_id": 0]

@@ -40,7 +40,7 @@ struct InstanceFigures: Sendable {
 }
 
 /// What a policy sees at one moment.
-package struct ScalingSight: Sendable {
+package struct ScalingMetrics: Sendable {
     let at: Micros
     /// How many instances there are, those that start among them and those that leave not.
     package let size: Int

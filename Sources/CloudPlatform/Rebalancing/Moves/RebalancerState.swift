@@ -2,7 +2,7 @@ import ShardCluster
 import SimKernel
 
 /// The rebalancer: its settings, the rebalance under way and those before.
-package struct RebalanceBook: Sendable {
+package struct RebalancerState: Sendable {
     /// Of which it remembers what became of them.
     static let historyLimit = 100
 
@@ -10,11 +10,11 @@ package struct RebalanceBook: Sendable {
     private(set) var runs: [Rebalance] = []
     private(set) var count = 0
     /// Partitions that were ever moved.
-    package var movedEver = 0
+    package var totalMoved = 0
     /// Appointments that were made.
     private var tickets = 0
     /// The numbers of events and keys at the last automatic check.
-    var looked: [Int64] = []
+    var lastObserved: [Int64] = []
 
     /// The last one.
     var current: Rebalance? {

@@ -28,10 +28,10 @@ extension Platform {
         guard !traffic.notices.isEmpty else { return }
         let notices = traffic.notices
         traffic.notices = []
-        for notice in notices { tell(notice) }
+        for notice in notices { publish(notice) }
     }
 
-    private mutating func tell(_ notice: TrafficNotice) {
+    private mutating func publish(_ notice: TrafficNotice) {
         let server: [(String, BSONValue)] = [
             ("server", .string(notice.subject)), ("service", .string(notice.owner)),
         ]

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// Everything that spans regions beside the cluster: links, multi-leader stores, probes.
-struct RegionBook: Sendable {
+struct RegionRegistry: Sendable {
     var network = RegionNetwork()
     var stores: [MultiLeaderStore] = []
     var probes: [Probe] = []

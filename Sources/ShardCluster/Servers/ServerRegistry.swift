@@ -2,7 +2,7 @@ import QueryLanguage
 package import SimKernel
 
 /// The hosts of a cluster that the learner builds, with their files and processes.
-package struct ServerBook: Sendable, Hashable {
+package struct ServerRegistry: Sendable, Hashable {
     /// In the order of the sandbox's configuration.
     package let hosts: [String]
     /// In the order of their first start. Ended ones stay, with their data.

@@ -3,7 +3,7 @@ import ShardCluster
 import SimKernel
 
 /// Everything that is around connection pools: clients, the load on them, and the members' machines.
-package struct PoolBook: Sendable {
+package struct PoolRegistry: Sendable {
     package var clients: [PooledClient] = []
     package var runs: [PoolRun] = []
     var requests: [PooledRequest] = []

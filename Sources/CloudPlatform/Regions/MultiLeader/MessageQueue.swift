@@ -1,5 +1,5 @@
 /// Messages in flight between leaders.
-struct Post: Sendable {
+struct MessageQueue: Sendable {
     struct Message: Sendable, Hashable {
         let from: Int
         let to: Int

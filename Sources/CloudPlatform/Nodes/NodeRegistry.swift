@@ -3,7 +3,7 @@ import ShardCluster
 import SimKernel
 
 /// The nodes of the elastic store, in order of joining.
-package struct NodeBook: Sendable {
+package struct NodeRegistry: Sendable {
     static let limit = 64
     static let heartbeatInterval: Micros = .seconds(5 as Int64)
     /// A node that was silent for so long counts as inactive.

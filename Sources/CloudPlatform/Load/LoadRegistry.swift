@@ -1,7 +1,7 @@
 import SimKernel
 
 /// All loads that there were, and what their batches took.
-struct LoadBook: Sendable {
+struct LoadRegistry: Sendable {
     struct Failure: Sendable, Hashable {
         let first: Micros
         let code: Int32

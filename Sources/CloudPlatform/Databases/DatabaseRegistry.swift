@@ -3,7 +3,7 @@ import ShardCluster
 import SimKernel
 
 /// The replicated databases of a sandbox and the hosts that they run on.
-package struct DatabaseBook: Sendable {
+package struct DatabaseRegistry: Sendable {
     package var all: [ReplicatedDatabase] = []
     /// What the hosts have for all members together.
     var cpus = 16.0

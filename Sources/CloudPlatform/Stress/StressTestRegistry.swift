@@ -3,7 +3,7 @@ import ShardCluster
 import SimKernel
 
 /// The stress tests of a sandbox, in the order of their beginning.
-struct StressBook: Sendable {
+struct StressTestRegistry: Sendable {
     var tests: [StressTest] = []
 
     /// Tests that are remembered, and those that run at once.
@@ -17,7 +17,8 @@ struct StressBook: Sendable {
         guard let name else {
             guard !tests.isEmpty else {
                 throw .badValue(
-                    "There is no stress test yet. stress.start({...}) starts one; stress.run({...}) also waits for it to finish.")
+                    "There is no stress test yet. stress.start({...}) starts one; stress.run({...}) also waits for it to finish."
+                )
             }
             return tests.count - 1
         }
