@@ -13,7 +13,7 @@ extension CommandLineTests {
             #expect(terminal.text.contains("Previewing labs/sample/shop.md at http://127.0.0.1:"))
             let port = try #require(terminal.text.firstMatch(of: /127\.0\.0\.1:(\d+)/).flatMap { UInt16($0.1) })
             let page = { (path: String) in LocalPage.text(path, port: port) }
-            #expect(Running.waits { page("/preview").contains("All 6 proofs hold.") })
+            #expect(Running.waits { page("/preview").contains("6 tests passed.") })
             #expect(page("/labs/preview/lab?from=1").contains("Insert one item."))
 
             try shardlab.write(Shardlab.lab.replacing("Insert one item.", with: "Put one in."), to: "new.txt")
@@ -22,13 +22,13 @@ extension CommandLineTests {
             #expect(Running.waits { page("/labs/preview/lab?from=1").contains("Put one in.") })
 
             try shardlab.write(Shardlab.lab.replacing("```check", with: "```chck"), to: old)
-            #expect(Running.waits { page("/preview").contains("this is the page as it was before") })
+            #expect(Running.waits { page("/preview").contains("Showing the last working version") })
             #expect(page("/preview").contains("line 25, column 4"))
             #expect(page("/labs/preview/lab?from=1").contains("Put one in."))
 
             try shardlab.write(Shardlab.lab.replacing("[{ _id: 1 }, { _id: 2 }]", with: "[{ _id: 1 }]"), to: old)
-            #expect(Running.waits { page("/preview").contains("1 of 4 proofs fail.") })
-            #expect(page("/preview?play=wrong1").contains("fails at no task. The lab says &quot;An item&quot;."))
+            #expect(Running.waits { page("/preview").contains("1 of 4 tests failed.") })
+            #expect(page("/preview?play=wrong1").contains("fails no task. Expected it to fail &quot;An item&quot;."))
             terminal.type("\u{3}")
             #expect(terminal.status() == 0)
         }

@@ -33,7 +33,7 @@ extension CommandLineTests {
             let answers = Running.Later {
                 try pages.type("let n = 0; for (let i = 0; i < 100000; i++) n++; n", on: "sample/shop", after: "0")
             }
-            #expect(Running.waits { (try? pages.get(Self.shop).text.contains("It is running")) == true })
+            #expect(Running.waits { (try? pages.get(Self.shop).text.contains("Running: ")) == true })
             running.terminate()
             let answer = try answers.value()
             #expect(answer.status == 200)

@@ -71,7 +71,7 @@ struct PreviewTests {
         "Answers of the author are played and checked",
         arguments: [
             (PracticeStart.Answer.solution, "The solution passes this step."),
-            (.wrong(1), "\"two items\" fails at \"An item\", as the lab says."),
+            (.wrong(1), "\"two items\" fails \"An item\", as expected."),
         ])
     func answers(answer: PracticeStart.Answer, text: String) throws {
         let feed = PreviewFeed()
@@ -81,7 +81,7 @@ struct PreviewTests {
         let verdicts = try #require(practice.beginning(of: Self.key(answer))).verdicts
         let outcome = PreviewOutcome(verdicts, of: PracticeStart(step: 1, answer: answer), in: live.session.plan)
         #expect(outcome?.text == text)
-        #expect(outcome?.isAsMeant == true)
+        #expect(outcome?.isExpected == true)
     }
 
     @Test("An address that does not fit the lab shows the nearest that does")

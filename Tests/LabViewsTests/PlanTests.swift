@@ -58,7 +58,7 @@ import Testing
         let text = PlanSVG.document(try plan())
         let picture = SVGPicture(text)
         #expect(picture.faults == [])
-        #expect(picture.texts.contains { $0.text == "shard-02: COLLSCAN (reads everything)" })
+        #expect(picture.texts.contains { $0.text == "shard-02: COLLSCAN (full scan)" })
         #expect(try Golden.text("plan.svg", is: text))
     }
 
@@ -67,7 +67,7 @@ import Testing
             "queryPlanner": ["namespace": "a.b", "winningPlan": ["stage": "COLLSCAN", "direction": "backward"]]
         ]
         let plan = try #require(PlanPicture(explain: reply))
-        #expect(PlanText.lines(plan, on: Surface()) == ["a.b: the plan, not run", "COLLSCAN backward"])
+        #expect(PlanText.lines(plan, on: Surface()) == ["a.b: plan only, not executed", "COLLSCAN backward"])
         #expect(PlanPicture(explain: ["ok": 1]) == nil)
     }
 
@@ -92,6 +92,6 @@ import Testing
                     ]
                 ]))
         let picture = SVGPicture(PlanSVG.document(wide))
-        #expect(picture.texts.last?.text == "81 further stages are left out.")
+        #expect(picture.texts.last?.text == "81 more stages not shown.")
     }
 }

@@ -79,7 +79,7 @@ import Testing
     @Test func statesTheResult() throws {
         var report = report("x")
         let page = ReportPage.document(report)
-        #expect(page.contains("shardlab verify refuses this submission.</span> It was altered x"))
+        #expect(page.contains("shardlab verify rejects this submission.</span> It was altered x"))
         #expect(page.contains("<p class=\"result\">All goals are reached. shard-c joined x.</p>"))
         #expect(page.contains("<td class=\"number\" data-title=\"Before\">4.7</td>"))
         let result = try #require(page.firstRange(of: "id=\"result\""))
@@ -100,7 +100,7 @@ import Testing
 
     /// On a phone, long words of code break behind punctuation.
     @Test func codeBreaksAtSensiblePlaces() {
-        let code = Markup.joined(Markup.code("db.x.find() evidence.batches.insertMany(list)\nwait(1)")).source
+        let code = Markup.code("db.x.find() evidence.batches.insertMany(list)\nwait(1)").source
         #expect(
             code.replacing("\n", with: "")
                 == "db.x.find() <span class=\"long\">evidence.<wbr>batches.<wbr>insertMany(<wbr>list)</span>wait(1)")

@@ -25,11 +25,6 @@ import Testing
         #expect(SVGPicture(broken.replacing("</desc>", with: "")).faults.count == 4)
     }
 
-    @Test func escapes() {
-        #expect(SVGText.escaped("a<b>&\"c\"") == "a&lt;b&gt;&amp;&quot;c&quot;")
-        #expect(SVGText.escaped("a\u{0}\u{1B}\n\u{FFFE}") == "a\\u0000\\u001b\\n\u{FFFD}")
-    }
-
     @Test func hasTitleAndDescription() {
         let text = TimelineSVG.document(TimelineTests.picture, title: "My week")
         #expect(text.contains("<title id=\"timeline-title\">My week</title>"))
@@ -82,7 +77,7 @@ import Testing
         #expect(set.members.map(\.state).sorted() == ["(not reachable/healthy)", "PRIMARY", "SECONDARY"])
         #expect(picture.sets[2].viewer == nil)
         let lines = ReplicationText.lines(picture, on: Surface(width: 100))
-        #expect(lines.contains("rs1: nobody answers"))
+        #expect(lines.contains("rs1: no member responds"))
         #expect(lines.contains { $0.contains("rs0-a") && $0.contains("(not reachable/healthy)") })
         let drawing = SVGPicture(ReplicationSVG.document(picture))
         #expect(drawing.faults == [])

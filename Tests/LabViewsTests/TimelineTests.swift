@@ -31,7 +31,7 @@ import Testing
 
     @Test func drawsLanesOnOneAxis() {
         #expect(
-            TimelineText.lines(Self.picture, on: Surface(width: 66), most: 3) == [
+            TimelineText.lines(Self.picture, on: Surface(width: 66), limit: 3) == [
                 "0:00:20 to 0:03:00: 1 election, 11.5 s without a primary, 1 fault,",
                 "2 migrations (1 failed)",
                 "Elections",
@@ -113,12 +113,12 @@ import Testing
         }
         let picture = TimelinePicture(lanes: lanes, now: 4_300)
         let shown = picture.lanes.reduce(0) { $0 + $1.count }
-        #expect(shown + picture.leftOut == events)
-        #expect(shown <= TimelinePicture.mostItems)
-        #expect(picture.lanes.count <= 4 * TimelinePicture.mostLanes)
+        #expect(shown + picture.omittedCount == events)
+        #expect(shown <= TimelinePicture.maxItems)
+        #expect(picture.lanes.count <= 4 * TimelinePicture.maxLanes)
         let drawing = SVGPicture(TimelineSVG.document(picture))
         #expect(drawing.faults.prefix(3) == [])
-        #expect(drawing.texts.contains { $0.text == picture.leftOutNote } == (picture.leftOut > 0))
+        #expect(drawing.texts.contains { $0.text == picture.omissionNote } == (picture.omittedCount > 0))
         for width in [40, 80, 200] {
             let lines = TimelineText.lines(picture, on: Surface(width: width))
             #expect(lines.allSatisfy { TextWidth.of($0) <= width })
@@ -129,16 +129,16 @@ import Testing
 
     @Test func keepsTheNewest() {
         let marks = (0..<10).map { TimelinePicture.Mark(time: Double($0 / 2), kind: .lost, text: "\($0)") }
-        let picture = TimelinePicture(lanes: [.init(.elections, "a", marks: marks)], now: 9, mostItems: 3)
-        #expect(picture.leftOut == 7)
+        let picture = TimelinePicture(lanes: [.init(.elections, "a", marks: marks)], now: 9, maxItems: 3)
+        #expect(picture.omittedCount == 7)
         #expect(picture.lanes[0].marks.map(\.time) == [3, 4, 4])
         let lanes = (0..<9).map { number in
             TimelinePicture.Lane(
                 .faults, "\(number)", bars: [.init(start: Double(number), end: nil, text: "x")])
         }
-        let few = TimelinePicture(lanes: lanes, now: 9, mostLanes: 2)
+        let few = TimelinePicture(lanes: lanes, now: 9, maxLanes: 2)
         #expect(few.lanes.map(\.name) == ["7", "8"])
-        #expect(few.leftOut == 7)
+        #expect(few.omittedCount == 7)
     }
 
     @Test func hostileNamesStayText() {
@@ -213,7 +213,7 @@ import Testing
         let lane = TimelinePicture.Lane(.elections, "a", bars: [.init(start: 0, end: 1, text: "x")], marks: marks)
         let lines = TimelineText.lines(TimelinePicture(lanes: [lane], now: 100), on: Surface(width: 66))
         #expect(lines.contains { $0.contains("a  ") && $0.contains("✱") })
-        #expect(lines.contains { $0.contains("✱ several of them") })
+        #expect(lines.contains { $0.contains("✱ several events") })
     }
 
     /// A primary that is paused and resumed before an election stays primary.

@@ -1,58 +1,65 @@
 import LabViews
+import Wording
 
-/// The home page: the courses in their order, and the learner's progress in each lab.
+/// The home page: the courses in order, and the learner's progress in each lab.
 struct CataloguePage {
     let overview: CatalogueOverview
     let learner: String
-    /// Nil on a single-user site.
+    /// Nil on a server with a single learner.
     var personalLink: PersonalLink?
 
     func markup() -> String {
-        let content = [personalLink?.markup(), continuation].compactMap(\.self) + overview.sections.map(section)
-        return PageFrame.page(
+        PageFrame.page(
             "Labs",
-            [
-                .element(
-                    "header", ["class": "bar"],
-                    [.element("p", ["class": "brand"], "ShardLab"), .element("p", ["class": "who"], learner)]),
-                .element("main", ["id": "content"], [.element("h1", [:], "Labs")] + content),
-            ])
+            """
+            <header class="bar">
+              <p class="brand">ShardLab</p>
+              <p class="who">\(learner)</p>
+            </header>
+            <main id="content">
+              <h1>Labs</h1>
+              \(personalLink?.markup())
+              \(overview.continuation.map(continuation))
+              \(overview.sections.map(section))
+            </main>
+            """)
     }
 
-    private var continuation: Markup? {
-        overview.continuation.map { lab in
-            .element(
-                "p", ["class": "continue"],
-                [.link("Continue", to: lab.address.path()), .text("\(lab.title), step \(lab.step) of \(lab.steps)")])
-        }
+    private func continuation(_ lab: CatalogueOverview.Continuation) -> Markup {
+        """
+        <p class="continue"><a href="\(lab.address.path())">Continue</a>\(lab.title), step \(lab.step) of \(lab.steps)</p>
+        """
     }
 
-    private func section(_ section: CatalogueOverview.Section) -> Markup {
-        let minutes = section.rows.reduce(0) { $0 + $1.minutes }
-        let facts = [section.audience, "\(section.rows.count) labs, \(minutes) minutes"].filter { !$0.isEmpty }
-        return .element(
-            "section", ["class": "course"],
-            [
-                .element("h2", [:], section.title), .element("p", ["class": "dim"], facts.joined(separator: " ")),
-                .element("ol", ["role": "list"], section.rows.map(row)),
-            ])
+    private func section(_ course: CatalogueOverview.Section) -> Markup {
+        let minutes = course.rows.reduce(0) { $0 + $1.minutes }
+        return """
+            <section class="course">
+              <h2>\(course.title)</h2>
+              \(if: !course.story.isEmpty, "<p>\(Markup.prose(course.story))</p>")
+              <p class="dim">\(course.audience) \(counted(course.rows.count, "lab")), \(counted(minutes, "minute"))</p>
+              <ol role="list">\(course.rows.map(row))</ol>
+            </section>
+            """
     }
 
     private func row(_ lab: CatalogueOverview.Row) -> Markup {
-        .element(
-            "li", [:],
-            [
-                .element(
-                    "h3", [:], [lab.requires.isEmpty ? .link(lab.title, to: lab.address.path()) : .text(lab.title)]),
-                .element("p", [:], "\(lab.minutes) min, \(lab.difficulty)"),
-                .element("p", ["class": lab.best?.isDone == true ? "done" : "state"], state(lab)),
-            ])
+        let title: Markup = lab.requires.isEmpty ? "<a href=\"\(lab.address.path())\">\(lab.title)</a>" : "\(lab.title)"
+        return """
+            <li>
+              <h3>\(title)</h3>
+              <p>\(lab.minutes) min, \(lab.difficulty)</p>
+              <p class="\(lab.best?.isDone == true ? "done" : "state")">\(progress(in: lab))</p>
+            </li>
+            """
     }
 
-    private func state(_ lab: CatalogueOverview.Row) -> String {
-        if let first = lab.requires.first { return "Finish \"\(first)\" first." }
-        guard let best = lab.best else { return lab.isFirst ? "New here? Begin with this lab." : "" }
-        let points = "\(best.points) of \(lab.points) points"
-        return best.isDone ? "Done, \(points)" : "\(best.passedSteps) of \(lab.steps) steps, \(points)"
+    private func progress(in lab: CatalogueOverview.Row) -> String {
+        guard lab.requires.isEmpty else {
+            return "Finish \(listed(lab.requires.map { "\u{201C}\($0)\u{201D}" })) first."
+        }
+        guard let best = lab.best else { return lab.isFirst ? "New here? Start with this lab." : "" }
+        let points = "\(best.points) of \(counted(lab.points, "point"))"
+        return best.isDone ? "Done, \(points)" : "\(best.passedSteps) of \(counted(lab.steps, "step")), \(points)"
     }
 }

@@ -2,18 +2,25 @@ import LabViews
 
 /// A chart with its title. It is drawn for a phone and for a wide column, and the style sheet shows the one that fits.
 enum ChartFigure {
-    static func markup(_ data: ChartData, id: String, isTable: Bool = false) -> Markup {
-        let title = Markup.element("figcaption", [:], data.title)
+    static func markup(_ chart: ChartData, id: String, isTable: Bool = false) -> Markup {
+        let data = chart.limited
         guard !data.isEmpty else {
-            return .element(
-                "figure", ["class": "chart"], [title, .element("p", ["class": "dim"], "Nothing is measured yet.")])
+            return """
+                <figure class="chart"><figcaption>\(data.title)</figcaption><p class="dim">No data yet.</p></figure>
+                """
         }
-        if isTable { return ReportTables.table(ChartText.figures(data, most: 12), caption: data.title) }
-        return .element(
-            "figure", ["class": "chart"],
-            [
-                title, .element("div", ["class": "small"], [ChartSVG.embedded(data, id: id, width: 288)]),
-                .element("div", ["class": "large"], [ChartSVG.embedded(data, id: "\(id)-large", width: 560)]),
-            ])
+        guard !isTable else {
+            return """
+                \(ReportTables.table(ChartText.figures(data, maxRows: 12), caption: data.title))
+                \(data.omissionNote.map { "<p class=\"dim\">\($0)</p>" })
+                """
+        }
+        return """
+            <figure class="chart">
+              <figcaption>\(data.title)</figcaption>
+              <div class="small">\(ChartSVG.embedded(data, id: id, width: 288))</div>
+              <div class="large">\(ChartSVG.embedded(data, id: id + "-large", width: 560))</div>
+            </figure>
+            """
     }
 }

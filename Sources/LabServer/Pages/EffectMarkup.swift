@@ -1,89 +1,92 @@
 import LabEngine
 import LabShell
 import LabViews
+import Wording
 
-/// The answer to an input as HTML.
+/// The response to an input as HTML.
 struct EffectMarkup {
-    let prose: ProseMarkup
-    /// Where the whole of a long output is.
-    let wholeOutput: String
+    let page: LabPage
+    /// The input's number, by which a long output can be fetched in full.
+    let inputNumber: Int
 
     /// Lines and characters of an output that a page shows.
-    private static let mostLines = 200
-    private static let mostCharacters = 16_000
+    private static let maxLines = 200
+    private static let maxCharacters = 16_000
 
-    func parts(_ effects: [Effect]) -> [Markup] { effects.flatMap(parts) }
-
-    private func parts(_ effect: Effect) -> [Markup] {
+    func markup(_ effect: Effect) -> Markup {
         switch effect {
-        case .output(let text, let brief): brief.isEmpty ? output(text) : brief.flatMap(self.brief)
-        case .error(let error, let source): [.element("pre", ["class": "error"], error.rendered(source: source))]
-        case .failed(let text): [.element("p", ["class": "error"], text)]
-        case .refused(let refusal): [.element("p", ["class": "error"], refusal.pageText)]
-        case .echo(let text): [.element("pre", ["class": "echo"], text)]
-        case .verdicts(let verdicts):
-            [.element("p", [:], "\(verdicts.count(where: \.holds)) of \(verdicts.count) tasks are done.")]
-        case .points(let points): [.element("p", [:], "\(points.points) of \(points.of) points in this step.")]
+        case .output(let text, let briefs): briefs.isEmpty ? output(text) : "\(briefs.map(brief))"
+        case .error(let error, let source): "<pre class=\"error\">\(error.rendered(source: source))</pre>"
+        case .failed(let text): "<p class=\"error\">\(text)</p>"
+        case .refused(let refusal): "<p class=\"error\">\(refusal.pageText)</p>"
+        case .echo(let text): "<pre class=\"echo\">\(text)</pre>"
+        case .verdicts(let verdicts): "<p>\(StatusLine.tasksDone(verdicts)).</p>"
+        case .points(let points): "<p>\(points.points) of \(counted(points.of, "point")) in this step.</p>"
         case .hint(let number, let count, let text, _):
-            [.element("p", [:], [.element("strong", [:], "Hint \(number) of \(count)")])] + prose.parts(text)
-        case .solution(let solutions): solutions.flatMap(solution)
-        case .filled(let blank, _, let file):
-            [.element("p", [:], "Blank \(blank) is filled.\(file.map { " \($0) is saved." } ?? "")")]
-        case .revealed(let blank, let answer, _):
-            [.element("p", [:], [.text("Blank \(blank): "), .element("code", [:], answer)])]
-        case .answered(_, let right, let why): answered(right, why)
+            "<p><strong>Hint \(number) of \(count)</strong></p>\(page.prose(text))"
+        case .solution(let solutions): "\(solutions.map(solution))"
+        case .filled(let blank, _, let file): "<p>Filled in blank \(blank).\(file.map { " Saved \($0)." })</p>"
+        case .revealed(let blank, let answer, _): "<p>Blank \(blank): <code>\(answer)</code></p>"
+        case .answered(_, let isCorrect, let explanations): "\(verdict(isCorrect))\(explanations.map(page.prose))"
         case .broken(let title, let reasons):
-            [.element("p", ["class": "error"], "No longer kept: \(title). Undo takes the last input back.")]
-                + reasons.compactMap(\.message).map { .element("p", [:], $0) }
-        case .undone(let inputs):
-            inputs.map { .element("p", [:], "Undone: \($0)") }
-        // What the author says about it stands below the tasks.
-        case .passed(let step, _): [.element("p", ["class": "done"], "Step \(step) passed.")]
-        case .entered(let step): [.element("p", [:], "Step \(step) begins.")]
-        case .finished: [.element("p", ["class": "done"], "The lab is done.")]
+            """
+            <p class="error">Requirement no longer met: \(title). Press Undo to revert the last input.</p>
+            \(reasons.compactMap(\.message).map { "<p>\($0)</p>" })
+            """
+        case .undone(let inputs): "\(inputs.map { "<p>Undone: \($0)</p>" })"
+        // The author's explanation is shown below the tasks.
+        case .passed(let step, _): "<p class=\"done\">Step \(step) passed.</p>"
+        case .entered(let step): "<p>Started step \(step).</p>"
+        case .finished: "<p class=\"done\">Lab complete.</p>"
         }
     }
 
-    private func output(_ text: String) -> [Markup] {
-        let lines = text.split(separator: "\n", maxSplits: Self.mostLines, omittingEmptySubsequences: false)
-        guard lines.count > Self.mostLines || text.utf8.count > Self.mostCharacters else {
-            return [.element("pre", ["class": "output"], text)]
-        }
-        let shown = lines.prefix(Self.mostLines).joined(separator: "\n").prefix(Self.mostCharacters)
-        return [
-            .element("pre", ["class": "output"], String(shown)),
-            .element("p", [:], [.link("All of it", to: wholeOutput)]),
-        ]
+    private func output(_ text: String) -> Markup {
+        let isLong =
+            text.utf8.count > Self.maxCharacters || text.utf8.count { $0 == UInt8(ascii: "\n") } >= Self.maxLines
+        guard isLong else { return "<pre class=\"output\">\(text)</pre>" }
+        return """
+            <pre class="output">\(text.excerpt(maxLines: Self.maxLines, maxCharacters: Self.maxCharacters))</pre>
+            <p><a href="\(page.address.path("output", [("n", String(inputNumber))]))">Show full output</a></p>
+            """
     }
 
-    private func brief(_ brief: Brief) -> [Markup] {
+    private func brief(_ brief: Brief) -> Markup {
+        let advice: Markup = "Use print(...) to see everything."
         switch brief {
-        case .text(let text, let hasCut):
-            return [.element("pre", ["class": "output"], text)]
-                + (hasCut ? [.element("p", ["class": "dim"], "print(...) shows everything.")] : [])
+        case .text(let text, let isTruncated):
+            return "<pre class=\"output\">\(text)</pre>\(if: isTruncated, "<p class=\"dim\">\(advice)</p>")"
         case .table(let list):
             var table = TextTable(
                 list.columns.enumerated().map { TextTable.Column($1, isNumeric: list.numeric.contains($0)) })
             for row in list.rows { table.append(row) }
-            let note = list.further > 0 ? "... and \(list.further) more. print(...) shows everything." : nil
-            return [ReportTables.table(table, caption: "")] + (note.map { [.element("p", ["class": "dim"], $0)] } ?? [])
+            return """
+                \(ReportTables.table(table, caption: ""))
+                \(if: list.further > 0, "<p class=\"dim\">... and \(list.further) more. \(advice)</p>")
+                """
         }
     }
 
-    private func solution(_ solution: NamedSolution) -> [Markup] {
-        let name = solution.name.isEmpty ? "Solution" : "Solution: \(solution.name)"
-        return [
-            .element("p", [:], [.element("strong", [:], name)]), .element("pre", ["class": "output"], solution.text),
-        ]
+    private func solution(_ solution: NamedSolution) -> Markup {
+        """
+        <p><strong>Solution\(if: !solution.name.isEmpty, ": \(solution.name)")</strong></p>
+        <pre class="output">\(solution.text)</pre>
+        """
     }
 
-    private func answered(_ right: Bool?, _ why: [String]) -> [Markup] {
-        let verdict =
-            switch right {
-            case true?: Markup.element("p", ["class": "done"], "Right.")
-            case false?: Markup.element("p", ["class": "error"], "Not right.")
-            case nil: Markup.element("p", [:], "Noted: Check will compare it with what happens.")
-            }
-        return [verdict] + why.flatMap(prose.parts)
+    private func verdict(_ isCorrect: Bool?) -> Markup {
+        switch isCorrect {
+        case true?: "<p class=\"done\">Correct.</p>"
+        case false?: "<p class=\"error\">Incorrect.</p>"
+        case nil: "<p>Prediction saved. Check will compare it with the result.</p>"
+        }
+    }
+}
+
+extension String {
+    /// The beginning of a long output.
+    func excerpt(maxLines: Int, maxCharacters: Int) -> String {
+        prefix(maxCharacters).split(separator: "\n", maxSplits: maxLines, omittingEmptySubsequences: false)
+            .prefix(maxLines).joined(separator: "\n")
     }
 }

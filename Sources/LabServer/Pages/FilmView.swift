@@ -5,76 +5,67 @@ import LabViews
 struct FilmView {
     let film: Film
 
-    /// For a page's script, which plays them: one picture after the other, each with its time.
+    /// All frames with their times, for the page's script to play.
     var frames: String {
         let scale = film.largestShardBytes
-        return film.frames.map { frame in
-            let time = Figure.clock(seconds: Int64(frame.time))
-            return Markup.element(
-                "div", ["class": "frame", "data-time": Figure.decimal(frame.time), "data-clock": time],
-                [frame.markup(scale: scale)]
-            ).source
-        }.joined(separator: "\n")
-    }
-
-    /// The pictures of the row that stands on the page itself.
-    private static let mostSmall = 6
-
-    /// A row of small pictures; the page's script puts a player in its place.
-    func markup(source: String) -> Markup {
-        let count = min(Self.mostSmall, film.frames.count)
-        let pictures = (0..<count).map { index in
-            let frame = film.frames[index * (film.frames.count - 1) / max(count - 1, 1)]
-            return Markup.element(
-                "li", [:],
-                [
-                    Still(frame, scale: film.largestShardBytes).markup(),
-                    .element("span", [:], Figure.clock(seconds: Int64(frame.time))),
-                ])
+        let frames = film.frames.map { frame -> Markup in
+            """
+            <div class="frame" data-time="\(Figure.decimal(frame.time))" data-clock="\(Self.clock(frame))">
+              \(frame.markup(scale: scale))
+            </div>
+            """
         }
-        return .element(
-            "section",
-            [
-                "id": "film", "aria-label": "What happened meanwhile", "data-source": source,
-                "data-version": "\(film.number)",
-            ],
-            [.element("ol", ["role": "list"], pictures)])
+        return Markup.lines(frames).source
     }
+
+    private static let maxThumbnails = 6
+
+    /// A row of thumbnails; the page's script replaces it with a player.
+    func markup(source: String) -> Markup {
+        let count = min(Self.maxThumbnails, film.frames.count)
+        let scale = film.largestShardBytes
+        let thumbnails = (0..<count).map { index -> Markup in
+            let frame = film.frames[index * (film.frames.count - 1) / max(count - 1, 1)]
+            return "<li>\(Thumbnail(frame, scale: scale).markup())<span>\(Self.clock(frame))</span></li>"
+        }
+        return """
+            <section id="film" aria-label="What happened during the wait" data-source="\(source)"
+              data-version="\(film.number)">
+              <ol role="list">\(thumbnails)</ol>
+            </section>
+            """
+    }
+
+    private static func clock(_ frame: SandboxPicture) -> String { Figure.clock(seconds: Int64(frame.time)) }
 }
 
 /// A picture as small bars: how much each shard holds, or how busy each machine is.
-private struct Still {
+private struct Thumbnail {
     private let bars: [(share: Double, style: String)]
-    private let words: [String]
+    private let labels: [String]
 
-    private static let most = 12
+    private static let maxBars = 12
 
     init(_ picture: SandboxPicture, scale: Int64) {
         if let cluster = picture.cluster, cluster.isSharded {
-            let shards = cluster.shards.prefix(Self.most)
+            let shards = cluster.shards.prefix(Self.maxBars)
             bars = shards.map { (Double($0.bytes) / Double(max(scale, 1)), "c-blue") }
-            words = shards.map { "\($0.name) holds \(Figure.bytes($0.bytes))" }
+            labels = shards.map { "\($0.name) holds \(Figure.bytes($0.bytes))" }
         } else {
-            let items = (picture.inventory.groups + picture.members.groups).flatMap(\.items).prefix(Self.most)
+            let items = (picture.inventory.groups + picture.members.groups).flatMap(\.items).prefix(Self.maxBars)
             bars = items.map { ($0.share ?? 1, $0.state == .up ? "c-blue" : $0.state == .down ? "c-red" : "c-yellow") }
-            words = items.map { "\($0.name) \($0.facts.first ?? $0.state.rawValue)" }
+            labels = items.map { "\($0.name) \($0.facts.first ?? $0.state.rawValue)" }
         }
     }
 
     func markup() -> Markup {
-        let shapes = bars.enumerated().map { row, bar in
-            Markup.element(
-                "rect",
-                [
-                    "y": "\(row * 10)", "height": "8", "class": bar.style,
-                    "width": Figure.decimal(min(max(bar.share * 100, 1), 100), places: 1),
-                ])
+        let shapes = bars.enumerated().map { row, bar -> Markup in
+            let width = min(max(bar.share * 100, 1), 100)
+            return #"<rect y="\#(row * 10)" height="8" class="\#(bar.style)" width="\#(px: width)"></rect>"#
         }
-        return .element(
-            "svg",
-            [
-                "viewBox": "0 0 100 \(max(bars.count, 1) * 10)", "preserveAspectRatio": "none", "role": "img",
-                "aria-label": words.joined(separator: ", "),
-            ], shapes)
+        return """
+            <svg viewBox="0 0 100 \(max(bars.count, 1) * 10)" preserveAspectRatio="none" role="img"
+              aria-label="\(labels.joined(separator: ", "))">\(shapes)</svg>
+            """
     }
 }

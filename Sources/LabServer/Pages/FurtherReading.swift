@@ -1,36 +1,44 @@
 import LabEngine
 import LabFormat
-import LabHosting
 import LabViews
 
-/// A step's enhancement, folded away. Its exercises earn no points, and their answers stay on the server until asked for.
+/// A step's enhancement, collapsed. Its exercises earn no points, and their answers stay on the server until requested.
 struct FurtherReading {
     let page: LabPage
     let enhancement: Enhancement
 
-    private var plan: LabPlan { page.live.session.plan }
-
     func markup(id: String) -> Markup {
         var exercises = 0
-        let parts = enhancement.nodes.flatMap { node -> [Markup] in
+        let parts = enhancement.nodes.map { node -> Markup in
             switch node {
-            case .prose(let text): page.prose.parts(text.markdown)
-            case .code(let block): [ProseMarkup.code(plan.replaced(block.text))]
-            case .shell(let block), .given(let block): [ProseMarkup.code(plan.replaced(block.fragment.filled))]
+            case .prose(let text): page.prose(text.markdown)
+            case .code(let block): ProseMarkup.code(page.replaced(block.text))
+            case .shell(let block), .given(let block): ProseMarkup.code(page.replaced(block.fragment.filled))
             case .fill(let block): file(block, &exercises)
             case .quiz(let quiz): question(quiz, &exercises)
-            default: []
+            default: ""
             }
         }
-        let summary = Markup.element("summary", [:], "More on this")
-        return .element("details", ["id": id], [summary] + parts + (exercises > 0 ? [answers] : []) + tips + troubles)
+        let tips: [Markup] = enhancement.tips.map { "<li>\(page.prose($0.markdown))</li>" }
+        let problems: [Markup] = enhancement.troubleshooting.map {
+            "<dt>\(text($0.symptom))</dt><dd>\(text($0.cause)) \(text($0.remedy))</dd>"
+        }
+        return """
+            <details id="\(id)">
+              <summary>More on this</summary>
+              \(parts)
+              \(if: exercises > 0, answersButton)
+              \(if: !tips.isEmpty, "<h3>Tips</h3><ul>\(tips)</ul>")
+              \(if: !problems.isEmpty, "<h3>Troubleshooting</h3><dl>\(problems)</dl>")
+            </details>
+            """
     }
 
-    private func text(_ text: String) -> [Markup] { Markup.prose(plan.replaced(text)) }
+    private func text(_ text: String) -> Markup { .prose(page.replaced(text)) }
 
-    private func file(_ block: FillBlock, _ exercises: inout Int) -> [Markup] {
+    private func file(_ block: FillBlock, _ exercises: inout Int) -> Markup {
         var code = ""
-        var hints: [Markup] = []
+        var hints: Markup = ""
         for piece in block.fragment.pieces {
             switch piece {
             case .literal(let literal): code += literal
@@ -38,37 +46,28 @@ struct FurtherReading {
                 let letter = Enhancement.letter(ofExercise: exercises)
                 exercises += 1
                 code += "____(\(letter))"
-                hints.append(.element("li", [:], text("\(letter): \(blank.hint)")))
+                hints += "<li>\(letter): \(text(blank.hint))</li>"
             }
         }
-        return [ProseMarkup.code(plan.replaced(code)), .element("ul", ["role": "list"], hints)]
+        return "\(ProseMarkup.code(page.replaced(code)))<ul role=\"list\">\(hints)</ul>"
     }
 
-    private func question(_ quiz: QuizBlock, _ exercises: inout Int) -> [Markup] {
-        let question = QuestionText(quiz.ask)
-        let lead = text("\(Enhancement.letter(ofExercise: exercises)): \(question.lead)")
-        let ask: Markup = "<p>\(lead)</p>\(page.prose.parts(question.body))"
+    private func question(_ quiz: QuizBlock, _ exercises: inout Int) -> Markup {
+        let ask = QuestionText(quiz.ask)
+        let question: Markup = """
+            <p>\(Enhancement.letter(ofExercise: exercises)): \(text(ask.lead))</p>
+            \(if: !ask.body.isEmpty, page.prose(ask.body))
+            """
         exercises += 1
-        guard case .options(let options) = quiz.response else { return [ask] }
-        return [ask, .element("ol", [:], options.map { .element("li", [:], text($0.text)) })]
+        guard case .options(let options) = quiz.response else { return question }
+        return "\(question)<ol>\(options.map { "<li>\(text($0.text))</li>" })</ol>"
     }
 
-    private var answers: Markup {
-        page.form([
-            .void("input", ["type": "hidden", "name": "line", "value": ":text \(enhancement.id) answers"]),
-            .button("Show the answers in the shell", does: "line"),
-        ])
-    }
-
-    private var tips: [Markup] {
-        let items = enhancement.tips.map { Markup.element("li", [:], page.prose.parts($0.markdown)) }
-        return items.isEmpty ? [] : [.element("h3", [:], "Tips"), .element("ul", [:], items)]
-    }
-
-    private var troubles: [Markup] {
-        let rows = enhancement.troubleshooting.flatMap { entry -> [Markup] in
-            [.element("dt", [:], text(entry.symptom)), .element("dd", [:], text("\(entry.cause) \(entry.remedy)"))]
-        }
-        return rows.isEmpty ? [] : [.element("h3", [:], "Troubleshooting"), .element("dl", [:], rows)]
+    private var answersButton: Markup {
+        page.form(
+            """
+            <input type="hidden" name="line" value=":text \(enhancement.id) answers">
+            <button name="do" value="line">Show the answers in the shell</button>
+            """)
     }
 }

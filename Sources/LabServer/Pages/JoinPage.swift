@@ -4,40 +4,28 @@ import Progress
 /// Asks for a learner's name.
 enum JoinPage {
     /// - Parameters:
-    ///   - name: what was given before.
-    ///   - problem: why that was not taken.
+    ///   - name: The name that was entered before.
+    ///   - problem: Why that name was rejected.
     static func markup(isOwner: Bool, name: String = "", problem: String? = nil) -> String {
-        let why =
+        let purpose =
             isOwner
-            ? "Your name goes into the work that you hand in."
-            : "Your instructor sees this name. You get a personal link to come back to your work."
-        let field = Markup.void(
-            "input",
-            [
-                "id": "name", "name": "name", "value": name, "autocomplete": "name", "required": "required",
-                "maxlength": "\(LearnerName.maxLength)", "aria-describedby": "why",
-            ])
-        let refusal = problem.map { [Markup.element("p", ["class": "notice", "role": "alert"], $0)] } ?? []
+            ? "Your name appears on the work that you submit."
+            : "Your instructor will see this name. You will get a personal link for returning to your work."
         return PageFrame.page(
             "Your name",
-            [
-                .element(
-                    "main", ["id": "content"],
-                    [
-                        .element("h1", [:], "Welcome to ShardLab"),
-                        .element(
-                            "p", [:],
-                            "Learn how databases and services grow. In each lab you have a whole cluster to yourself: try anything."
-                        ),
-                    ] + refusal + [
-                        .form(
-                            "/name",
-                            [
-                                .element("label", ["for": "name"], "Name"), field,
-                                .element("p", ["class": "dim", "id": "why"], why),
-                                .element("button", ["class": "main"], isOwner ? "Start" : "Join"),
-                            ])
-                    ])
-            ])
+            """
+            <main id="content">
+              <h1>Welcome to ShardLab</h1>
+              <p>Learn how databases and services scale. Each lab gives you your own cluster to experiment with.</p>
+              \(problem.map { "<p class=\"notice\" role=\"alert\">\($0)</p>" })
+              <form method="post" action="/name">
+                <label for="name">Name</label>
+                <input id="name" name="name" value="\(name)" autocomplete="name" required
+                  maxlength="\(LearnerName.maxLength)" aria-describedby="why">
+                <p class="dim" id="why">\(purpose)</p>
+                <button class="main">\(isOwner ? "Start" : "Join")</button>
+              </form>
+            </main>
+            """)
     }
 }

@@ -2,146 +2,108 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
-import SimKernel
 
 /// The page on which a learner works: the step's text and tasks beside the sandbox and its shell.
-struct LabPage {
+///
+/// It is a class so that the parts of the page share the attempt instead of each holding a copy.
+final class LabPage {
     let live: LiveAttempt
     let address: LabAddress
     let learner: String
     /// The lab that comes after this one.
     let next: CourseLink?
     /// The modes that the learner may choose.
-    var modes: [Mode] = []
+    var modes: [Mode]
     /// An input that is being computed; the page shows the state before it.
     var running: String?
     /// An earlier step that is read again.
     var shownStep: Int?
-    /// The sandbox after the author's solution, to be shown instead of the present one.
+    /// The sandbox after the author's solution, to be shown instead of the current one.
     var goal: SessionState?
     var reply: UnrecordedReply?
-    /// Why the last input was not taken.
+    /// Why the last input was rejected.
     var problem: String?
-    /// Nil where nobody needs it.
+    /// Nil on a server with a single learner.
     var personalLink: PersonalLink?
 
-    private var session: Session { live.session }
+    private let path: String
+    private let version: Int
 
-    /// The picture of the solution would give away what these modes ask for.
-    static func showsGoal(in mode: Mode) -> Bool { mode == .lab || mode == .demo }
+    init(live: LiveAttempt, address: LabAddress, learner: String, next: CourseLink?) {
+        self.live = live
+        self.address = address
+        self.learner = learner
+        self.next = next
+        modes = live.session.plan.lab.modes
+        path = address.path()
+        version = live.version
+    }
 
     func markup() -> String {
-        let title = session.plan.replaced(session.plan.lab.title)
+        let title = replaced(live.session.plan.lab.title)
         return PageFrame.page(
-            title, style: "lab", refresh: running == nil ? nil : 2,
-            [
-                .element(
-                    "div", ["class": "top"],
-                    [bar(title), .element("p", ["id": "status", "role": "status"], StatusLine(page: self).text)]),
-                .element(
-                    "main",
-                    [
-                        "id": "content", "data-version": "\(live.version)", "data-running": running ?? "",
-                        "data-step": "\(shownStep ?? session.stepNumber)",
-                    ],
-                    [
-                        .element("div", ["id": "reading", "class": "column"], reading),
-                        .element(
-                            "div", ["class": live.trial == nil ? "side" : "side copy", "id": "side"],
-                            [SandboxView(page: self).markup(), ShellBox(page: self).markup()]),
-                    ]),
-                Self.places,
-            ])
+            title, style: "lab",
+            head: running == nil ? "" : #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#,
+            """
+            <div class="top">
+              \(LabHeader(page: self).markup(title: title))
+              <p id="status" role="status">\(StatusLine(page: self).text)</p>
+            </div>
+            <main id="content" data-version="\(version)" data-running="\(running ?? "")"
+              data-attempt="\(live.session.identity.attempt)" data-step="\(shownStep ?? live.session.stepNumber)">
+              <div id="reading" class="column">\(reading)</div>
+              <div class="side\(if: isOnCopy, " copy")" id="side">
+                \(SandboxView(page: self).markup())
+                \(ShellBox(page: self).markup())
+              </div>
+            </main>
+            <nav class="places" aria-label="Sections of this page">
+              <a href="#text">Text</a>
+              <a href="#tasks">To do</a>
+              <a href="#sandbox">Sandbox</a>
+              <a href="#shell">Shell</a>
+            </nav>
+            """)
     }
 
-    /// Where to go on a narrow page, on which everything is far apart.
-    private static let places = Markup.element(
-        "nav", ["class": "places", "aria-label": "Parts of this page"],
-        [
-            .link("Text", to: "#text"), .link("To do", to: "#tasks"), .link("Sandbox", to: "#sandbox"),
-            .link("Shell", to: "#shell"),
-        ])
-
-    // MARK: Bar
-
-    private func bar(_ title: String) -> Markup {
-        let time = Figure.clock(seconds: session.state.now / Micros.seconds(Int64(1)))
-        let points = session.plan.mode.counts ? "\(session.points) of \(session.plan.points) points" : "demonstration"
-        let saved = session.plan.mode.counts ? ["saved"] : []
-        return .element(
-            "header", ["class": "bar", "id": "bar"],
-            [
-                .link("Labs", to: "/"), .element("h1", [:], title), steps,
-                .element(
-                    "p", ["class": "facts"], ([points] + saved + ["virtual time \(time)"]).joined(separator: ", ")),
-                menu,
-            ])
-    }
-
-    /// Steps that were reached are links; later ones only have their numbers.
-    private var steps: Markup {
-        let shown = shownStep ?? session.stepNumber
-        let items = session.plan.steps.map { step -> Markup in
-            let name = "\(step.number)"
-            let title = "Step \(step.number): \(session.plan.replaced(step.title))"
-            guard step.number <= session.stepNumber else { return .element("li", [:], name) }
-            let path = step.number == session.stepNumber ? address.path() : address.path("", [("step", name)])
-            var attributes: [(StaticString, String)] = [("href", path), ("title", title)]
-            if step.number == shown { attributes.append(("aria-current", "step")) }
-            if session.hasPassed(step: step.number) { attributes.append(("class", "passed")) }
-            return .element("li", [:], [.element("a", attributes: attributes, [.text(name)])])
+    private var reading: Markup {
+        let current = live.session.stepNumber
+        if let shownStep, (1..<current).contains(shownStep) {
+            return """
+                \(StepText(page: self, number: shownStep).markup())
+                <p><a href="\(path)">Back to step \(current)</a></p>
+                """
         }
-        return .element("nav", ["aria-label": "Steps"], [.element("ol", ["role": "list"], items)])
+        let notices: [Markup] = ([problem].compactMap(\.self) + live.notices).map { "<p>\($0)</p>" }
+        return """
+            \(if: !notices.isEmpty, "<div class=\"notice\" id=\"notice\">\(notices)</div>")
+            \(StepText(page: self, number: current).markup())
+            \(TaskList(page: self).markup())
+            """
     }
 
-    private var menu: Markup {
-        let modes = self.modes.filter { $0 != address.mode }.map { mode in
-            Markup.element(
-                "li", [:], [.link(mode.rawValue, to: address.with(mode: mode).path()), .text(" \(mode.summary)")])
-        }
-        let again = form([.button("Begin this lab again", does: "again")])
-        return .element(
-            "details", ["id": "menu", "class": "menu"],
-            [
-                .element("summary", [:], learner),
-                .element(
-                    "div", [:],
-                    [
-                        .element("p", [:], "You play in \(address.mode.rawValue) mode. Other modes:"),
-                        .element("ul", ["role": "list"], modes), again,
-                        .element("p", ["class": "dim"], "Your work so far stays; you get other values."),
-                        .element("div", ["id": "keys"], []),
-                    ] + [personalLink?.markup()].compactMap(\.self)),
-            ])
+    // MARK: For the parts of the page
+
+    /// Whether the learner is trying something on a copy of the sandbox.
+    var isOnCopy: Bool { live.trial != nil }
+
+    /// The attribute for buttons that earn or cost points, which is impossible on a copy.
+    var disabledOnCopy: Markup { isOnCopy ? " disabled" : "" }
+
+    /// A form that acts on the attempt as this page shows it. `number` is that of a line, a blank or a question.
+    func form(number: Int? = nil, style: String = "", _ content: Markup) -> Markup {
+        """
+        <form method="post" action="\(path)"\(class: style)>
+          <input type="hidden" name="n" value="\(version)">
+          \(number.map { "<input type=\"hidden\" name=\"number\" value=\"\($0)\">" })
+          \(content)
+        </form>
+        """
     }
 
-    // MARK: Reading
+    /// A text of the lab with the learner's values for its variables.
+    func replaced(_ text: String) -> String { live.session.plan.replaced(text) }
 
-    private var reading: [Markup] {
-        if let shownStep, shownStep != session.stepNumber, (1..<session.stepNumber).contains(shownStep) {
-            let step = session.plan.steps[shownStep - 1]
-            return [
-                StepText(page: self, step: step, isCurrent: false).markup(),
-                .element("p", [:], [.link("Back to step \(session.stepNumber)", to: address.path())]),
-            ]
-        }
-        return notices + [
-            StepText(page: self, step: session.step, isCurrent: true).markup(), TaskList(page: self).markup(),
-        ]
-    }
-
-    private var notices: [Markup] {
-        let texts = [problem].compactMap(\.self) + live.notices
-        return texts.isEmpty
-            ? [] : [.element("div", ["class": "notice", "id": "notice"], texts.map { .element("p", [:], $0) })]
-    }
-
-    /// A form that acts on the attempt as this page shows it.
-    func form(_ parts: [Markup], number: Int? = nil, style: StaticString = "") -> Markup {
-        let number = number.map { [("number", "\($0)")] } ?? []
-        return .form(address.path(), style: style, fields: [("n", "\(live.version)")] + number, parts)
-    }
-
-    /// A text of the lab as HTML.
-    var prose: ProseMarkup { ProseMarkup(substitute: session.plan.replaced) }
+    /// The lab's Markdown as HTML.
+    func prose(_ markdown: String) -> Markup { "\(ProseMarkup(substitute: replaced).parts(markdown))" }
 }

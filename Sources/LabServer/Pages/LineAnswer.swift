@@ -3,18 +3,12 @@ import LabHosting
 import LabShell
 import LabViews
 
-/// The answer to the shown line that was played last, to stand below it where the shell is out of sight.
+/// The output of the line that was run last. It is shown below that line on narrow pages, where the shell is out of sight.
 struct LineAnswer {
     let page: LabPage
 
-    /// Lines and characters that are shown; the shell has all.
-    private static let mostLines = 8
-    private static let mostCharacters = 500
-
-    func markup(below number: Int) -> [Markup] {
-        guard let last = (page.live.trial?.exchanges ?? page.live.exchanges).last,
-            last.text == Input.runShown(number).line()
-        else { return [] }
+    func markup(below number: Int) -> Markup? {
+        guard let last = page.live.shown.exchanges.last, last.text == Input.runShown(number).line() else { return nil }
         let texts = last.effects.compactMap { effect -> (text: String, hasFailed: Bool)? in
             switch effect {
             case .output(let text, _): (text, false)
@@ -24,15 +18,12 @@ struct LineAnswer {
             default: nil
             }
         }
-        let lines = texts.map(\.text).joined(separator: "\n").split(separator: "\n", omittingEmptySubsequences: false)
-        let text = String(lines.prefix(Self.mostLines).joined(separator: "\n").prefix(Self.mostCharacters))
-        return [
-            .element(
-                "div", ["class": "here"],
-                [
-                    .element("pre", ["class": texts.contains { $0.hasFailed } ? "error" : "output"], text),
-                    .link("See your sandbox", to: "#sandbox"),
-                ])
-        ]
+        let text = texts.map(\.text).joined(separator: "\n").excerpt(maxLines: 8, maxCharacters: 500)
+        return """
+            <div class="here">
+              <pre class="\(texts.contains(where: \.hasFailed) ? "error" : "output")">\(text)</pre>
+              <a href="#sandbox">See your sandbox</a>
+            </div>
+            """
     }
 }

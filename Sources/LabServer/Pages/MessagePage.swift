@@ -5,28 +5,26 @@ enum MessagePage {
     static func markup(_ text: String) -> String {
         PageFrame.page(
             "ShardLab",
-            [
-                .element(
-                    "main", ["id": "content"],
-                    [
-                        .element("h1", [:], "ShardLab"), .element("p", ["role": "alert"], text),
-                        .element("p", [:], [.link("All labs", to: "/")]),
-                    ])
-            ])
+            """
+            <main id="content">
+              <h1>ShardLab</h1>
+              <p role="alert">\(text)</p>
+              <p><a href="/">All labs</a></p>
+            </main>
+            """)
     }
 
     /// Offers to continue work that an earlier version recorded.
     static func replay(_ offer: String, at path: String) -> String {
         PageFrame.page(
             "Continue your work",
-            [
-                .element(
-                    "main", ["id": "content"],
-                    [
-                        .element("h1", [:], "Continue your work"), .element("p", [:], offer),
-                        .form(path, [.button("Replay it and continue", does: "replay")]),
-                        .element("p", [:], [.link("Leave it as it is", to: "/")]),
-                    ])
-            ])
+            """
+            <main id="content">
+              <h1>Continue your work</h1>
+              <p>\(offer)</p>
+              <form method="post" action="\(path)"><button name="do" value="replay">Replay and continue</button></form>
+              <p><a href="/">Not now</a></p>
+            </main>
+            """)
     }
 }

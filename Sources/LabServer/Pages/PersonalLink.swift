@@ -5,13 +5,13 @@ struct PersonalLink: Sendable {
     let host: String
     let path: String
 
-    /// The page's script adds a button that copies it, and the way in which the page itself was reached.
+    /// The page's script adds a Copy button, and corrects the origin to the one that the browser uses.
     func markup() -> Markup {
-        .element(
-            "p", ["class": "own"],
-            [
-                .text("This link opens your work in any browser. Keep it, and show it to nobody: "),
-                .element("a", ["href": path, "id": "own-link"], "http://\(host)\(path)"),
-            ])
+        """
+        <p class="own">
+          This link opens your work in any browser. Save it, and keep it private:
+          <a href="\(path)" id="own-link">http://\(host)\(path)</a>
+        </p>
+        """
     }
 }

@@ -10,109 +10,99 @@ import SimKernel
 struct SandboxView {
     let page: LabPage
 
-    private var state: SessionState { page.goal ?? page.live.trial?.session.state ?? page.live.session.state }
-    private var sandbox: Sandbox { state.sandbox }
+    private static let maxMoves = 8
+    private static let maxCharts = 6
 
     func markup() -> Markup {
+        let sandbox = (page.goal ?? page.live.shown.session.state).sandbox
+        let film = page.goal == nil ? page.live.shown.film : nil
         let picture = SandboxPicture(sandbox)
-        let axis = axis
-        // Equal to that of the film's pictures, so that nothing jumps at its end.
+        let charts = SandboxCharts(sandbox)
+        let timeline = TimelinePicture(lanes: TimelinePicture(sandbox).lanes, now: sandbox.now.inSeconds, from: 0)
+        let axis = LiveAxis(timeline, latency: latency(in: charts))
+        // The same as in the film's frames, so that nothing jumps at its end.
         let scale = max(film?.largestShardBytes ?? 0, picture.largestShardBytes)
-        let more = [
-            film.map { FilmView(film: $0).markup(source: page.address.path("film")) },
-            axis.isEmpty ? nil : axis.markup(), further(picture, axis),
-        ]
-        return .element(
-            "section", ["id": "sandbox", "aria-labelledby": "sandbox-head"],
-            [.element("div", ["class": "above"], [.element("h2", ["id": "sandbox-head"], heading), choices])]
-                + [picture.markup(scale: scale)] + more.compactMap(\.self) + charts)
+        return """
+            <section id="sandbox" aria-labelledby="sandbox-head">
+              <div class="above"><h2 id="sandbox-head">\(heading)</h2>\(choices)</div>
+              \(picture.markup(scale: scale))
+              \(film.map { FilmView(film: $0).markup(source: page.address.path("film")) })
+              \(if: !axis.isEmpty, axis.markup())
+              \(picture.cluster.flatMap { details($0, MigrationPicture.all(in: sandbox.cluster), axis) })
+              \(figures(of: charts))
+            </section>
+            """
     }
 
     private var heading: String {
-        if page.goal != nil { return "The sandbox after a solution" }
-        return page.live.trial == nil ? "Your sandbox" : "A copy of your sandbox"
+        if page.goal != nil { return "The sandbox after the solution" }
+        return page.isOnCopy ? "A copy of your sandbox" : "Your sandbox"
     }
 
-    // MARK: Which sandbox
-
+    /// Switches between the learner's sandbox, the goal and a copy.
     private var choices: Markup {
         if page.goal != nil {
-            return .element("p", ["class": "choices"], [.link("Back to your sandbox", to: page.address.path())])
+            return "<p class=\"choices\"><a href=\"\(page.address.path())\">Back to your sandbox</a></p>"
         }
-        if page.live.trial != nil {
-            return page.form(
-                [
-                    .text("Your own sandbox stays as it is, and nothing here counts. "),
-                    .button("Back to your sandbox", does: "leave-copy"),
-                ],
-                style: "choices")
-        }
-        if page.live.session.plan.mode == .demo {
-            return page.form(
-                page.live.session.nextDemonstrated == nil
-                    ? [.text("That was the whole lab.")]
-                    : [.button(TaskList.demonstrates, does: "demonstrate", style: "main")], style: "choices")
-        }
-        let hasGoal = LabPage.showsGoal(in: page.live.session.plan.mode) && !page.live.session.step.solutions.isEmpty
-        let goal = hasGoal ? [Markup.link("See the goal", to: page.address.path("", [("show", "goal")]))] : []
-        return page.form(goal + [.button("Try on a copy", does: "copy")], style: "choices")
+        return page.form(style: "choices", buttons)
     }
 
-    // MARK: In words
+    private var buttons: Markup {
+        let session = page.live.session
+        if page.isOnCopy {
+            return """
+                Nothing you do here affects your own sandbox or your points.
+                <button name="do" value="leave-copy">Back to your sandbox</button>
+                """
+        }
+        if session.plan.mode == .demo {
+            return session.nextDemonstrated == nil
+                ? "End of the demonstration."
+                : #"<button name="do" value="demonstrate" class="main">\#(Self.demonstrateLabel)</button>"#
+        }
+        let goal = page.address.path("", [("show", "goal")])
+        return """
+            \(if: session.offersSolvedState, "<a href=\"\(goal)\">See the goal</a>")
+            <button name="do" value="copy">Try on a copy</button>
+            """
+    }
+
+    static let demonstrateLabel = "Show what comes next"
 
     /// What the pictures show, as text, and why ranges moved.
-    private func further(_ picture: SandboxPicture, _ axis: LiveAxis) -> Markup? {
-        guard let cluster = picture.cluster else { return nil }
-        let moves = MigrationPicture.all(in: sandbox.cluster).suffix(Self.mostMoves).reversed().map { move in
-            Markup.element("li", [:], Self.words(move))
+    private func details(_ cluster: ClusterPicture, _ migrations: [MigrationPicture], _ axis: LiveAxis) -> Markup? {
+        let moves: [Markup] = migrations.suffix(Self.maxMoves).reversed().map {
+            "<li>\(MigrationText.sentence($0, on: .plain))\(if: !$0.reason.isEmpty, ": ")\($0.reason).</li>"
         }
         let ranges = cluster.ranges
-        let parts = [
-            moves.isEmpty ? nil : ("moves", "Latest moves, and why", .element("ol", ["role": "list"], moves)),
-            ranges.rows.isEmpty ? nil : ("ranges", "Ranges as a table", ReportTables.table(ranges, caption: "Ranges")),
-            axis.facts.map { ("events", "Events as text", $0) },
-        ].compactMap { (part: (id: String, title: String, content: Markup)?) in
-            part.map { part in
-                Markup.element("details", ["id": part.id], [.element("summary", [:], part.title), part.content])
-            }
+        var parts: Markup = ""
+        func add(id: String, _ title: String, _ content: Markup) {
+            parts += "<details id=\"\(id)\"><summary>\(title)</summary>\(content)</details>"
         }
-        return parts.isEmpty ? nil : .element("div", ["class": "further"], parts)
+        if !moves.isEmpty { add(id: "moves", "Latest moves, and why", "<ol role=\"list\">\(moves)</ol>") }
+        if !ranges.rows.isEmpty {
+            add(id: "ranges", "Ranges as a table", ReportTables.table(ranges, caption: "Ranges"))
+        }
+        if let events = axis.events { add(id: "events", "Events as text", events) }
+        return parts.isEmpty ? nil : "<div class=\"further\">\(parts)</div>"
     }
 
-    private static let mostMoves = 8
-
-    private static func words(_ move: MigrationPicture) -> String {
-        MigrationText.sentence(move, on: .plain) + (move.reason.isEmpty ? "" : ": \(move.reason)") + "."
-    }
-
-    private var film: Film? { page.goal == nil ? page.live.trial?.film ?? page.live.film : nil }
-
-    private var axis: LiveAxis {
-        let timeline = TimelinePicture(
-            lanes: TimelinePicture(sandbox).lanes,
-            now: sandbox.now.inSeconds,
-            from: 0)
-        return LiveAxis(timeline, latency: latency)
-    }
-
-    /// The metric that tells how long clients waited, if one has samples: of a load, of services, of a stress test.
-    private var latency: ChartData? {
-        let charts = SandboxCharts(sandbox)
-        let known = [
-            ("batch_execution_times", "Time of a batch"), ("traffic_p95", "Latency, 95th percentile"),
+    /// The first latency metric that has samples: of a load, of services, of a stress test, of a pool.
+    private func latency(in charts: SandboxCharts) -> ChartData? {
+        let metrics = [
+            ("batch_execution_times", "Batch duration"), ("traffic_p95", "Latency, 95th percentile"),
             ("stress_p95", "Latency, 95th percentile"), ("run_p90", "Latency, 90th percentile"),
         ]
-        return known.lazy.map { charts.metric($0.0, title: $0.1) }.first { !$0.isEmpty }
+        for (name, title) in metrics {
+            let data = charts.metric(name, title: title)
+            if !data.isEmpty { return data }
+        }
+        return nil
     }
 
-    // MARK: Charts
-
-    private var charts: [Markup] {
-        let charts = SandboxCharts(sandbox)
-        return charts.built.suffix(Self.mostCharts).enumerated().compactMap { index, title in
+    private func figures(of charts: SandboxCharts) -> [Markup] {
+        charts.built.suffix(Self.maxCharts).enumerated().compactMap { index, title in
             charts.chart(title).map { ChartFigure.markup($0, id: "built-\(index)") }
         }
     }
-
-    private static let mostCharts = 6
 }

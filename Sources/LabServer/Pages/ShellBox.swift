@@ -2,83 +2,86 @@ import LabEngine
 import LabHosting
 import LabViews
 
-/// The shell: what was typed with its answers, and the field for the next command.
+/// The shell: what was typed with its output, and the field for the next command.
 struct ShellBox {
     let page: LabPage
 
-    private var session: Session { page.live.trial?.session ?? page.live.session }
-    private var exchanges: [Exchange] { page.live.trial?.exchanges ?? page.live.exchanges }
-
     func markup() -> Markup {
-        let log = Markup.element(
-            "div", ["id": "log", "role": "log", "aria-label": "Shell", "tabindex": "0"],
-            [
-                .element(
-                    "ol", ["role": "list"],
-                    exchanges.filter(Self.isShown).map(entry) + [aside, running].compactMap(\.self))
-            ])
-        return .element(
-            "section", ["id": "shell", "aria-labelledby": "shell-head"],
-            [.element("h2", ["id": "shell-head"], "Shell"), log, command])
+        """
+        <section id="shell" aria-labelledby="shell-head">
+          <h2 id="shell-head">Shell</h2>
+          <div id="log" role="log" aria-label="Shell" tabindex="0">
+            <ol role="list">
+              \(listed.map(entry))
+              \(page.reply.map(reply))
+              \(page.running.map(running))
+            </ol>
+          </div>
+          \(prompt)
+        </section>
+        """
     }
 
-    /// A filled blank is seen in the command that follows.
-    private static func isShown(_ exchange: Exchange) -> Bool {
-        !exchange.effects.allSatisfy { if case .filled(_, _, nil) = $0 { true } else { false } }
+    /// Every input, except for blanks whose values are visible in the line that was run right after them.
+    private var listed: [Exchange] {
+        var precedesLine = false
+        return page.live.shown.exchanges.reversed().filter { exchange in
+            if exchange.effects.count == 1, case .filled(_, _, nil) = exchange.effects[0] { return !precedesLine }
+            precedesLine = exchange.echo != nil
+            return true
+        }.reversed()
     }
 
     private func entry(_ exchange: Exchange) -> Markup {
-        let effects = EffectMarkup(
-            prose: page.prose, wholeOutput: page.address.path("output", [("n", "\(exchange.number)")]))
-        // A shown command is its text, not its number.
-        var shown = exchange.effects
-        var text = exchange.text
-        if case .echo(let command)? = shown.first {
-            text = command
-            shown.removeFirst()
-        }
-        return .element(
-            "li", ["id": "exchange-\(exchange.number)"],
-            [.element("pre", ["class": "typed"], text)] + effects.parts(shown))
+        // A line of the step is listed with its text, not as `:run 2`.
+        let echo = exchange.echo
+        let effects = exchange.effects.dropFirst(echo == nil ? 0 : 1)
+        return """
+            <li id="exchange-\(exchange.number)">
+              <pre class="typed">\(echo ?? exchange.text)</pre>
+              \(effects.map(EffectMarkup(page: page, inputNumber: exchange.number).markup))
+            </li>
+            """
     }
 
-    private var aside: Markup? {
-        page.reply.map { aside in
-            let typed = aside.text.isEmpty ? [] : [Markup.element("pre", ["class": "typed"], aside.text)]
-            let lines = aside.output.lines.joined(separator: "\n")
-            return .element(
-                "li", [:], typed + [.element("pre", ["class": aside.output.hasFailed ? "error" : "output"], lines)])
-        }
+    private func reply(_ reply: UnrecordedReply) -> Markup {
+        """
+        <li>
+          \(if: !reply.text.isEmpty, "<pre class=\"typed\">\(reply.text)</pre>")
+          <pre class="\(reply.output.hasFailed ? "error" : "output")">\(reply.output.lines.joined(separator: "\n"))</pre>
+        </li>
+        """
     }
 
-    private var running: Markup? {
-        page.running.map { text in
-            .element(
-                "li", [:],
-                [
-                    .element("pre", ["class": "typed"], text),
-                    .element("p", ["class": "dim"], "It is running. This page shows its answer when it is there."),
-                ])
-        }
+    private func running(_ text: String) -> Markup {
+        """
+        <li>
+          <pre class="typed">\(text)</pre>
+          <p class="dim">Running. The output will appear here.</p>
+        </li>
+        """
     }
 
-    private var command: Markup {
-        let waits = page.live.session.predictionToMake != nil && page.live.trial == nil
-        let field = Markup.element(
-            "textarea",
-            [
-                "id": "command", "name": "line", "rows": "1", "autocomplete": "off", "autocapitalize": "off",
-                "spellcheck": "false", "aria-describedby": "command-help",
-            ])
+    private var prompt: Markup {
+        let help =
+            page.live.session.predictionToMake != nil && !page.isOnCopy
+            ? "You can run read-only commands. Answer the question before you change anything."
+            : "Database: \(page.live.shown.session.state.database). Try help or sh.status()."
         return page.form(
-            [
-                .element("label", ["for": "command"], "Command"),
-                .element("div", ["class": "command"], [field, .button("Run", does: "line", style: "main")]),
-                .element(
-                    "p", ["id": "command-help", "class": "dim"],
-                    waits
-                        ? "You can look around. Answer the question before you change anything."
-                        : "On \(session.state.database). Try help, or sh.status()."),
-            ], style: "prompt")
+            style: "prompt",
+            """
+            <label for="command">Command</label>
+            <div class="command">
+              <textarea id="command" name="line" rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
+                aria-describedby="command-help"></textarea>
+              <button name="do" value="line" class="main">Run</button>
+            </div>
+            <p id="command-help" class="dim">\(help)</p>
+            """)
     }
+}
+
+extension Exchange {
+    /// The text of the step's line that this input ran.
+    fileprivate var echo: String? { if case .echo(let command)? = effects.first { command } else { nil } }
 }

@@ -2,79 +2,82 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabShell
+import Wording
 
 /// One line that says what the last input led to; screen readers read it out.
 struct StatusLine {
     let page: LabPage
 
+    private static let maxLength = 160
+
     var text: String {
         if let running = page.running { return "Running: \(Self.short(running))" }
         if let problem = page.problem { return problem }
-        if let aside = page.reply { return Self.short(aside.output.lines.first ?? "Done.") }
-        guard let last = (page.live.trial?.exchanges ?? page.live.exchanges).last else { return standing }
-        let words = last.effects.compactMap(Self.words).first ?? (last.isCheck ? checked : nil)
-        return page.live.trial == nil
-            ? [words ?? Self.answer(in: last), standing].joined(separator: " ")
-            : "On the copy: \(words ?? Self.answer(in: last))"
+        if let reply = page.reply { return Self.short(reply.output.lines.first ?? "Done.") }
+        guard let last = page.live.shown.exchanges.last else { return progress }
+        let outcome =
+            last.effects.compactMap(Self.summary).first ?? (last.isCheck ? checkResult : Self.output(of: last))
+        return page.isOnCopy ? "On the copy: \(outcome)" : "\(outcome) \(progress)"
+    }
+
+    static func tasksDone(_ verdicts: [Verdict]) -> String {
+        "\(verdicts.count(where: \.holds)) of \(counted(verdicts.count, "task")) done"
     }
 
     /// After a check that has not just passed the step.
-    private var checked: String {
+    private var checkResult: String {
         let session = page.live.session
         guard session.hasPassed(step: session.stepNumber) else { return "This step has not passed yet." }
-        return "This step has \(session.points(ofStep: session.stepNumber).points) of \(session.step.points) points."
+        let earned = session.points(ofStep: session.stepNumber).points
+        return "You have \(earned) of \(counted(session.step.points, "point")) for this step."
     }
 
     /// How far the step is, and what to do when nothing is missing.
-    private var standing: String {
-        let session = page.live.session
+    private var progress: String {
+        let (session, verdicts) = (page.live.session, page.live.currentVerdicts)
         let isLast = session.stepNumber == session.plan.steps.count
         if session.plan.mode != .demo, session.hasPassed(step: session.stepNumber) {
-            if session.wouldRaiseScore(with: page.live.currentVerdicts) {
-                return "Your result is better now: press Check for the points."
+            if session.wouldRaiseScore(with: verdicts) {
+                return "Your result has improved: press Check to get the points."
             }
             return isLast ? "" : "Press Next for step \(session.stepNumber + 1)."
         }
-        let verdicts = page.live.currentVerdicts
-        guard !verdicts.isEmpty else {
-            return isLast ? "This step is for reading." : "Read this step, then press Next."
-        }
-        let done = verdicts.count(where: \.holds)
+        guard !verdicts.isEmpty else { return isLast ? "This step has no tasks." : "Read this step, then press Next." }
         let isReady = verdicts.allSatisfy { $0.holds || $0.part == .goal } && session.plan.mode != .demo
-        return "\(done) of \(verdicts.count) tasks are done\(isReady ? ": press Check" : "")."
+        return "\(Self.tasksDone(verdicts))\(isReady ? ": press Check" : "")."
     }
 
-    /// What matters of an effect; nil for those that others say more about.
-    private static func words(_ effect: Effect) -> String? {
+    /// Nil for effects that other effects of the same input say more about.
+    private static func summary(_ effect: Effect) -> String? {
         switch effect {
         case .error(let error, _): short(error.text)
         case .failed(let text): short(text)
         case .refused(let refusal): short(refusal.pageText)
-        case .broken(let title, _): "No longer kept: \(title)."
+        case .broken(let title, _): "Requirement no longer met: \(title)."
         case .passed(let step, _): "Step \(step) passed."
-        case .entered(let step): "Step \(step) begins."
-        case .finished: "The lab is done."
-        case .answered(_, let right, _): right.map { $0 ? "Right." : "Not right." } ?? "Noted."
+        case .entered(let step): "Started step \(step)."
+        case .finished: "Lab complete."
+        case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction saved."
         case .undone(let inputs): short("Undone: \(inputs.joined(separator: ", ")).")
         case .hint(let number, let count, _, _): "Hint \(number) of \(count)."
-        case .revealed(let blank, _, _): "Blank \(blank) is filled in."
-        case .solution: "The solution is shown."
+        case .revealed(let blank, _, _): "Filled in blank \(blank)."
+        case .solution: "The solution is shown below the tasks."
         case .output, .echo, .verdicts, .points, .filled: nil
         }
     }
 
-    /// A short answer itself.
-    private static func answer(in exchange: Exchange) -> String {
+    /// The output itself, if it is short.
+    private static func output(of exchange: Exchange) -> String {
         let texts = exchange.effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
         guard let text = texts.last else { return "Done." }
-        let lines = text.split(separator: "\n")
-        guard lines.count == 1, text.count <= 160 else { return "The shell shows the answer." }
+        let isShort = text.dropFirst(maxLength).isEmpty && text.split(separator: "\n").count == 1
+        guard isShort else { return "See the output in the shell." }
         return text.last.map { ".!?".contains($0) } == true ? text : text + "."
     }
 
     private static func short(_ text: String) -> String {
         let line = String(text.prefix { $0 != "\n" })
-        return line.count > 160 ? line.prefix(157) + "..." : line
+        return line.count > maxLength ? line.prefix(maxLength - 3) + "..." : line
     }
 }
 

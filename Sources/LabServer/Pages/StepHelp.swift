@@ -2,50 +2,46 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
+import Wording
 
-/// What a learner has been told about the step: hints and the solution; and what more of it costs.
+/// The hints and the solution that a learner has asked for, and what more help costs.
 struct StepHelp {
     let page: LabPage
 
     private var session: Session { page.live.session }
 
-    func markup() -> [Markup] { hints + solution + [prices].compactMap(\.self) }
-
-    private var hints: [Markup] {
-        let shown = session.hintsShown
-        guard !shown.isEmpty else { return [] }
-        return [
-            .element(
-                "section", ["class": "hints", "aria-label": "Hints so far"],
-                [.element("ol", [:], shown.map { .element("li", [:], page.prose.parts($0)) })])
-        ]
+    func markup() -> Markup {
+        let hints: [Markup] = session.hintsShown.map { "<li>\(page.prose($0))</li>" }
+        return """
+            \(if: !hints.isEmpty, "<section class=\"hints\" aria-label=\"Hints so far\"><ol>\(hints)</ol></section>")
+            \(shownSolutions.map(solution))
+            \(costs)
+            """
     }
 
-    private var solution: [Markup] {
-        let shown = page.live.exchanges.flatMap(\.effects).compactMap { effect -> [NamedSolution]? in
-            if case .solution(let solutions) = effect { solutions } else { nil }
+    private var shownSolutions: [NamedSolution] {
+        for exchange in page.live.exchanges.reversed() {
+            for case .solution(let solutions) in exchange.effects.reversed() { return solutions }
         }
-        return (shown.last ?? []).flatMap { solution -> [Markup] in
-            let name = solution.name.isEmpty ? "A solution" : "A solution: \(solution.name)"
-            return [.element("h3", [:], name), ProseMarkup.code(solution.text)]
-        }
+        return []
     }
 
-    private var prices: Markup? {
+    private func solution(_ solution: NamedSolution) -> Markup {
+        "<h3>Solution\(if: !solution.name.isEmpty, ": \(solution.name)")</h3>\(ProseMarkup.code(solution.text))"
+    }
+
+    private var costs: Markup? {
         guard session.plan.mode.counts, !session.hasPassed(step: session.stepNumber), !session.step.isReading else {
             return nil
         }
-        let left = session.step.hints.count - session.hintsShown.count
-        let hint =
-            left > 0
-            ? "A hint costs \(session.costs.hint == 1 ? "1 point" : "\(session.costs.hint) points")."
-            : "There are no more hints."
-        return .element(
-            "details", ["id": "solution"],
-            [
-                .element("summary", [:], "Stuck? What hints and the solution cost"),
-                .element("p", [:], "\(hint) The solution halves what this step is worth."),
-                page.form([.button("Show the solution", does: "solution")]),
-            ])
+        let hasHints = session.step.hints.count > session.hintsShown.count
+        let hint = hasHints ? "A hint costs \(counted(session.costs.hint, "point"))." : "There are no more hints."
+        return """
+            <details id="solution">
+              <summary>Stuck? What hints and the solution cost</summary>
+              <p>\(hint) Showing the solution halves the points for this step.</p>
+              \(page.form("<button name=\"do\" value=\"solution\"\(page.disabledOnCopy)>Show the solution</button>"))
+            </details>
+            """
     }
 }

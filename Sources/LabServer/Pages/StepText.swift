@@ -3,186 +3,111 @@ import LabFormat
 import LabHosting
 import LabShell
 import LabViews
+import Wording
 
 /// A step as the learner reads it: prose, commands to run, files to complete, questions.
 struct StepText {
     let page: LabPage
-    let step: StepPlan
-    /// Earlier steps are only read.
-    let isCurrent: Bool
+    let number: Int
 
-    private var session: Session { page.live.session }
-    private var plan: LabPlan { session.plan }
-    private var entered: [Int: String] { (page.live.trial?.session ?? session).state.entered }
+    private var plan: LabPlan { page.live.session.plan }
+    private var step: StepPlan { plan.steps[number - 1] }
+    /// Earlier steps are read-only.
+    private var isCurrent: Bool { number == page.live.session.stepNumber }
 
     func markup() -> Markup {
-        let facts = step.points == 0 ? "reading" : step.points == 1 ? "1 point" : "\(step.points) points"
-        let length = step.minutes > 0 ? ", about \(step.minutes) min" : ""
-        return .element(
-            "article", ["id": "text"],
-            [
-                .element(
-                    "h2", ["id": "step", "tabindex": "-1"], "Step \(step.number): \(plan.replaced(step.title))"),
-                .element("p", ["class": "dim"], facts + length),
-            ] + introduction + nodes.flatMap(node) + words + more + [terms].compactMap(\.self))
+        let step = step
+        let points = step.points == 0 ? "reading" : counted(step.points, "point")
+        return """
+            <article id="text">
+              <h2 id="step" tabindex="-1">Step \(number): \(page.replaced(step.title))</h2>
+              <p class="dim">\(points)\(if: step.minutes > 0, ", about \(step.minutes) min")</p>
+              \(if: number == 1, introduction)
+              \(Self.predictionsFirst(step.nodes).map(node))
+              \(if: !step.words.isEmpty, methods)
+              \(furtherReading)
+              \(terms)
+            </article>
+            """
     }
 
-    /// In file order, but what is asked before the commands stands before them.
-    private var nodes: [PlannedNode] {
-        guard let first = step.nodes.firstIndex(where: { if case .shell = $0 { true } else { false } }) else {
-            return step.nodes
-        }
-        let isEarly = { (node: PlannedNode) in if case .quiz(let quiz) = node { quiz.predict } else { false } }
-        let rest = step.nodes[first...]
-        return step.nodes[..<first] + rest.filter(isEarly) + rest.filter { !isEarly($0) }
+    /// In file order, except that predictions come before the first commands.
+    private static func predictionsFirst(_ nodes: [PlannedNode]) -> [PlannedNode] {
+        guard let first = nodes.firstIndex(where: { if case .shell = $0 { true } else { false } }) else { return nodes }
+        let isPrediction = { (node: PlannedNode) in if case .quiz(let quiz) = node { quiz.predict } else { false } }
+        let rest = nodes[first...]
+        return nodes[..<first] + rest.filter(isPrediction) + rest.filter { !isPrediction($0) }
     }
 
-    /// Stands before the first step.
-    private var introduction: [Markup] {
-        guard step.number == 1 else { return [] }
-        return plan.lab.intro.flatMap { node -> [Markup] in
+    private var introduction: Markup {
+        let parts = plan.lab.intro.map { node -> Markup in
             switch node {
-            case .prose(let text): page.prose.parts(text.markdown)
-            case .code(let block): [ProseMarkup.code(block.text)]
-            default: []
+            case .prose(let text): page.prose(text.markdown)
+            case .code(let block): ProseMarkup.code(block.text)
+            default: ""
             }
         }
+        return "\(parts)"
     }
 
-    private func node(_ node: PlannedNode) -> [Markup] {
+    private func node(_ node: PlannedNode) -> Markup {
         switch node {
-        case .prose(let text): page.prose.parts(text.markdown)
-        case .code(let block): [ProseMarkup.code(plan.replaced(block.text))]
-        case .shell(let shell): commands(shell)
-        case .given(let text):
-            [.element("p", ["class": "dim"], "Already defined in your shell:"), ProseMarkup.code(text)]
-        case .fill(let fill): file(fill)
-        case .quiz(let quiz): [QuestionBox(page: page, quiz: quiz, isCurrent: isCurrent).markup()]
-        case .picture(let block): [picture(block)]
-        case .check, .goal: []
+        case .prose(let text): page.prose(text.markdown)
+        case .code(let block): ProseMarkup.code(page.replaced(block.text))
+        case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
+        case .given(let text): "<p class=\"dim\">Already defined in your shell:</p>\(ProseMarkup.code(text))"
+        case .fill(let fill): StepCode(page: page, isCurrent: isCurrent).file(fill)
+        case .quiz(let quiz): QuestionBox(page: page, isCurrent: isCurrent).markup(quiz)
+        case .picture(let block): picture(block)
+        case .check, .goal: ""
         }
-    }
-
-    // MARK: Commands
-
-    private func commands(_ shell: ShellPlan) -> [Markup] {
-        guard !shell.commands.isEmpty else { return guide(shell) }
-        let rows = shell.commands.map { command -> Markup in
-            let code = Markup.element("code", [:], command.pieces.map { piece($0) })
-            guard isCurrent else { return .element("li", [:], [.element("div", ["class": "line"], [code])]) }
-            let button = Markup.button("\u{25B6}", does: "play", label: "Play line \(command.number)", style: "play")
-            return .element(
-                "li", ["id": "line-\(command.number)"],
-                [page.form([code, button], number: command.number, style: "line")]
-                    + LineAnswer(page: page).markup(below: command.number))
-        }
-        let help = shell.blanks.flatMap(help)
-        return guide(shell) + [.element("ol", ["class": "lines", "role": "list"], rows)] + help
     }
 
     /// Tells newcomers what to do first.
-    private func guide(_ shell: ShellPlan) -> [Markup] {
-        guard isCurrent, step.number == 1, session.journal.lines.isEmpty else { return [] }
-        return [.element("p", ["class": "guide"], firstWords(shell))]
-    }
-
-    private func firstWords(_ shell: ShellPlan) -> String {
-        if plan.mode == .demo { return "Press \u{201C}\(TaskList.demonstrates)\u{201D} and watch your sandbox." }
-        let isAsked = session.predictionToMake != nil
-        let first = isAsked ? "Answer the question first. Then " : ""
-        let rest =
-            shell.commands.isEmpty
-            ? "solve the tasks below with commands of your own: type them in the shell."
-            : (shell.blanks.isEmpty ? "" : "fill in the yellow fields and ")
-                + "press \u{25B6} to run the lines one by one in your sandbox."
-        return isAsked ? first + rest : rest.prefix(1).uppercased() + rest.dropFirst()
-    }
-
-    private func piece(_ piece: ShownCommand.Piece) -> Markup {
-        switch piece {
-        case .text(let text): .text(text)
-        case .blank(let number): field(number)
-        }
-    }
-
-    private func field(_ number: Int) -> Markup {
-        let text = entered[number] ?? ""
-        guard isCurrent else { return .element("mark", [:], text.isEmpty ? "..." : text) }
-        return .void(
-            "input",
-            [
-                "id": "blank-\(number)", "name": "blank-\(number)", "value": text, "aria-label": "Blank \(number)",
-                "size": "\(min(max(text.count, 10), 40))", "autocomplete": "off", "autocapitalize": "off",
-                "spellcheck": "false",
-            ])
-    }
-
-    /// What belongs into a blank, and a button that shows it.
-    private func help(_ blank: OpenBlank) -> [Markup] {
-        guard isCurrent else { return [] }
-        let hint = blank.hint.isEmpty ? "Fill it in." : blank.hint
-        let text = Markup.element("span", [:], "Blank \(blank.number): \(hint)")
-        if let answer = session.revealedAnswers[blank.number] {
-            return [.element("p", ["class": "blank"], [text, .text(" Its answer: "), .element("code", [:], answer)])]
-        }
-        let price = Self.price(session.costs.reveal)
-        let button = Markup.button("Show it\(price)", does: "reveal", label: "Show blank \(blank.number)\(price)")
-        return [page.form([text, button], number: blank.number, style: "blank")]
-    }
-
-    static func price(_ cost: Int) -> String { cost == 0 ? "" : cost == 1 ? " (1 point)" : " (\(cost) points)" }
-
-    // MARK: Files
-
-    private func file(_ fill: FillPlan) -> [Markup] {
-        let text = fill.pieces.map { piece -> Markup in
-            switch piece {
-            case .text(let literal): .text(literal)
-            case .blank(let number): field(number)
-            case .value: .text("...")
+    private func guide(_ shell: ShellPlan) -> Markup? {
+        guard isCurrent, number == 1, page.live.session.journal.lines.isEmpty else { return nil }
+        let action =
+            if plan.mode == .demo {
+                "press \u{201C}\(SandboxView.demonstrateLabel)\u{201D} and watch your sandbox."
+            } else if shell.commands.isEmpty {
+                "solve the tasks below by typing your own commands in the shell."
+            } else {
+                (shell.blanks.isEmpty ? "" : "fill in the yellow fields and ")
+                    + "press \u{25B6} to run the lines one by one in your sandbox."
             }
-        }
-        let code = Markup.element("pre", [:], [.element("code", [:], text)])
-        let name = Markup.element("p", ["class": "file"], fill.file)
-        guard isCurrent else { return [name, code] }
-        let button = Markup.button("Save", does: "fill", label: "Save \(fill.file)")
-        return [page.form([name, code, button], style: "document")] + fill.blanks.flatMap(help)
+        let mustPredict = plan.mode != .demo && page.live.session.predictionToMake != nil
+        return
+            "<p class=\"guide\">\(mustPredict ? "Answer the question first. Then " + action : capitalised(action))</p>"
     }
-
-    // MARK: Pictures and terms
 
     private func picture(_ block: ViewBlock) -> Markup {
-        let title = plan.replaced(block.title)
+        let title = page.replaced(block.title)
         guard block.kind == .chart || block.kind == .table, let metric = block["series"] else {
-            return .element(
-                "p", ["class": "dim here"], [.text("\(title): see "), .link("your sandbox", to: "#sandbox")])
+            return "<p class=\"dim here\">\(title): see <a href=\"#sandbox\">your sandbox</a></p>"
         }
         let form = block["type"].flatMap(ChartData.Form.init) ?? .line
-        let data = SandboxCharts(session.state.sandbox).metric(metric, title: title, last: block["last"], form: form)
+        let charts = SandboxCharts(page.live.session.state.sandbox)
+        let data = charts.metric(metric, title: title, last: block["last"], form: form)
         return ChartFigure.markup(data, id: "chart-\(block.line)", isTable: block.kind == .table)
     }
 
-    /// What the solution is made of; finding out how is the learner's part.
-    private var words: [Markup] {
-        guard !step.words.isEmpty else { return [] }
-        let rows = step.words.flatMap { word -> [Markup] in
-            [.element("dt", [:], [.element("code", [:], word.call)]), .element("dd", [:], word.summary)]
-        }
-        return [.element("h3", [:], "You will need"), .element("dl", ["class": "words"], rows)]
+    /// The methods that the solution uses, without their arguments.
+    private var methods: Markup {
+        """
+        <h3>You will need</h3>
+        <dl class="words">\(step.words.map { "<dt><code>\($0.call)</code></dt><dd>\($0.summary)</dd>" })</dl>
+        """
     }
 
-    private var more: [Markup] {
+    private var furtherReading: Markup? {
         guard let id = step.enhancement, let enhancement = plan.enhancements.first(where: { $0.id == id }) else {
-            return []
+            return nil
         }
-        return [FurtherReading(page: page, enhancement: enhancement).markup(id: "more-\(step.number)")]
+        return FurtherReading(page: page, enhancement: enhancement).markup(id: "more-\(number)")
     }
 
     private var terms: Markup? {
-        guard !plan.lab.concepts.isEmpty else { return nil }
-        let rows = plan.lab.concepts.flatMap { concept -> [Markup] in
-            [.element("dt", [:], concept.term), .element("dd", [:], plan.replaced(concept.means))]
-        }
-        return .element("details", ["id": "terms"], [.element("summary", [:], "Terms"), .element("dl", [:], rows)])
+        let rows: [Markup] = plan.lab.concepts.map { "<dt>\($0.term)</dt><dd>\(page.replaced($0.means))</dd>" }
+        return rows.isEmpty ? nil : "<details id=\"terms\"><summary>Terms</summary><dl>\(rows)</dl></details>"
     }
 }

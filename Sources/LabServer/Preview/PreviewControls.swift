@@ -5,83 +5,57 @@ import LabViews
 
 /// Chooses what a preview shows. Everything is a link or a form, so it works without a script.
 struct PreviewControls {
-    let page: PreviewPage
+    let choice: PreviewChoice
 
-    private var choice: PreviewChoice { page.choice }
-
-    func markup() -> Markup {
-        guard let lab = page.lab.edition?.lab else { return .element("div", ["id": "controls"]) }
+    func markup(for lab: Lab) -> Markup {
         let steps = lab.steps(in: choice.mode)
-        return .element(
-            "div", ["id": "controls"],
-            [
-                links(
-                    "Step",
-                    steps.indices.map { index in
-                        let next = choice.with { $0.start = PracticeStart(step: index + 1) }
-                        return Link(
-                            text: "\(index + 1)", title: lab.withoutValues(steps[index].title), to: next,
-                            isShown: index + 1 == choice.start.step)
-                    }),
-                links(
-                    "Mode",
-                    lab.modes.map { mode in
-                        Link(text: mode.rawValue, to: choice.with { $0.mode = mode }, isShown: mode == choice.mode)
-                    }),
-                links(
-                    "Width",
-                    PreviewChoice.Width.allCases.map { width in
-                        Link(text: width.rawValue, to: choice.with { $0.width = width }, isShown: width == choice.width)
-                    }), seed,
-                answers(steps.isEmpty ? [] : steps[choice.start.step - 1].wrongs.map { lab.withoutValues($0.name) }),
-                .element("noscript", [:], [.element("p", [:], "Load this page again after you have saved the file.")]),
-            ])
-    }
-
-    private struct Link {
-        let text: String
-        var title = ""
-        let to: PreviewChoice
-        let isShown: Bool
-    }
-
-    private func links(_ name: String, _ links: [Link]) -> Markup {
-        let items = links.map { link -> Markup in
-            var attributes: [(StaticString, String)] = [("href", link.to.path)]
-            if !link.title.isEmpty { attributes.append(("title", link.title)) }
-            if link.isShown { attributes.append(("aria-current", "true")) }
-            return .element("li", [:], [.element("a", attributes: attributes, [.text(link.text)])])
+        let stepLinks = zip(1..., steps).map { number, step in
+            link(
+                "\(number)", title: lab.withoutValues(step.title), isCurrent: number == choice.start.step,
+                to: choice.with { $0.start = PracticeStart(step: number) })
         }
-        return .element(
-            "nav", ["aria-label": name],
-            [.element("span", [:], name), .element("ul", ["role": "list"], items)])
+        let modes = lab.modes.map { mode in
+            link(mode.rawValue, isCurrent: mode == choice.mode, to: choice.with { $0.mode = mode })
+        }
+        let widths = PreviewChoice.Width.allCases.map { width in
+            link(width.rawValue, isCurrent: width == choice.width, to: choice.with { $0.width = width })
+        }
+        let wrongAnswers = zip(1..., steps.isEmpty ? [] : steps[choice.start.step - 1].wrongs).map { number, wrong in
+            button("Wrong: \(lab.withoutValues(wrong.name))", .wrong(number))
+        }
+        return """
+            <nav aria-label="Step"><span>Step</span><ul role="list">\(stepLinks)</ul></nav>
+            <nav aria-label="Mode"><span>Mode</span><ul role="list">\(modes)</ul></nav>
+            <nav aria-label="Width"><span>Width</span><ul role="list">\(widths)</ul></nav>
+            <form action="/preview" class="seed">
+              \(hiddenFields(except: "seed"))
+              <label for="seed">Seed</label>
+              <input id="seed" name="seed" value="\(choice.seed)" inputmode="numeric">
+              <button>Apply</button>
+            </form>
+            <form method="post" action="/preview" class="answers">
+              \(hiddenFields(except: "play"))
+              \(button("Unsolved", nil))
+              \(button("Solve up to here", .solution))
+              \(wrongAnswers)
+            </form>
+            <noscript><p>Reload this page after you save the file.</p></noscript>
+            """
     }
 
-    /// The learner's values of the variables, and everything random.
-    private var seed: Markup {
-        .element(
-            "form", ["action": "/preview", "class": "seed"],
-            hidden(choice.fields.filter { $0.0 != "seed" }) + [
-                .element("label", ["for": "seed"], "Seed"),
-                .void("input", ["id": "seed", "name": "seed", "value": "\(choice.seed)", "inputmode": "numeric"]),
-                .element("button", [:], "Use"),
-            ])
+    private func link(_ text: String, title: String = "", isCurrent: Bool, to target: PreviewChoice) -> Markup {
+        let tooltip: Markup = title.isEmpty ? "" : " title=\"\(title)\""
+        return """
+            <li><a href="\(target.path)"\(tooltip)\(if: isCurrent, " aria-current=\"true\"")>\(text)</a></li>
+            """
     }
 
-    private func hidden(_ fields: [(String, String)]) -> [Markup] {
-        fields.map { .void("input", ["type": "hidden", "name": $0, "value": $1]) }
-    }
-
-    private func answers(_ wrongs: [String]) -> Markup {
-        let buttons =
-            [button("Untouched", nil), button("Solve up to here", .solution)]
-            + wrongs.enumerated().map { button("Wrong: \($1)", .wrong($0 + 1)) }
-        return .form("/preview", style: "answers", fields: choice.fields.filter { $0.0 != "play" }, buttons)
+    private func hiddenFields(except name: String) -> [Markup] {
+        choice.fields.filter { $0.0 != name }.map { "<input type=\"hidden\" name=\"\($0)\" value=\"\($1)\">" }
     }
 
     private func button(_ title: String, _ answer: PracticeStart.Answer?) -> Markup {
-        .element(
-            "button",
-            ["name": "play", "value": answer?.text ?? "", "aria-pressed": "\(answer == choice.start.answer)"], title)
+        let isPressed = String(answer == choice.start.answer)
+        return #"<button name="play" value="\#(answer?.text ?? "")" aria-pressed="\#(isPressed)">\#(title)</button>"#
     }
 }

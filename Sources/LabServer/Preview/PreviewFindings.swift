@@ -2,80 +2,85 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
+import Wording
 
-/// What is wrong with a lab: mistakes in its file, and what its test does not prove.
+/// What is wrong with a lab: problems in its file, and the failures of its test.
 struct PreviewFindings {
     let page: PreviewPage
 
     private var lab: PreviewedLab { page.lab }
 
     func markup() -> Markup {
-        .element(
-            "div", ["id": "notes"], [section("findings", "Findings", findings), section("test", "Lab test", test)])
-    }
-
-    private func section(_ id: String, _ title: String, _ content: [Markup]) -> Markup {
-        .element(
-            "section", ["id": id, "aria-labelledby": "\(id)-head"],
-            [.element("h2", ["id": "\(id)-head"], title)] + content)
+        """
+        <div id="notes">
+          <section id="findings" aria-labelledby="findings-head">
+            <h2 id="findings-head">Findings</h2>
+            \(findings)
+          </section>
+          <section id="test" aria-labelledby="test-head">
+            <h2 id="test-head">Lab test</h2>
+            \(test)
+          </section>
+        </div>
+        """
     }
 
     // MARK: Findings
 
-    private var findings: [Markup] {
-        let list = Markup.element("ol", ["role": "list"], lab.findings.map(finding))
-        if lab.isLinted || lab.isBroken {
-            return lab.findings.isEmpty ? [.element("p", ["class": "done"], "There are no mistakes.")] : [list]
-        }
-        let wait = Markup.element("p", ["class": "dim"], "The file is being linted.")
-        return lab.findings.isEmpty ? [wait] : [wait, list]
+    private var findings: Markup {
+        let isCurrent = lab.isLinted || lab.isBroken
+        return """
+            \(if: !isCurrent, "<p class=\"dim\">Linting...</p>")
+            \(if: isCurrent && lab.findings.isEmpty, "<p class=\"done\">No problems found.</p>")
+            \(if: !lab.findings.isEmpty, "<ol role=\"list\">\(lab.findings.map(finding))</ol>")
+            """
     }
 
     private func finding(_ diagnostic: Diagnostic) -> Markup {
         let isElsewhere = diagnostic.path.split(separator: "/").last != page.file.split(separator: "/").last
         let file = isElsewhere ? "\(diagnostic.path), " : ""
-        return .element(
-            "li", ["class": diagnostic.severity == .error ? "mistake" : "warning"],
-            [
-                .element("p", ["class": "place"], "\(file)line \(diagnostic.line), column \(diagnostic.column)"),
-                .element("p", [:], Markup.prose(diagnostic.sentences)),
-                .element("p", ["class": "dim"], diagnostic.rule),
-            ])
+        return """
+            <li class="\(diagnostic.severity == .error ? "mistake" : "warning")">
+              <p class="place">\(file)line \(diagnostic.line), column \(diagnostic.column)</p>
+              <p>\(Markup.prose(diagnostic.sentences))</p>
+              <p class="dim">\(diagnostic.rule)</p>
+            </li>
+            """
     }
 
     // MARK: Test
 
-    private var test: [Markup] {
+    /// Such as "2 of 14 tests failed".
+    static func summary(of report: LabReport) -> String {
+        let tests = counted(report.results.count, "test")
+        return report.passed ? "\(tests) passed" : "\(report.failures.count) of \(tests) failed"
+    }
+
+    private var test: Markup {
         guard let report = lab.report else {
-            return [
-                .element("p", ["class": "dim"], lab.isBroken ? "It needs a lab that can be played." : "It is running.")
-            ]
+            return "<p class=\"dim\">\(lab.isBroken ? "Fix the errors to run the test." : "Running...")</p>"
         }
-        let count = report.results.count
-        guard !report.passed else { return [.element("p", ["class": "done"], "All \(count) proofs hold.")] }
+        guard !report.passed else { return "<p class=\"done\">\(Self.summary(of: report)).</p>" }
         // One failure may show in several modes.
         var known: Set<[String]> = []
         let failures = report.failures.filter {
             known.insert([$0.kind.rawValue, $0.subject, $0.failure ?? ""]).inserted
         }
-        return [
-            .element("p", [:], "\(report.failures.count) of \(count) proofs fail."),
-            .element("ol", ["role": "list"], failures.map(failure)),
-        ]
+        return "<p>\(Self.summary(of: report)).</p><ol role=\"list\">\(failures.map(failure))</ol>"
     }
 
     private func failure(_ result: ProofResult) -> Markup {
-        let step = result.step.map { "\($0): " } ?? ""
-        return .element(
-            "li", ["class": "mistake"],
-            [
-                .element("p", ["class": "place"], "line \(result.line)"),
-                .element("p", [:], "\(step)\(result.kind.name) \"\(result.subject)\""),
-                .element("p", [:], Markup.prose(result.failure ?? "")),
-            ] + (play(result).map { [.element("p", [:], [.link("Show it", to: $0.path)])] } ?? []))
+        """
+        <li class="mistake">
+          <p class="place">line \(result.line)</p>
+          <p>\(result.step.map { "\($0): " })\(result.kind.name) &quot;\(result.subject)&quot;</p>
+          <p>\(Markup.prose(result.failure ?? ""))</p>
+          \(play(result).map { "<p><a href=\"\($0.path)\">Show it</a></p>" })
+        </li>
+        """
     }
 
-    /// The step as the learner has it for whom the proof fails.
+    /// The preview that reproduces a failure.
     private func play(_ result: ProofResult) -> PreviewChoice? {
         guard let step = result.stepNumber, result.step != nil, let mode = Mode(rawValue: result.mode) else {
             return nil

@@ -4,8 +4,8 @@ import LabHosting
 /// What the author's answer, which the preview has played, leads to.
 struct PreviewOutcome: Sendable {
     let text: String
-    /// Whether the lab says so, too.
-    let isAsMeant: Bool
+    /// Whether it is the outcome that the lab declares.
+    let isExpected: Bool
 
     /// Nil if none was played.
     init?(_ verdicts: [Verdict], of start: PracticeStart, in plan: LabPlan) {
@@ -13,19 +13,19 @@ struct PreviewOutcome: Sendable {
         switch start.answer {
         case nil: return nil
         case .solution:
-            isAsMeant = open.isEmpty
+            isExpected = open.isEmpty
             text =
-                isAsMeant
+                isExpected
                 ? "The solution passes this step."
-                : "The solution does not pass this step. Open: \(Self.list(open.map(\.title)))."
+                : "The solution does not pass this step. Failing: \(Self.list(open.map(\.title)))."
         case .wrong(let number):
             let wrongs = plan.steps.indices.contains(start.step - 1) ? plan.steps[start.step - 1].wrongs : []
             guard wrongs.indices.contains(number - 1) else { return nil }
             let wrong = wrongs[number - 1]
             let failing = open.filter { $0.part == .check || $0.part == .keep }.map(\.title)
-            isAsMeant = Set(failing) == Set(wrong.fails)
-            let found = "\"\(wrong.name)\" fails at \(Self.list(failing))"
-            text = isAsMeant ? "\(found), as the lab says." : "\(found). The lab says \(Self.list(wrong.fails))."
+            isExpected = Set(failing) == Set(wrong.fails)
+            let found = "\"\(wrong.name)\" fails \(Self.list(failing))"
+            text = isExpected ? "\(found), as expected." : "\(found). Expected it to fail \(Self.list(wrong.fails))."
         }
     }
 

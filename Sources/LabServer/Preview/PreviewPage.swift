@@ -16,63 +16,62 @@ struct PreviewPage {
 
     func markup() -> String {
         PageFrame.page(
-            "Preview of \(file)", style: "preview", files: ["preview.css", "preview.js"],
-            [
-                .element(
-                    "header", ["class": "bar", "id": "head"],
-                    [
-                        .element("p", ["class": "brand"], "Preview"), .element("h1", [:], file),
-                        .element("p", ["class": "facts"], summary),
-                    ]),
-                .element(
-                    "main", ["id": "content", "data-version": "\(version)", "data-edition": "\(lab.number)"],
-                    [PreviewControls(page: self).markup(), notice, view, PreviewFindings(page: self).markup()]),
-            ])
+            "Preview of \(file)", style: "preview",
+            head: """
+                <link rel="stylesheet" href="\(PageFiles.address("preview.css"))">
+                <script type="module" src="\(PageFiles.address("preview.js"))"></script>
+                """,
+            """
+            <header class="bar" id="head">
+              <p class="brand">Preview</p>
+              <h1>\(file)</h1>
+              <p class="facts">\(summary)</p>
+            </header>
+            <main id="content" data-version="\(version)" data-edition="\(lab.number)">
+              <div id="controls">\(lab.edition.map { PreviewControls(choice: choice).markup(for: $0.lab) })</div>
+              \(notice)
+              \(view)
+              \(PreviewFindings(page: self).markup())
+            </main>
+            """)
     }
 
-    private var summary: [Markup] {
+    private var summary: Markup {
         let (count, isCurrent) = (lab.findings.count, lab.isLinted || lab.isBroken)
         let findings = !isCurrent ? "..." : count == 0 ? "none" : "\(count)"
-        var (test, fails) = (lab.isBroken ? "waits" : "...", false)
-        if let report = lab.report {
-            fails = !report.passed
-            let count = report.results.count
-            test = fails ? "\(report.failures.count) of \(count) proofs fail" : "\(count) proofs hold"
-        }
-        return [
-            .text("Findings: "), link(findings, to: "#findings", isBad: isCurrent && count > 0),
-            .text(" Lab test: "), link(test, to: "#test", isBad: fails),
-        ]
+        let test = lab.report.map(PreviewFindings.summary) ?? (lab.isBroken ? "not run" : "...")
+        return """
+            Findings: <a href="#findings"\(class: isCurrent && count > 0 ? "bad" : "")>\(findings)</a> Lab
+            test: <a href="#test"\(class: lab.report?.passed == false ? "bad" : "")>\(test)</a>
+            """
     }
 
-    private func link(_ text: String, to path: String, isBad: Bool) -> Markup {
-        .element("a", ["href": path, "class": isBad ? "bad" : ""], text)
-    }
-
-    /// What the author should know of the page below; it is read out when it changes.
+    /// What the author should know about the page below; screen readers announce it when it changes.
     private var notice: Markup {
         var texts: [String] = []
         if lab.isBroken {
-            let first = lab.findings.first.map { "Line \($0.line), column \($0.column): \($0.sentences) " } ?? ""
+            if let first = lab.findings.first {
+                texts.append("Line \(first.line), column \(first.column): \(first.sentences)")
+            }
             texts.append(
-                first
-                    + (lab.edition == nil
-                        ? "The learner's page appears when the file can be played."
-                        : "Until the file can be played, this is the page as it was before."))
+                lab.edition == nil
+                    ? "Fix the errors to see the learner's page."
+                    : "Showing the last working version until the errors are fixed.")
         }
         if let obstacle { texts.append(obstacle) }
         if let outcome { texts.append(outcome.text) }
-        let isWrong = lab.isBroken || obstacle != nil || outcome?.isAsMeant == false
-        return .element(
-            "p", ["id": "notice", "role": "status", "class": isWrong ? "notice" : "outcome"],
-            texts.joined(separator: " "))
+        let isWrong = lab.isBroken || obstacle != nil || outcome?.isExpected == false
+        return """
+            <p id="notice" role="status" class="\(isWrong ? "notice" : "outcome")">\(texts.joined(separator: " "))</p>
+            """
     }
 
     private var view: Markup {
-        guard lab.edition != nil, obstacle == nil else { return .element("div", ["id": "view"]) }
-        let frame = Markup.element(
-            "iframe", ["id": "frame", "title": "The learner's page", "src": choice.address.path()])
-        return .element(
-            "div", ["id": "view", "class": "\(choice.width.rawValue)\(lab.isBroken ? " old" : "")"], [frame])
+        guard lab.edition != nil, obstacle == nil else { return "<div id=\"view\"></div>" }
+        return """
+            <div id="view" class="\(choice.width.rawValue)\(if: lab.isBroken, " old")">
+              <iframe id="frame" title="The learner's page" src="\(choice.address.path())"></iframe>
+            </div>
+            """
     }
 }

@@ -84,16 +84,16 @@ struct LabRoutes: Sendable {
 
     private func page(
         _ live: LiveAttempt, _ visit: Visit, status: HTTPResponse.Status = .ok,
-        configure: @escaping @Sendable (inout LabPage) -> Void
+        configure: @escaping @Sendable (LabPage) -> Void
     ) async -> Response {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
         let markup = await host.pages.run(for: learner) {
             let catalogue = if case .library(let labs) = host.source { labs.catalogue() } else { Catalogue() }
             let next = live.session.isFinished ? CourseLink(after: address, in: catalogue) : nil
-            var page = LabPage(live: live, address: address, learner: learner, next: next)
+            let page = LabPage(live: live, address: address, learner: learner, next: next)
             page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
             page.personalLink = visit.personalLink
-            configure(&page)
+            configure(page)
             return page.markup()
         }
         return .page(markup, status: status)

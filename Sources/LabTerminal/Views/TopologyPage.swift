@@ -16,7 +16,7 @@ struct TopologyPage {
         let moves = MigrationPicture.all(in: sandbox.cluster)
         if !moves.isEmpty {
             lines += ["", surface.paint("Recent migrations", .bold)]
-            lines += MigrationText.lines(moves, on: surface, now: sandbox.now.inSeconds, most: 12)
+            lines += MigrationText.lines(moves, on: surface, now: sandbox.now.inSeconds, limit: 12)
         }
         return lines
     }

@@ -4,19 +4,20 @@ struct BarChart {
     let surface: Surface
 
     /// With more bars, an area is drawn instead.
-    static let mostBars = 40
+    static let maxBars = 40
 
     func lines() -> [String] {
         let bars = self.bars
         let labelWidth = min(bars.map { TextWidth.of($0.label) }.max() ?? 0, surface.width / 3)
         let values = bars.map { Figure.compact($0.value) }
         let valueWidth = values.map(\.count).max() ?? 0
-        let room = max(surface.width - labelWidth - valueWidth - 3, 4)
-        let most = max(bars.map(\.value).max() ?? 0, 0)
+        let available = max(surface.width - labelWidth - valueWidth - 3, 4)
+        let largest = max(bars.map(\.value).max() ?? 0, 0)
         var lines = data.yTitle.isEmpty ? [] : [surface.paint(data.yTitle, .dim)]
         for (bar, value) in zip(bars, values) {
-            let share = most > 0 ? max(bar.value, 0) / most : 0
-            let drawn = surface.paint(Bar.text(share: share, width: room, glyphs: surface.glyphs), .series(bar.owner))
+            let share = largest > 0 ? max(bar.value, 0) / largest : 0
+            let drawn = surface.paint(
+                Bar.text(share: share, width: available, glyphs: surface.glyphs), .series(bar.owner))
             lines.append("\(bar.label.cut(to: labelWidth).padded(to: labelWidth)) \(drawn) \(value)")
         }
         return lines

@@ -61,12 +61,14 @@ extension ChartData {
     /// Points by name, in order of first appearance.
     private struct NamedPoints {
         private var names: [String] = []
+        private var indices: [String: Int] = [:]
         private var points: [[Point]] = []
 
         mutating func add(_ point: Point, to name: String) {
-            if let index = names.firstIndex(of: name) {
+            if let index = indices[name] {
                 points[index].append(point)
             } else {
+                indices[name] = names.count
                 names.append(name)
                 points.append([point])
             }

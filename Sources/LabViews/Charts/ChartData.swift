@@ -32,8 +32,13 @@ package struct ChartData: Sendable, Hashable {
         /// Sorts the points by x and drops those that have no place on an axis.
         package init(name: String, points: [Point]) {
             self.name = TerminalText.cleanLine(name)
-            self.points = points.filter { ChartScale.holds($0.x) && ChartScale.holds($0.y) }.enumerated()
-                .sorted { ($0.element.x, $0.offset) < ($1.element.x, $1.offset) }.map(\.element)
+            self.points = points.filter { ChartScale.holds($0.x) && ChartScale.holds($0.y) }.sorted { $0.x < $1.x }
+        }
+
+        /// For a part of another line.
+        init(cleanName: String, sortedPoints: [Point]) {
+            name = cleanName
+            points = sortedPoints
         }
     }
 
@@ -60,6 +65,8 @@ package struct ChartData: Sendable, Hashable {
     package let lines: [Line]
     /// In order of time.
     package var marks: [Mark] = []
+    /// Series that `limited` has dropped.
+    var omittedSeries = 0
 
     package init(
         title: String, form: Form = .line, xTitle: String = "", yTitle: String = "", axis: Axis = .number, lines: [Line]

@@ -1,7 +1,8 @@
 /// A chart as SVG: lines, areas or bars over axes that end on round numbers.
 package enum ChartSVG {
     package static func document(_ data: ChartData, width: Double = 960) -> String {
-        Sheet(
+        let data = data.limited
+        return Sheet(
             data: data, description: ChartText.lines(data, on: .plain).joined(separator: ". "), hasTitle: true,
             height: 300, drawing: SVGDrawing(width: max(width, 400))
         ).document()
@@ -9,6 +10,7 @@ package enum ChartSVG {
 
     /// For a page that shows the title and the figures beside it. It is narrow enough for a phone.
     package static func embedded(_ data: ChartData, id: String, width: Double = 440) -> Markup {
+        let data = data.limited
         let events = data.marks.prefix(8).map { "\($0.text) at \(Figure.clock(seconds: Int64($0.time)))." }
         let sentences = data.isEmpty ? ["No data yet."] : ChartText.sentences(data) + events
         return Sheet(
@@ -17,8 +19,8 @@ package enum ChartSVG {
         ).embedded(id: id)
     }
 
-    /// The greatest number of points drawn per line.
-    static let mostPoints = 600
+    /// Points drawn per line, and bars per chart.
+    static let maxPoints = 600
     static let colours = ["s-blue", "s-yellow", "s-pink", "s-green", "s-sky", "s-red"]
 }
 
@@ -116,7 +118,7 @@ private struct Sheet: SVGSheet {
         let name = line.name.isEmpty ? data.yTitle : line.name
         var end = (x: 0.0, y: 0.0)
         for run in data.axis == .time ? line.runs : [line] {
-            let share = ChartSVG.mostPoints * run.points.count / line.points.count
+            let share = ChartSVG.maxPoints * run.points.count / line.points.count
             let points = run.thinned(to: max(share, 4)).points.map(place)
             guard let first = points.first, let last = points.last else { continue }
             if data.form == .area {
@@ -140,7 +142,7 @@ private struct Sheet: SVGSheet {
         let colour = ChartSVG.colours[index % ChartSVG.colours.count]
         let name = line.name.isEmpty ? data.yTitle : line.name
         let width = max(min(step * 0.7 / Double(data.lines.count), 60), 1)
-        for point in line.thinned(to: ChartSVG.mostPoints).points {
+        for point in line.thinned(to: ChartSVG.maxPoints / data.lines.count).points {
             let (x, y) = place(point)
             let shift = (Double(index) - Double(data.lines.count) / 2) * width
             drawing.rectangle(
@@ -168,6 +170,7 @@ private struct Sheet: SVGSheet {
             drawing.text(name, x: x + 20, y: y, style: "dim")
             x += width
         }
+        if let note = data.omissionNote { text(note, x: Self.edge, y: y + 20, style: "dim") }
     }
 
     private mutating func text(_ text: String, x: Double, y: Double, style: String) {

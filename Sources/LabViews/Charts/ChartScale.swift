@@ -14,9 +14,9 @@ struct ChartScale: Hashable {
     init(covering range: ClosedRange<Double>, steps count: Int, isTime: Bool = false) {
         var range = range
         // A range that is narrower than the numbers are exact has no steps.
-        let least = max(max(abs(range.lowerBound), abs(range.upperBound)) * 1e-12, 1 / Self.limit)
-        if range.upperBound - range.lowerBound <= least {
-            let half = max(0.5, least)
+        let minimum = max(max(abs(range.lowerBound), abs(range.upperBound)) * 1e-12, 1 / Self.limit)
+        if range.upperBound - range.lowerBound <= minimum {
+            let half = max(0.5, minimum)
             range = (range.lowerBound - half)...(range.upperBound + half)
         }
         let span = range.upperBound - range.lowerBound
@@ -30,11 +30,11 @@ struct ChartScale: Hashable {
 
     /// Starts at 0 if all values are positive and close enough to it, so that heights can be compared.
     static func values(_ values: [Double], steps: Int) -> ChartScale {
-        let least = values.min() ?? 0
-        let most = values.max() ?? 1
-        let low = least > 0 && least < 0.8 * most ? 0 : min(least, most)
-        if low == most { return ChartScale(covering: min(low, 0)...max(most, low == 0 ? 1 : 0), steps: steps) }
-        return ChartScale(covering: low...most, steps: steps)
+        let minimum = values.min() ?? 0
+        let highest = values.max() ?? 1
+        let low = minimum > 0 && minimum < 0.8 * highest ? 0 : min(minimum, highest)
+        if low == highest { return ChartScale(covering: min(low, 0)...max(highest, low == 0 ? 1 : 0), steps: steps) }
+        return ChartScale(covering: low...highest, steps: steps)
     }
 
     /// A value's position, from 0 at the low end to 1 at the high end.
@@ -44,12 +44,12 @@ struct ChartScale: Hashable {
         1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200, 86_400,
     ]
 
-    private static func step(atLeast least: Double, isTime: Bool) -> Double {
-        if isTime, least > 0.5, let step = clockSteps.first(where: { $0 >= least }) { return step }
+    private static func step(atLeast minimum: Double, isTime: Bool) -> Double {
+        if isTime, minimum > 0.5, let step = clockSteps.first(where: { $0 >= minimum }) { return step }
         var power = 1.0
-        while power < least { power *= 10 }
-        while power / 10 >= least { power /= 10 }
-        for part in [0.1, 0.2, 0.5] where power * part >= least { return power * part }
+        while power < minimum { power *= 10 }
+        while power / 10 >= minimum { power /= 10 }
+        for part in [0.1, 0.2, 0.5] where power * part >= minimum { return power * part }
         return power
     }
 }

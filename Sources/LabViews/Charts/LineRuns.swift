@@ -1,19 +1,22 @@
 extension ChartData.Line {
+    private static let maxRuns = 50
+
     /// The parts of a line over time, without the pauses in which nothing was measured, such as minutes without load.
     ///
-    /// A pause is longer than eight times the median distance of two points.
+    /// A pause is longer than eight times the median distance of two points. A line with very many pauses stays whole.
     var runs: [ChartData.Line] {
         let distances = zip(points, points.dropFirst()).map { $1.x - $0.x }.filter { $0 > 0 }.sorted()
         guard distances.count >= 3 else { return [self] }
-        let longest = 8 * distances[distances.count / 2]
+        let maxGap = 8 * distances[distances.count / 2]
         var runs: [[ChartData.Point]] = []
         for point in points {
-            if let last = runs.last?.last, point.x - last.x <= longest {
+            if let last = runs.last?.last, point.x - last.x <= maxGap {
                 runs[runs.count - 1].append(point)
             } else {
                 runs.append([point])
             }
         }
-        return runs.map { ChartData.Line(name: name, points: $0) }
+        guard runs.count <= Self.maxRuns else { return [self] }
+        return runs.map { ChartData.Line(cleanName: name, sortedPoints: $0) }
     }
 }

@@ -3,9 +3,9 @@ package import LabSandbox
 
 /// Charts of a sandbox: its metrics, and those that the learner has built.
 ///
-/// Everything runs on copies, so that a view changes nothing.
-package struct SandboxCharts {
-    private let sandbox: Sandbox
+/// All calls share one copy of the sandbox, so that a view changes nothing.
+package final class SandboxCharts {
+    private var sandbox: Sandbox
 
     package init(_ sandbox: Sandbox) {
         self.sandbox = sandbox
@@ -25,7 +25,7 @@ package struct SandboxCharts {
         return ChartData(chart: chart, epochMs: epochMs)
     }
 
-    /// The samples of a metric, of the last while only if `last` says so, such as "10m".
+    /// The samples of a metric, optionally only those of the `last` period, such as "10m".
     package func metric(
         _ name: String, title: String, last: String? = nil, form: ChartData.Form = .line
     ) -> ChartData {
@@ -39,8 +39,7 @@ package struct SandboxCharts {
     }
 
     private func call(_ method: String, _ arguments: [BSONValue]) -> BSONValue? {
-        var copy = sandbox
-        return try? copy.call(method, arguments)
+        try? sandbox.call(method, arguments)
     }
 
     private var epochMs: Int64 { sandbox.date - sandbox.now / 1_000 }

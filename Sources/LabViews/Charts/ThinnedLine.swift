@@ -1,9 +1,9 @@
 extension ChartData.Line {
-    /// At most `most` points of which none invents a value: the first, the last, and the lowest and highest of equal
+    /// At most `limit` of its points: the first, the last, and the lowest and highest of equal
     /// groups between them, so that every peak stays.
-    package func thinned(to most: Int) -> ChartData.Line {
-        let groups = max((most - 2) / 2, 1)
-        guard points.count > most, points.count > 2 else { return self }
+    package func thinned(to limit: Int) -> ChartData.Line {
+        let groups = max((limit - 2) / 2, 1)
+        guard points.count > limit, points.count > 2 else { return self }
         let inner = points.count - 2
         var kept = [points[0]]
         for group in 0..<groups {
@@ -15,6 +15,6 @@ extension ChartData.Line {
             if low != high { kept.append(points[max(low, high)]) }
         }
         kept.append(points[points.count - 1])
-        return ChartData.Line(name: name, points: kept)
+        return ChartData.Line(cleanName: name, sortedPoints: kept)
     }
 }

@@ -50,12 +50,12 @@ extension MigrationPicture {
 
     static func underWay(in cluster: Cluster) -> [MigrationPicture] {
         cluster.migrations.active.map { move in
-            let carried = carried(move.phase)
+            let transferred = transferred(move.phase)
             let reason: Migration.Reason? = if case .balancer(let reason) = move.requester { reason } else { nil }
             return MigrationPicture(
                 namespace: move.namespace.text, from: cluster[move.from].name, to: cluster[move.to].name,
                 low: KeyText.of(move.range.min.document), high: KeyText.of(move.range.max.document),
-                documents: carried.documents, bytes: carried.bytes, start: move.startedAt.inSeconds, end: nil,
+                documents: transferred.documents, bytes: transferred.bytes, start: move.startedAt.inSeconds, end: nil,
                 reason: words(reason, from: cluster[move.from].name, to: cluster[move.to].name))
         }
     }
@@ -66,12 +66,12 @@ extension MigrationPicture {
         case .draining: "\(from) is being removed"
         case .zoneViolation: "the range belongs to a zone of \(to)"
         case .chunksImbalance: "\(from) held the most data, \(to) the least"
-        case nil: "a command asked for it"
+        case nil: "requested by a command"
         }
     }
 
     /// Zero in phases that do not know it yet.
-    private static func carried(_ phase: Migration.Phase) -> (documents: Int, bytes: Int64) {
+    private static func transferred(_ phase: Migration.Phase) -> (documents: Int, bytes: Int64) {
         switch phase {
         case .cloning(let documents, let bytes), .releasing(let documents, let bytes): (documents, bytes)
         case .catchingUp(let cloned): (cloned, 0)

@@ -1,3 +1,5 @@
+import Wording
+
 /// A cluster as SVG: shards with their data, the owners of ranges, and migrations.
 package enum ClusterSVG {
     package static func document(_ picture: ClusterPicture, title: String = "Cluster", width: Double = 960) -> String {
@@ -14,7 +16,7 @@ package enum ClusterSVG {
     }
 
     /// The greatest number of shards, collections and migrations drawn. Others are counted.
-    static let mostRows = 60
+    static let maxRows = 60
 
     /// Shard numbers are written into the strip, since colours repeat.
     static let colours = ["c-blue", "c-yellow", "c-green", "c-pink", "c-sky", "c-red"]
@@ -46,31 +48,31 @@ private struct Sheet: SVGRows {
         text("\(ClusterText.heading(picture)); the \(ClusterText.balancer(picture))", x: Self.edge, style: "dim")
         y += 12
         shards()
-        for collection in picture.collections.prefix(ClusterSVG.mostRows) { strip(collection) }
+        for collection in picture.collections.prefix(ClusterSVG.maxRows) { strip(collection) }
         moves()
         let rest = [picture.shards.count, picture.collections.count, picture.moves.count]
-            .reduce(0) { $0 + max($1 - ClusterSVG.mostRows, 0) }
+            .reduce(0) { $0 + max($1 - ClusterSVG.maxRows, 0) }
         guard rest > 0 else { return }
         y += 20
-        text("\(rest) further rows are left out.", x: Self.edge, style: "dim")
+        text("\(counted(rest, "more row")) not shown.", x: Self.edge, style: "dim")
     }
 
     private mutating func shards() {
-        let shown = picture.shards.prefix(ClusterSVG.mostRows)
+        let shown = picture.shards.prefix(ClusterSVG.maxRows)
         let name = Self.edge + 34
         let bar = name + min(shown.map { SVGDrawing.width(of: $0.name) }.max() ?? 0, drawing.width * 0.25) + 14
         let facts = bar + 214
-        let most = Double(max(shown.map(\.bytes).max() ?? 0, 1))
+        let largest = Double(max(shown.map(\.bytes).max() ?? 0, 1))
         for (index, shard) in shown.enumerated() {
             number(index, x: Self.edge, width: 26, height: 18)
             y += 13
             text(shard.name, x: name, to: bar - 8)
-            let width = Double(shard.bytes) / most * 200
+            let width = Double(shard.bytes) / largest * 200
             if width > 0 {
                 drawing.rectangle(x: bar, y: y - 10, width: max(width, 1), height: 12, style: colour(index))
             }
             let held =
-                "\(ClusterText.counted(shard.chunks, "chunk")), \(ClusterText.documents(shard.documents)), "
+                "\(counted(shard.chunks, "chunk")), \(ClusterText.documents(shard.documents)), "
                 + Figure.bytes(shard.bytes)
             let zones = shard.zones.isEmpty ? [] : [ClusterText.zones(of: shard)]
             let state = [held] + zones + (shard.isDraining ? ["draining"] : []) + activity(of: shard)
@@ -88,22 +90,22 @@ private struct Sheet: SVGRows {
     /// share of a tenth of the strip.
     private mutating func strip(_ collection: ClusterPicture.Collection) {
         y += 22
-        let count = ClusterText.counted(collection.chunks.count, "chunk")
+        let count = counted(collection.chunks.count, "chunk")
         text("\(collection.namespace) by \(collection.key), \(count)", x: Self.edge)
         y += 8
         let total = Double(max(collection.chunks.reduce(0) { $0 + $1.documents }, 0))
         let width = right - Self.edge
-        let least = 1 / Double(max(collection.chunks.count, 1))
+        let evenShare = 1 / Double(max(collection.chunks.count, 1))
         var x = Self.edge
         var index = 0
         for run in ClusterText.runs(collection.chunks) {
             let documents = collection.chunks[index..<(index + run.count)].reduce(0) { $0 + $1.documents }
             index += run.count
-            let even = least * Double(run.count)
+            let even = evenShare * Double(run.count)
             let share = total > 0 ? 0.1 * even + 0.9 * Double(documents) / total : even
             let owner = numbers[run.shard] ?? 0
             let words =
-                "[\(run.low), \(run.high)) on \(run.shard): \(ClusterText.counted(run.count, "chunk")), "
+                "[\(run.low), \(run.high)) on \(run.shard): \(counted(run.count, "chunk")), "
                 + ClusterText.documents(documents)
             let end = min(x + share * width, right)
             drawing.rectangle(x: x, y: y, width: max(end - x, 0.1), height: 22, style: colour(owner), title: words)
@@ -119,7 +121,7 @@ private struct Sheet: SVGRows {
         let high = (collection.chunks.last?.high ?? "").cut(to: SVGDrawing.cells(in: width / 3))
         text(low, x: Self.edge, to: Self.edge + width / 3, style: "dim")
         drawing.text(high, x: right, y: y, anchor: .end, style: "dim")
-        for remark in ClusterText.remarks(on: collection).prefix(ClusterSVG.mostRows) {
+        for remark in ClusterText.remarks(on: collection).prefix(ClusterSVG.maxRows) {
             y += 18
             text(remark, x: Self.edge, style: "dim")
         }
@@ -128,7 +130,7 @@ private struct Sheet: SVGRows {
     private mutating func moves() {
         guard !picture.moves.isEmpty else { return }
         y += 8
-        for move in picture.moves.prefix(ClusterSVG.mostRows) {
+        for move in picture.moves.prefix(ClusterSVG.maxRows) {
             y += 18
             text("Moving " + MigrationText.sentence(move, on: .plain), x: Self.edge)
         }

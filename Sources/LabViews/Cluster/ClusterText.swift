@@ -1,3 +1,5 @@
+import Wording
+
 /// A cluster as text: shards, the owners of ranges, and migrations.
 package enum ClusterText {
     package static func lines(_ picture: ClusterPicture, on surface: Surface) -> [String] {
@@ -19,7 +21,7 @@ package enum ClusterText {
     }
 
     static func zones(of shard: ClusterPicture.Shard) -> String {
-        "\(shard.zones.count == 1 ? "zone" : "zones") \(shard.zones.joined(separator: ", "))"
+        "\(inflected("zone", for: shard.zones.count)) \(shard.zones.joined(separator: ", "))"
     }
 
     /// Zones, and the number of jumbo chunks.
@@ -35,11 +37,7 @@ package enum ClusterText {
     }
 
     static func documents(_ count: Int) -> String {
-        "\(Figure.count(count)) document\(count == 1 ? "" : "s")"
-    }
-
-    static func counted(_ count: Int, _ noun: String) -> String {
-        "\(count) \(noun)\(count == 1 ? "" : "s")"
+        "\(Figure.count(count)) \(inflected("document", for: count))"
     }
 
     static func balancer(_ picture: ClusterPicture) -> String {
@@ -51,20 +49,20 @@ package enum ClusterText {
         let facts = picture.shards.map { shard in
             [
                 counted(shard.chunks, "chunk"),
-                Figure.count(shard.documents) + (shard.documents == 1 ? " doc" : " docs"),
+                Figure.count(shard.documents) + inflected(" doc", for: shard.documents),
                 Figure.bytes(shard.bytes),
             ]
         }
         let widths = (0..<3).map { part in facts.map { $0[part].count }.max() ?? 0 }
-        let room = max(min(surface.width - nameWidth - widths.reduce(0, +) - 20, 40), 6)
-        let most = max(picture.shards.map(\.bytes).max() ?? 0, 1)
+        let available = max(min(surface.width - nameWidth - widths.reduce(0, +) - 20, 40), 6)
+        let largest = max(picture.shards.map(\.bytes).max() ?? 0, 1)
         return picture.shards.enumerated().map { index, shard in
-            let share = Double(shard.bytes) / Double(most)
-            let bar = Bar.text(share: share, width: room, glyphs: surface.glyphs)
+            let share = Double(shard.bytes) / Double(largest)
+            let bar = Bar.text(share: share, width: available, glyphs: surface.glyphs)
             let parts = zip(facts[index], widths).map { $0.aligned(to: $1) }.joined(separator: "  ")
             let mark = surface.paint(ChunkStrip.mark(of: index), .series(index))
             let name = shard.name.cut(to: nameWidth).padded(to: nameWidth)
-            return "  \(mark) \(name)  \(surface.paint(bar.padded(to: room), .series(index)))  \(parts)"
+            return "  \(mark) \(name)  \(surface.paint(bar.padded(to: available), .series(index)))  \(parts)"
                 + state(shard, in: picture, on: surface) + (shard.zones.isEmpty ? "" : "  " + zones(of: shard))
         }
     }
@@ -84,10 +82,10 @@ package enum ClusterText {
         let strip = ChunkStrip(chunks: collection.chunks, shards: picture.shards.map(\.name), surface: surface)
         let low = collection.chunks.first?.low ?? ""
         let high = collection.chunks.last?.high ?? ""
-        let room = max(surface.width - low.count - high.count - 4, 10)
+        let available = max(surface.width - low.count - high.count - 4, 10)
         return [
             "\(collection.namespace) by \(collection.key), \(counted(collection.chunks.count, "chunk"))",
-            "  \(low) \(strip.text(width: min(room, 100))) \(high)",
+            "  \(low) \(strip.text(width: min(available, 100))) \(high)",
         ] + remarks(on: collection).map { "  \($0)" }
     }
 

@@ -18,21 +18,23 @@ extension Inventory {
 }
 
 /// Turns the documents that the shell's methods return into rows.
-private struct Reader {
+private final class Reader {
     static let processes = "Processes"
 
-    let sandbox: Sandbox
+    /// A copy that all calls share, since each copy that is changed costs time.
+    private var sandbox: Sandbox
+
+    init(sandbox: Sandbox) { self.sandbox = sandbox }
 
     private func rows(_ method: String, _ arguments: BSONValue...) -> [BSONDocument] {
-        var copy = sandbox
-        return (try? copy.call(method, arguments))?.array?.compactMap(\.document) ?? []
+        (try? sandbox.call(method, arguments))?.array?.compactMap(\.document) ?? []
     }
 
     // MARK: Elastic nodes
 
     var nodes: Inventory.Group {
         let nodes = rows("nodes.list")
-        let most = nodes.map { $0.number("bytes") }.max() ?? 0
+        let largest = nodes.map { $0.number("bytes") }.max() ?? 0
         return Inventory.Group(
             "Nodes",
             nodes.map { node in
@@ -44,16 +46,16 @@ private struct Reader {
                         word, bytes > 0 ? Figure.bytes(Int64(bytes)) : nil,
                         requests > 0 ? "\(Figure.compact(requests)) requests/s" : nil,
                         requests > 0 ? "CPU \(Figure.percent(node.number("cpu") / 100))" : nil,
-                    ], share: most > 0 ? bytes / most : nil)
+                    ], share: largest > 0 ? bytes / largest : nil)
             })
     }
 
     private static func state(ofNode node: BSONDocument) -> (Inventory.State, String) {
         let process = node.text("process").lowercased()
         if process != "running" { return (.down, process) }
-        if node.holds("joining") { return (.changing, "joins") }
-        if node.holds("leaving") { return (.changing, "leaves") }
-        return node.holds("active") ? (.up, "up") : (.down, "silent")
+        if node.holds("joining") { return (.changing, "joining") }
+        if node.holds("leaving") { return (.changing, "leaving") }
+        return node.holds("active") ? (.up, "up") : (.down, "unresponsive")
     }
 
     // MARK: Servers behind balancers
@@ -130,7 +132,10 @@ private struct Reader {
                 let preference = pool["readPreference"]?.document?.text("mode") ?? "primary"
                 return Inventory.Item(
                     pool.text("pool"), .up,
-                    ["reads: \(preference)", "at most \(Figure.compact(pool.number("maxPoolSize"))) connections each"])
+                    [
+                        "reads: \(preference)",
+                        "at largest \(Figure.compact(pool.number("maxPoolSize"))) connections each",
+                    ])
             })
     }
 
@@ -143,7 +148,7 @@ private struct Reader {
                     test.text("test"), state == "running" ? .changing : .up,
                     [
                         state, "\(Figure.compact(test.number("requests"))) requests",
-                        test["success"]?.double.map { "\(Figure.percent($0)) answered" },
+                        test["success"]?.double.map { "\(Figure.percent($0)) succeeded" },
                     ])
             })
     }

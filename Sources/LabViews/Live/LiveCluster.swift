@@ -1,4 +1,6 @@
-/// A cluster on a page that follows it: a row for each shard, with a block for each range.
+import Wording
+
+/// A cluster on a live page: a row for each shard, with a block for each range.
 ///
 /// Blocks keep their ids while their ranges move, so that a page can move them. The bars stretch with the page; all text is
 /// HTML beside them.
@@ -9,8 +11,8 @@ package struct LiveCluster {
     private let id: String
 
     /// Blocks in a row; beyond it, neighbours share one.
-    private static let mostBlocks = 30
-    private static let mostShards = 40
+    private static let maxBlocks = 30
+    private static let maxShards = 40
     private static let rowHeight = 44
     private static let colours = ["c-blue", "c-yellow", "c-green", "c-pink", "c-sky", "c-red"]
 
@@ -23,54 +25,40 @@ package struct LiveCluster {
 
     /// The rows with their bars. `caption` says what the picture shows.
     package func markup(caption: String) -> Markup {
-        let shards = picture.shards.prefix(Self.mostShards)
-        let further = picture.shards.count - shards.count
-        let rows = shards.map { shard in
-            Markup.element("li", [:], [.element("b", [:], shard.name), .text(" \(facts(of: shard))")])
-        }
-        let note = further > 0 ? [Markup.element("p", ["class": "dim"], "\(further) more shards are not drawn.")] : []
-        let place = "0 0 1000 \(shards.count * Self.rowHeight)"
-        return .element(
-            "figure", ["class": "cluster", "id": id],
-            [
-                .element("figcaption", [:], caption),
-                .element(
-                    "div", ["class": "shards"],
-                    [
-                        .element(
-                            "svg", ["viewBox": place, "preserveAspectRatio": "none", "aria-hidden": "true"],
-                            shards.enumerated().flatMap { bars(of: $1, row: $0) }),
-                        .element("ol", ["role": "list"], rows),
-                    ]),
-                .element(
-                    "p", ["class": "dim"], "\(ClusterText.heading(picture)). The \(ClusterText.balancer(picture))."),
-            ] + note + legend)
+        let shards = picture.shards.prefix(Self.maxShards)
+        let omitted = picture.shards.count - shards.count
+        let rows: [Markup] = shards.map { "<li><b>\($0.name)</b> \(facts(of: $0))</li>" }
+        return """
+            <figure class="cluster" id="\(id)">
+              <figcaption>\(caption)</figcaption>
+              <div class="shards">
+                <svg viewBox="0 0 1000 \(shards.count * Self.rowHeight)" preserveAspectRatio="none" aria-hidden="true">
+                  \(shards.enumerated().map { bar(of: $1, row: $0) })
+                </svg>
+                <ol role="list">\(rows)</ol>
+              </div>
+              <p class="dim">\(ClusterText.heading(picture)). The \(ClusterText.balancer(picture)).</p>
+              \(if: omitted > 0, "<p class=\"dim\">\(counted(omitted, "more shard")) not shown.</p>")
+              \(if: picture.collections.count > 1, legend)
+            </figure>
+            """
     }
 
-    /// Which colour is which collection, where there are several.
-    private var legend: [Markup] {
-        guard picture.collections.count > 1 else { return [] }
-        let parts = picture.collections.prefix(Self.colours.count).enumerated().map { index, collection in
-            Markup.element(
-                "li", [:],
-                [
-                    .element(
-                        "svg", ["viewBox": "0 0 10 10", "aria-hidden": "true"],
-                        [.element("rect", ["width": "10", "height": "10", "class": Self.colour(index)])]),
-                    .text(collection.namespace),
-                ])
-        }
-        return [.element("ul", ["class": "legend", "role": "list"], parts)]
+    private var legend: Markup {
+        Legend.markup(
+            picture.collections.prefix(Self.colours.count).enumerated().map { (Self.colour($0), $1.namespace) })
     }
 
     private func facts(of shard: ClusterPicture.Shard) -> String {
         var parts: [String] = []
-        if picture.moves.contains(where: { $0.from == shard.name }) { parts.append("gives a range") }
-        if picture.moves.contains(where: { $0.to == shard.name }) { parts.append("takes a range") }
-        parts += [Figure.bytes(shard.bytes), shard.documents == 1 ? "1 doc" : "\(Figure.count(shard.documents)) docs"]
-        if shard.chunks > 0 { parts.append(shard.chunks == 1 ? "1 range" : "\(shard.chunks) ranges") }
+        if picture.moves.contains(where: { $0.from == shard.name }) { parts.append("sending a range") }
+        if picture.moves.contains(where: { $0.to == shard.name }) { parts.append("receiving a range") }
+        parts += [
+            Figure.bytes(shard.bytes), "\(Figure.count(shard.documents)) \(inflected("doc", for: shard.documents))",
+        ]
+        if shard.chunks > 0 { parts.append(counted(shard.chunks, "range")) }
         if !shard.zones.isEmpty { parts.append(ClusterText.zones(of: shard)) }
-        if shard.isDraining { parts.append("is being removed") }
+        if shard.isDraining { parts.append("draining") }
         return parts.joined(separator: ", ")
     }
 
@@ -82,42 +70,35 @@ package struct LiveCluster {
     }
 
     /// The shard's data as one bar, in which each block is as wide as its share of the documents.
-    private func bars(of shard: ClusterPicture.Shard, row: Int) -> [Markup] {
-        let y = Double(row * Self.rowHeight + 25)
-        let full = min(Double(shard.bytes) / Double(scale), 1) * 1_000
-        let ground = Markup.element(
-            "rect", ["class": "track", "x": "0", "y": Self.number(y), "width": "1000", "height": "13"])
+    private func bar(of shard: ClusterPicture.Shard, row: Int) -> Markup {
+        let y = row * Self.rowHeight + 25
+        let fullWidth = min(Double(shard.bytes) / Double(scale), 1) * 1_000
         let blocks = blocks(on: shard)
-        let others = max(shard.documents - blocks.reduce(0) { $0 + $1.documents }, 0)
         let total = Double(max(shard.documents, 1))
-        // An empty range is a narrow block, so that one sees who owns it.
-        let least = min(4, 400 / Double(max(blocks.count, 1)))
-        let free = max(full - least * Double(blocks.count), 0)
+        // An empty range is a narrow block, so that its owner is visible.
+        let minWidth = min(4, 400 / Double(max(blocks.count, 1)))
+        let freeWidth = max(fullWidth - minWidth * Double(blocks.count), 0)
         var x = 0.0
-        var parts = [ground]
+        var bar: Markup = #"<rect class="track" x="0" y="\#(y)" width="1000" height="13"></rect>"#
         for block in blocks {
-            let width = least + free * Double(block.documents) / total
-            parts.append(
-                .element(
-                    "rect",
-                    [
-                        "id": "\(id)-\(block.id)", "class": "block \(block.colour)", "x": Self.number(x),
-                        "y": Self.number(y), "width": Self.number(max(width - 1, 1)), "height": "13",
-                    ], [.element("title", [:], block.title)]))
+            let width = minWidth + freeWidth * Double(block.documents) / total
+            bar += rectangle(block, x: x, y: y, width: width - 1)
             x += width
         }
-        if others > 0 {
-            let width = Self.number(max(free * Double(others) / total, 1))
-            parts.append(
-                .element(
-                    "rect",
-                    [
-                        "id": "\(id)-rest-\(row)", "class": "block c-grey", "x": Self.number(x), "y": Self.number(y),
-                        "width": width, "height": "13",
-                    ], [.element("title", [:], "\(ClusterText.documents(others)) in collections that are not sharded")])
-            )
+        let unsharded = shard.documents - blocks.reduce(0) { $0 + $1.documents }
+        if unsharded > 0 {
+            let title = "\(ClusterText.documents(unsharded)) in unsharded collections"
+            let block = Block(id: "rest-\(row)", colour: "c-grey", documents: unsharded, title: title)
+            bar += rectangle(block, x: x, y: y, width: freeWidth * Double(unsharded) / total)
         }
-        return parts
+        return bar
+    }
+
+    private func rectangle(_ block: Block, x: Double, y: Int, width: Double) -> Markup {
+        """
+        <rect id="\(id)-\(block.id)" class="block \(block.colour)" x="\(px: x)" y="\(y)" width="\(px: max(width, 1))"
+          height="13"><title>\(block.title)</title></rect>
+        """
     }
 
     private func blocks(on shard: ClusterPicture.Shard) -> [Block] {
@@ -125,7 +106,7 @@ package struct LiveCluster {
         for (index, collection) in picture.collections.enumerated() {
             found += collection.chunks.lazy.filter { $0.shard == shard.name }.map { (index, $0) }
         }
-        let size = max((found.count + Self.mostBlocks - 1) / Self.mostBlocks, 1)
+        let size = max((found.count + Self.maxBlocks - 1) / Self.maxBlocks, 1)
         return stride(from: 0, to: found.count, by: size).map { start in
             let part = found[start..<min(start + size, found.count)]
             let first = found[start]
@@ -147,8 +128,6 @@ package struct LiveCluster {
         let hash = key.utf8.reduce(UInt32(2_166_136_261)) { ($0 ^ UInt32($1)) &* 16_777_619 }
         return String(hash, radix: 36)
     }
-
-    private static func number(_ value: Double) -> String { Figure.decimal(value, places: 1) }
 }
 
 extension ClusterPicture {
@@ -160,7 +139,7 @@ extension ClusterPicture {
             .init("collection"), .init("from"), .init("to"), .init("shard"), .init("documents", isNumeric: true),
         ])
         for collection in collections {
-            for chunk in collection.chunks.prefix(Self.mostRows) {
+            for chunk in collection.chunks.prefix(Self.maxRows) {
                 table.append([
                     collection.namespace, chunk.low, chunk.high, chunk.shard, Figure.count(chunk.documents),
                 ])
@@ -169,5 +148,5 @@ extension ClusterPicture {
         return table
     }
 
-    private static let mostRows = 40
+    private static let maxRows = 40
 }

@@ -50,23 +50,21 @@ package struct SandboxPicture: Sendable, Hashable {
 
     /// - Parameter scale: the bytes that fill a shard's row; the largest shard's without it.
     package func markup(scale: Int64? = nil) -> Markup {
-        .element("div", ["id": "picture"], parts(scale: scale))
+        "<div id=\"picture\">\(content(scale: scale))</div>"
     }
 
-    private func parts(scale: Int64?) -> [Markup] {
-        let built = LiveInventory(inventory).markup()
-        guard let cluster else {
-            return built.isEmpty ? [.element("p", ["class": "dim"], "There is no cluster yet.")] : built
-        }
-        // A database that nobody has used yet says nothing beside what was built.
+    private func content(scale: Int64?) -> Markup {
+        let built = LiveInventory.markup(inventory)
+        guard let cluster else { return built.isEmpty ? "<p class=\"dim\">There is no cluster yet.</p>" : built }
+        // An unused database would only distract from what was built.
         if cluster.isUnused, !built.isEmpty { return built }
-        guard !cluster.shards.isEmpty else {
-            return built + [.element("p", ["class": "dim"], "No shard has joined the cluster yet.")]
-        }
+        guard !cluster.shards.isEmpty else { return "\(built)<p class=\"dim\">The cluster has no shards yet.</p>" }
         let caption = "The cluster at \(Figure.clock(seconds: Int64(time)))"
-        let shards =
-            cluster.isSharded ? [LiveCluster(cluster, id: "cluster", scale: scale).markup(caption: caption)] : []
-        return built + shards + LiveInventory(members).markup()
+        return """
+            \(built)
+            \(if: cluster.isSharded, LiveCluster(cluster, id: "cluster", scale: scale).markup(caption: caption))
+            \(LiveInventory.markup(members))
+            """
     }
 }
 

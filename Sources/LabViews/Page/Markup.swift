@@ -90,6 +90,11 @@ extension Markup: ExpressibleByStringInterpolation {
             if condition { utf8 += markup().utf8 }
         }
 
+        /// ` class="…"`, or nothing if there is no class.
+        package mutating func appendInterpolation(class names: String) {
+            appendInterpolation(if: !names.isEmpty, " class=\"\(names)\"")
+        }
+
         /// A constant exactly as it is written, such as a style sheet.
         package mutating func appendInterpolation(raw constant: StaticString) {
             constant.withUTF8Buffer { utf8 += $0 }

@@ -1,4 +1,5 @@
 import QueryLanguage
+import Wording
 
 /// A query plan as SVG: one box per stage, its inputs below it and further to the right.
 package enum PlanSVG {
@@ -7,7 +8,7 @@ package enum PlanSVG {
     }
 
     /// Later stages are counted, not drawn.
-    static let mostStages = 120
+    static let maxStages = 120
 }
 
 private struct Sheet: SVGRows {
@@ -39,7 +40,7 @@ private struct Sheet: SVGRows {
         let all = Self.count(picture.root)
         guard all > drawnStages else { return }
         y += 16
-        text("\(all - drawnStages) further stages are left out.", x: Self.edge, style: "dim")
+        text("\(counted(all - drawnStages, "more stage")) not shown.", x: Self.edge, style: "dim")
     }
 
     private static func count(_ stage: PlanPicture.Stage) -> Int { 1 + stage.inputs.reduce(0) { $0 + count($1) } }
@@ -47,7 +48,7 @@ private struct Sheet: SVGRows {
     /// - Returns: The middle of the box's left edge, where the line to the stage above it ends.
     @discardableResult
     private mutating func draw(_ stage: PlanPicture.Stage, depth: Int) -> Double? {
-        guard drawnStages < PlanSVG.mostStages else { return nil }
+        guard drawnStages < PlanSVG.maxStages else { return nil }
         drawnStages += 1
         // Deep plans stay within the picture.
         let x = Self.edge + min(Double(depth), 12) * Self.indent
@@ -62,8 +63,8 @@ private struct Sheet: SVGRows {
         text(lines[0], x: x + 14, style: "head")
         let counts = PlanText.counts(stage)
         let taken = SVGDrawing.width(of: lines[0])
-        let room = drawing.width - Self.edge - 8 - (x + 14 + taken + 16)
-        if SVGDrawing.width(of: counts) <= room {
+        let available = drawing.width - Self.edge - 8 - (x + 14 + taken + 16)
+        if SVGDrawing.width(of: counts) <= available {
             drawing.text(counts, x: drawing.width - Self.edge - 8, y: y, anchor: .end, style: "dim")
         }
         if lines.count > 1 {
@@ -82,7 +83,7 @@ private struct Sheet: SVGRows {
     }
 
     private func head(_ stage: PlanPicture.Stage) -> String {
-        (stage.shard.map { "\($0): " } ?? "") + stage.name + (stage.isScan ? " (reads everything)" : "")
+        (stage.shard.map { "\($0): " } ?? "") + stage.name + (stage.isScan ? " (full scan)" : "")
     }
 
     private func colour(_ stage: PlanPicture.Stage) -> String {

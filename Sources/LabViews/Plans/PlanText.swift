@@ -1,4 +1,5 @@
 import QueryLanguage
+import Wording
 
 /// A query plan as text: the outermost stage first, its inputs below it and indented.
 package enum PlanText {
@@ -9,12 +10,10 @@ package enum PlanText {
     }
 
     static func heading(_ picture: PlanPicture) -> String {
-        guard let totals = picture.totals else { return "\(picture.namespace): the plan, not run" }
+        guard let totals = picture.totals else { return "\(picture.namespace): plan only, not executed" }
         let examined = "\(counted(totals.documents, "document")) and \(counted(totals.keys, "key"))"
         return "\(picture.namespace): \(totals.returned) returned, \(examined) examined, \(totals.ms) ms"
     }
-
-    private static func counted(_ count: Int64, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
 
     /// What a stage returned and examined.
     static func counts(_ stage: PlanPicture.Stage) -> String {

@@ -1,3 +1,5 @@
+import Wording
+
 /// Replica sets as SVG: one row per member, its state as a shape and in words.
 package enum ReplicationSVG {
     package static func document(
@@ -48,7 +50,7 @@ private struct Sheet: SVGRows {
         let lag = state + width(set.members.map(\.state)) + 18
         let source = lag + 130
         let votes = source + min(width(set.members.map { follows($0) }), drawing.width * 0.26) + 18
-        let most = max(set.members.compactMap(\.behind).max() ?? 0, 1)
+        let largest = max(set.members.compactMap(\.behind).max() ?? 0, 1)
         for member in set.members {
             drawing.rectangle(
                 x: Self.edge, y: y, width: drawing.width - 2 * Self.edge, height: 24, style: "box",
@@ -61,12 +63,12 @@ private struct Sheet: SVGRows {
                 let words = behind > 0 ? Figure.span(seconds: behind) : "up to date"
                 if behind > 0 {
                     drawing.rectangle(
-                        x: lag, y: y - 9, width: max(40 * behind / most, 2), height: 10, style: "c-yellow")
+                        x: lag, y: y - 9, width: max(40 * behind / largest, 2), height: 10, style: "c-yellow")
                 }
                 text(words, x: behind > 0 ? lag + 46 : lag, to: source - 6, style: "dim")
             }
             text(follows(member), x: source, to: votes - 8, style: "dim")
-            let share = "\(TimelinePicture.counted(member.votes, "vote")), priority \(Figure.decimal(member.priority))"
+            let share = "\(counted(member.votes, "vote")), priority \(Figure.decimal(member.priority))"
             let remarks = ([share] + member.remarks).joined(separator: "; ")
             text(remarks, x: votes, to: drawing.width - Self.edge - 6, style: "dim")
             y += 12

@@ -30,7 +30,7 @@ package enum ReplicationText {
     }
 
     static func heading(_ set: ReplicationPicture.ReplicaSet) -> String {
-        guard let viewer = set.viewer else { return "\(set.name): nobody answers" }
+        guard let viewer = set.viewer else { return "\(set.name): no member responds" }
         let primary = set.primary.map { "primary \($0.name)" } ?? "no primary"
         return "\(set.name): \(primary), term \(set.term), a majority is \(set.majority) of \(set.votes) votes, "
             + "as \(viewer) sees it"

@@ -1,6 +1,6 @@
 extension TimelinePicture {
     /// The most events that charts mark.
-    private static let mostMarks = 40
+    private static let maxMarks = 40
 
     /// The events that explain a bend in a chart: shards that joined, faults, elections, and those with one of `names`.
     ///
@@ -16,7 +16,7 @@ extension TimelinePicture {
             lane.marks.map { Fact(time: $0.time, text: "\(lane.name): \($0.text)") }
         }
         let found = joined.map { Fact(time: $0.time, text: $0.text) } + faults + elections + others
-        return found.prefix(Self.mostMarks).enumerated()
+        return found.prefix(Self.maxMarks).enumerated()
             .sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }.enumerated()
             .map { ChartData.Mark(number: $0 + 1, time: $1.element.time, text: $1.element.text) }
     }

@@ -1,44 +1,39 @@
 /// An evidence report as one HTML page without scripts or external files, for the screen and for paper.
 package enum ReportPage {
     /// Marks pages that this program wrote. Other files are never overwritten.
-    package static let mark = "<meta name=\"generator\" content=\"shardlab report\">"
+    package static let mark = generator.source
+    private static let generator: Markup = #"<meta name="generator" content="shardlab report">"#
 
     package static func document(_ report: EvidenceReport) -> String {
         let sections = sections(of: report)
-        let title = "\(report.title): evidence of \(report.learner)"
-        let head = Markup.element(
-            "head", [:],
-            [
-                .void("meta", ["charset": "utf-8"]),
-                .void(
-                    "meta",
-                    [
-                        "http-equiv": "Content-Security-Policy",
-                        "content": "default-src 'none'; style-src 'unsafe-inline'",
-                    ]
-                ),
-                .void("meta", ["name": "viewport", "content": "width=device-width, initial-scale=1"]),
-                .void("meta", ["name": "generator", "content": "shardlab report"]),
-                .element("title", [:], title),
-                .style(PageStyle.colours, ReportStyle.sheet, PageStyle.drawings),
-            ])
-        let body = Markup.element(
-            "body", [:],
-            [
-                .element("a", ["class": "skip", "href": "#content"], "Skip to the content"),
-                ReportStyle.patterns,
-                .element(
-                    "main", ["id": "content"],
-                    [CoverSection.markup(report, contents: sections)] + sections.map(section)),
-            ])
-        return "<!DOCTYPE html>\n" + Markup.element("html", ["lang": "en"], [head, body]).source + "\n"
+        let styles: [Markup] = [PageStyle.colours, ReportStyle.sheet, PageStyle.drawings].map { "\(raw: $0)" }
+        let html: Markup = """
+            <html lang="en">
+            <head>
+              <meta charset="utf-8">
+              <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+              <meta name="viewport" content="width=device-width, initial-scale=1">
+              \(generator)
+              <title>\(report.title): evidence report for \(report.learner)</title>
+              <style>\(Markup.lines(styles))</style>
+            </head>
+            <body>
+              <a class="skip" href="#content">Skip to content</a>
+              <svg class="patterns" aria-hidden="true">\(SVGStyle.hatch(id: "hatch"))</svg>
+              <main id="content">
+                \(Markup.lines([CoverSection.markup(report, contents: sections)] + sections.map(section)))
+              </main>
+            </body>
+            </html>
+            """
+        return Markup.lines(["<!DOCTYPE html>", html, ""]).source
     }
 
     private static func sections(of report: EvidenceReport) -> [ReportSection] {
         [ResultSection.section(report)].compactMap(\.self)
-            + [ReportSection("steps", "Steps", [StepSection.overview(report)])]
+            + [ReportSection("steps", "Steps", StepSection.overview(report))]
             + report.steps.map { step in
-                ReportSection("step-\(step.number)", "Step \(step.number): \(step.title)", StepSection.parts(step))
+                ReportSection("step-\(step.number)", "Step \(step.number): \(step.title)", StepSection.markup(step))
             }
             + [
                 SceneSection.section(report), TimelineSection.section(report),
@@ -48,9 +43,12 @@ package enum ReportPage {
     }
 
     private static func section(_ section: ReportSection) -> Markup {
-        .element(
-            "section", ["id": section.id, "aria-labelledby": "\(section.id)-head"],
-            [.element("h2", ["id": "\(section.id)-head"], section.title)] + section.parts)
+        """
+        <section id="\(section.id)" aria-labelledby="\(section.id)-head">
+          <h2 id="\(section.id)-head">\(section.title)</h2>
+          \(section.content)
+        </section>
+        """
     }
 }
 
@@ -59,11 +57,11 @@ struct ReportSection {
     /// Its anchor.
     let id: String
     let title: String
-    let parts: [Markup]
+    let content: Markup
 
-    init(_ id: String, _ title: String, _ parts: [Markup]) {
+    init(_ id: String, _ title: String, _ content: Markup) {
         self.id = id
         self.title = title
-        self.parts = parts
+        self.content = content
     }
 }

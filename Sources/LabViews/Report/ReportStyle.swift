@@ -84,11 +84,4 @@ enum ReportStyle {
           a { color: inherit; text-decoration: none } }
 
         """
-
-    /// The pattern that the drawings of the page share.
-    static let patterns = Markup.drawn([
-        "<svg class=\"patterns\" aria-hidden=\"true\"><defs><pattern id=\"hatch\" width=\"6\" height=\"6\" "
-            + "patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\"><rect width=\"6\" height=\"6\" "
-            + "class=\"c-yellow\"/><rect width=\"2\" height=\"6\" class=\"c-ink\"/></pattern></defs></svg>"
-    ])
 }

@@ -4,14 +4,18 @@ package enum Figure {
     package static func decimal(_ value: Double, places: Int = 2) -> String {
         guard value.isFinite else { return value.isNaN ? "-" : (value < 0 ? "-inf" : "inf") }
         guard abs(value) < 1e15 else { return "\(value)" }
-        let power = [1.0, 10, 100, 1_000, 10_000, 100_000, 1_000_000][min(max(places, 0), 6)]
+        let power = (0..<min(max(places, 0), 6)).reduce(1.0) { power, _ in power * 10 }
         let scaled = Int64((abs(value) * power + 0.5))
-        let whole = scaled / Int64(power)
-        var digits = String(scaled % Int64(power))
-        digits = String(repeating: "0", count: max(min(places, 6) - digits.count, 0)) + digits
-        while digits.hasSuffix("0") { digits.removeLast() }
-        let sign = value < 0 && scaled != 0 ? "-" : ""
-        return digits.isEmpty ? "\(sign)\(whole)" : "\(sign)\(whole).\(digits)"
+        var unit = Int64(power)
+        var text = value < 0 && scaled != 0 ? "-" + String(scaled / unit) : String(scaled / unit)
+        var fraction = scaled % unit
+        if fraction > 0 { text += "." }
+        while fraction > 0 {
+            unit /= 10
+            text.unicodeScalars.append(Unicode.Scalar(UInt8(ascii: "0") + UInt8(fraction / unit)))
+            fraction %= unit
+        }
+        return text
     }
 
     /// Three digits and a unit of a thousand: `812`, `40.9 M`, `1.27 G`.

@@ -1,5 +1,6 @@
 import ShardCluster
 import SimKernel
+import Wording
 
 /// Turns a replica set's log into spans: each primary's term, times without a primary, and other events.
 struct ElectionSpans {
@@ -32,7 +33,7 @@ struct ElectionSpans {
             lose(entry.member, at: time)
         case .memberDown: lose(entry.member, at: time)
         case .rollback(let entries):
-            let noun = entries == 1 ? "entry" : "entries"
+            let noun = inflected("entry", for: entries, plural: "entries")
             marks.append(.init(time: time, kind: .rollback, text: "\(host) rolled back \(entries) \(noun)"))
         case .initiated:
             member(time, "\(host) initiated the set")
@@ -40,7 +41,7 @@ struct ElectionSpans {
             lostAt = time
         case .memberAdded: member(time, "\(host) was added")
         case .memberRemoved: member(time, "\(host) was removed")
-        case .synced: member(time, "\(host) has copied all data")
+        case .synced: member(time, "\(host) completed its initial sync")
         case .reconfigured(let version): member(time, "configuration \(version)")
         case .electionStarted, .electionWon, .memberUp, .faultBegan, .faultEnded: break
         }

@@ -14,7 +14,7 @@ extension TimelinePicture {
     }
 
     /// Overlapping marks are drawn as one, so there may be many.
-    private static let mostEvents = 20_000
+    private static let maxEvents = 20_000
 
     /// Adds one lane per event name, in order of first appearance.
     package func adding(_ events: [Event], now: Double) -> TimelinePicture {
@@ -30,6 +30,6 @@ extension TimelinePicture {
         }
         return TimelinePicture(
             lanes: lanes + zip(names, marks).map { Lane(.events, $0, marks: $1) }, now: max(now, self.now),
-            mostItems: Self.mostItems + Self.mostEvents)
+            maxItems: Self.maxItems + Self.maxEvents)
     }
 }

@@ -86,28 +86,28 @@ package struct TimelinePicture: Sendable, Hashable {
     package let start: Double
     package let now: Double
     /// The number of bars and marks left out: older ones, and lanes past the limit.
-    package let leftOut: Int
+    package let omittedCount: Int
 
-    package static let mostItems = 400
-    package static let mostLanes = 12
+    package static let maxItems = 400
+    package static let maxLanes = 12
 
-    /// Keeps the newest `mostItems`, and in each group the `mostLanes` most recently active lanes.
+    /// Keeps the newest `maxItems`, and in each group the `maxLanes` most recently active lanes.
     package init(
-        lanes: [Lane], now: Double, from: Double? = nil, mostItems: Int = Self.mostItems,
-        mostLanes: Int = Self.mostLanes
+        lanes: [Lane], now: Double, from: Double? = nil, maxItems: Int = Self.maxItems,
+        maxLanes: Int = Self.maxLanes
     ) {
         let given = lanes.reduce(0) { $0 + $1.count }
-        var kept = Self.newest(of: lanes, most: max(mostItems, 1)).filter { $0.count > 0 }
+        var kept = Self.newest(of: lanes, limit: max(maxItems, 1)).filter { $0.count > 0 }
         for group in Group.allCases {
             let own = kept.enumerated().filter { $0.element.group == group }
-            guard own.count > mostLanes else { continue }
+            guard own.count > maxLanes else { continue }
             let late = own.sorted { ($0.element.newest, $0.offset) > ($1.element.newest, $1.offset) }
-            let dropped = Set(late.dropFirst(max(mostLanes, 1)).map(\.offset))
+            let dropped = Set(late.dropFirst(max(maxLanes, 1)).map(\.offset))
             kept = kept.enumerated().filter { !dropped.contains($0.offset) }.map(\.element)
         }
         kept = Group.allCases.flatMap { group in kept.filter { $0.group == group } }
         self.lanes = kept
-        leftOut = given - kept.reduce(0) { $0 + $1.count }
+        omittedCount = given - kept.reduce(0) { $0 + $1.count }
         let first = kept.flatMap { $0.bars.map(\.start) + $0.marks.map(\.time) }.min()
         let last = kept.flatMap { $0.bars.map { $0.end ?? now } + $0.marks.map(\.time) }.max() ?? now
         self.now = max(now, last)
@@ -120,17 +120,17 @@ package struct TimelinePicture: Sendable, Hashable {
     /// A time's position between the start (0) and now (1).
     func share(_ time: Double) -> Double { min(max((time - start) / span, 0), 1) }
 
-    private static func newest(of lanes: [Lane], most: Int) -> [Lane] {
+    private static func newest(of lanes: [Lane], limit: Int) -> [Lane] {
         let times = lanes.flatMap { $0.bars.map(\.start) + $0.marks.map(\.time) }.sorted(by: >)
-        guard times.count > most else { return lanes }
-        let border = times[most - 1]
+        guard times.count > limit else { return lanes }
+        let border = times[limit - 1]
         // Of several items at the cutoff time only as many stay as fit.
-        var room = most - times.prefix { $0 > border }.count
+        var available = limit - times.prefix { $0 > border }.count
         return lanes.map { lane in
             var lane = lane
             let stays = { (time: Double) in
-                if time == border, room > 0 {
-                    room -= 1
+                if time == border, available > 0 {
+                    available -= 1
                     return true
                 }
                 return time > border

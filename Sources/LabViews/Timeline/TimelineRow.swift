@@ -107,9 +107,9 @@ struct TimelineRow {
 struct TimelineAxis {
     let ticks: [Double]
 
-    init(_ picture: TimelinePicture, most: Int) {
+    init(_ picture: TimelinePicture, maxTicks: Int) {
         let end = picture.start + picture.span
-        let scale = ChartScale(covering: picture.start...end, steps: most, isTime: true)
+        let scale = ChartScale(covering: picture.start...end, steps: maxTicks, isTime: true)
         let whole = scale.ticks.filter { $0 >= picture.start && $0 <= end && $0 == $0.rounded() }
         ticks = whole.isEmpty ? [picture.start] : whole
     }

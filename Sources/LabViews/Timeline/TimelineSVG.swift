@@ -37,7 +37,7 @@ private struct Sheet: SVGSheet {
     var description: String {
         let events = picture.facts.suffix(12).map { "\(Figure.clock(seconds: Int64($0.time))) \($0.text)." }
         let summary = picture.isEmpty ? TimelineText.nothing : "\(picture.period): \(picture.summary)."
-        return ([summary] + (picture.leftOutNote.map { [$0] } ?? []) + events).joined(separator: " ")
+        return ([summary] + (picture.omissionNote.map { [$0] } ?? []) + events).joined(separator: " ")
     }
 
     mutating func draw() {
@@ -71,7 +71,7 @@ private struct Sheet: SVGSheet {
 
     private func fitted(_ text: String, to width: Double) -> String { text.cut(to: SVGDrawing.cells(in: width)) }
 
-    private var ticks: [Double] { TimelineAxis(picture, most: max(Int((right - left) / 110), 2)).ticks }
+    private var ticks: [Double] { TimelineAxis(picture, maxTicks: max(Int((right - left) / 110), 2)).ticks }
 
     private mutating func grid(from top: Double, to bottom: Double) {
         for tick in ticks { drawing.line(from: (x(tick), top), to: (x(tick), bottom), style: "grid") }
@@ -190,7 +190,7 @@ private struct Sheet: SVGSheet {
             add(kind.name) { $0.mark(kind, x: $1 + 6, y: $2) }
         }
         if hasRings {
-            add("several of them") {
+            add("several events") {
                 $0.circle(x: $1 + 6, y: $2, radius: 7, style: "ring")
                 $0.text("2", x: $1 + 6, y: $2 + 4, anchor: .middle)
             }
@@ -207,7 +207,7 @@ private struct Sheet: SVGSheet {
         let moves = bars(.migrations)
         if moves.contains(where: { !$0.hasFailed }) { add("migration", box("c-sky")) }
         if moves.contains(where: { $0.phases.contains(where: \.isCritical) }) { add("critical section", box("c-blue")) }
-        if moves.contains(where: \.hasFailed) { add("migration that failed", box("hollow")) }
+        if moves.contains(where: \.hasFailed) { add("failed migration", box("hollow")) }
         y += 16
         var x = Self.edge
         for item in items {
@@ -218,7 +218,7 @@ private struct Sheet: SVGSheet {
             item.draw(&drawing, x, y)
             x += item.width
         }
-        guard let note = picture.leftOutNote else { return }
+        guard let note = picture.omissionNote else { return }
         y += 24
         drawing.text(note, x: Self.edge, y: y, style: "dim")
     }

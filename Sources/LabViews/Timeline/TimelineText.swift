@@ -1,25 +1,25 @@
 /// A timeline as text: one row per lane on a common time axis, then the latest events as sentences.
 package enum TimelineText {
-    static let nothing = "Nothing has happened yet: no election, no fault, no migration."
+    static let nothing = "No elections, faults or migrations yet."
 
-    /// - Parameter most: The greatest number of sentences. A plain surface gets sentences only.
-    package static func lines(_ picture: TimelinePicture, on surface: Surface, most: Int = 12) -> [String] {
+    /// - Parameter limit: The greatest number of sentences. A plain surface gets sentences only.
+    package static func lines(_ picture: TimelinePicture, on surface: Surface, limit: Int = 12) -> [String] {
         guard !picture.isEmpty else { return [nothing] }
         let heading = "\(picture.period): \(picture.summary)"
         guard !surface.isPlain else {
             return TextWrapping.wrap(heading + ".", width: surface.width) + notes(picture)
-                + sentences(picture, on: surface, most: max(most, 40))
+                + sentences(picture, on: surface, limit: max(limit, 40))
         }
         return TextWrapping.wrap(heading, width: surface.width).map { surface.paint($0, .bold) }
             + drawn(picture, on: surface) + [""] + notes(picture)
-            + sentences(picture, on: surface, most: most)
+            + sentences(picture, on: surface, limit: limit)
     }
 
-    private static func notes(_ picture: TimelinePicture) -> [String] { picture.leftOutNote.map { [$0] } ?? [] }
+    private static func notes(_ picture: TimelinePicture) -> [String] { picture.omissionNote.map { [$0] } ?? [] }
 
-    private static func sentences(_ picture: TimelinePicture, on surface: Surface, most: Int) -> [String] {
+    private static func sentences(_ picture: TimelinePicture, on surface: Surface, limit: Int) -> [String] {
         let facts = picture.facts
-        let shown = facts.suffix(max(most, 1))
+        let shown = facts.suffix(max(limit, 1))
         let left = facts.count - shown.count
         let lines = shown.flatMap { fact in
             let time = Figure.clock(seconds: Int64(fact.time)) + "  "
@@ -53,7 +53,7 @@ package enum TimelineText {
     private static func axis(
         _ picture: TimelinePicture, margin: Int, columns: Int, on surface: Surface
     ) -> [String] {
-        let scale = TimelineAxis(picture, most: max(columns / 11, 3))
+        let scale = TimelineAxis(picture, maxTicks: max(columns / 11, 3))
         var rule = Array(repeating: surface.glyphs == .unicode ? "─" : "-", count: columns)
         var labels = ""
         for tick in scale.ticks {
@@ -74,7 +74,7 @@ package enum TimelineText {
         where picture.lanes.contains(where: { $0.marks.contains { $0.kind == kind } }) {
             parts.append("\(glyphs.mark(kind)) \(kind.name)")
         }
-        if hasSeveral { parts.append("\(glyphs.several) several of them") }
+        if hasSeveral { parts.append("\(glyphs.several) several events") }
         for group in TimelinePicture.Group.allCases {
             let bars = picture.lanes.filter { $0.group == group }.flatMap(\.bars)
             guard !bars.isEmpty else { continue }

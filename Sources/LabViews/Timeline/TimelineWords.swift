@@ -1,3 +1,5 @@
+import Wording
+
 extension TimelinePicture {
     /// An event as a sentence without a full stop, with its time.
     struct Fact {
@@ -48,27 +50,25 @@ extension TimelinePicture {
         let moves = lanes.filter { $0.group == .migrations }.flatMap(\.bars)
         let failed = moves.count { $0.hasFailed }
         var parts: [String] = []
-        if elected > 0 { parts.append(Self.counted(elected, "election")) }
+        if elected > 0 { parts.append(counted(elected, "election")) }
         if !without.isEmpty {
             let span = without.reduce(0) { $0 + ($1.end ?? now) - $1.start }
             parts.append("\(Figure.span(seconds: span)) without a primary")
         }
         let outages = lanes.filter { $0.group == .members }.reduce(0) { $0 + $1.bars.count }
-        if outages > 0 { parts.append(Self.counted(outages, "outage")) }
-        if faults > 0 { parts.append(Self.counted(faults, "fault")) }
+        if outages > 0 { parts.append(counted(outages, "outage")) }
+        if faults > 0 { parts.append(counted(faults, "fault")) }
         if !moves.isEmpty {
-            parts.append(Self.counted(moves.count, "migration") + (failed > 0 ? " (\(failed) failed)" : ""))
+            parts.append(counted(moves.count, "migration") + (failed > 0 ? " (\(failed) failed)" : ""))
         }
         let events = lanes.filter { $0.group == .events }.reduce(0) { $0 + $1.marks.count }
-        if events > 0 { parts.append(Self.counted(events, "event")) }
+        if events > 0 { parts.append(counted(events, "event")) }
         return parts.joined(separator: ", ")
     }
 
-    static func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
-
     /// A note on what was left out; nil if nothing was.
-    var leftOutNote: String? {
-        leftOut > 0 ? "\(leftOut) earlier \(leftOut == 1 ? "event is" : "events are") left out." : nil
+    var omissionNote: String? {
+        omittedCount > 0 ? "\(counted(omittedCount, "earlier event")) not shown." : nil
     }
 
     var period: String {

@@ -2,60 +2,58 @@
 enum ChartSection {
     static func own(_ report: EvidenceReport) -> ReportSection? {
         guard !report.charts.isEmpty else { return nil }
-        return ReportSection("charts", "Charts of the learner", [figures(report.charts, id: "chart", report)])
+        return ReportSection("charts", "The learner's charts", figures(report.charts, id: "chart", report))
     }
 
     static func measured(_ report: EvidenceReport) -> ReportSection? {
         guard !report.metrics.isEmpty || !report.constants.isEmpty else { return nil }
-        var parts: [Markup] = []
-        if !report.metrics.isEmpty { parts.append(figures(report.metrics, id: "metric", report)) }
-        if !report.constants.isEmpty {
-            var table = TextTable([.init("Metric"), .init("Value")])
-            for fact in report.constants { table.append([fact.name, fact.value]) }
-            parts.append(ReportTables.table(table, caption: "Metrics that did not change"))
-        }
-        return ReportSection("metrics", "What the sandbox measured", parts)
+        var constants = TextTable([.init("Metric"), .init("Value")])
+        for fact in report.constants { constants.append([fact.name, fact.value]) }
+        return ReportSection(
+            "metrics", "Sandbox metrics",
+            """
+            \(if: !report.metrics.isEmpty, figures(report.metrics, id: "metric", report))
+            \(if: !report.constants.isEmpty, ReportTables.table(constants, caption: "Metrics that did not change"))
+            """)
     }
 
     private static func figures(_ charts: [EvidenceReport.Chart], id: String, _ report: EvidenceReport) -> Markup {
-        .element(
-            "div", ["class": "charts"],
-            charts.enumerated().map { index, chart in
-                var data = chart.data
-                data.marks = report.marks
-                return figure(data, chart.note, id: "\(id)-\(index + 1)")
-            })
+        let figures = charts.enumerated().map { index, chart in
+            var data = chart.data.limited
+            data.marks = report.marks
+            return figure(data, chart.note, id: "\(id)-\(index + 1)")
+        }
+        return "<div class=\"charts\">\(figures)</div>"
     }
 
-    /// The title with its unit, the drawing, and its figures as a table.
+    /// The title with its unit, the drawing, and its values as a table.
     private static func figure(_ data: ChartData, _ note: String, id: String) -> Markup {
         let unit = data.yTitle.isEmpty || data.yTitle == data.title ? "" : " (\(data.yTitle))"
-        var parts: [Markup] = [
-            .element(
-                "figcaption", [:],
-                [.element("strong", [:], data.title), .text(unit)] + (note.isEmpty ? [] : [.element("div", [:], note)])),
-            ChartSVG.embedded(data, id: id),
-        ]
-        if !data.isEmpty { parts.append(ReportTables.table(summary(data), caption: "Figures of this chart")) }
-        return .element("figure", [:], parts)
+        return """
+            <figure>
+              <figcaption><strong>\(data.title)</strong>\(unit)\(if: !note.isEmpty, "<div>\(note)</div>")</figcaption>
+              \(ChartSVG.embedded(data, id: id))
+              \(if: !data.isEmpty, ReportTables.table(summary(data), caption: "Chart data"))
+            </figure>
+            """
     }
 
-    /// The most points that are listed one by one.
-    private static let mostListed = 12
+    /// Points that are listed individually.
+    private static let maxListed = 12
 
     /// Every point of a small chart; of a larger one the ends and the extremes of each line.
     private static func summary(_ data: ChartData) -> TextTable {
-        guard Set(data.lines.flatMap { $0.points.map(\.x) }).count > mostListed else {
-            return ChartText.figures(data, most: mostListed)
+        guard Set(data.lines.flatMap { $0.points.map(\.x) }).count > maxListed else {
+            return ChartText.figures(data, maxRows: maxListed)
         }
         let isNamed = data.lines.contains { !$0.name.isEmpty }
         let columns = ["First", "Last", "Lowest", "Highest"].map { TextTable.Column($0, isNumeric: true) }
-        var table = TextTable((isNamed ? [TextTable.Column("Line")] : []) + columns)
+        var table = TextTable((isNamed ? [TextTable.Column("Series")] : []) + columns)
         for line in data.lines {
             guard let first = line.points.first, let last = line.points.last,
-                let least = line.points.min(by: { $0.y < $1.y }), let most = line.points.max(by: { $0.y < $1.y })
+                let lowest = line.points.min(by: { $0.y < $1.y }), let highest = line.points.max(by: { $0.y < $1.y })
             else { continue }
-            table.append((isNamed ? [line.name] : []) + [first, last, least, most].map { Figure.grouped($0.y) })
+            table.append((isNamed ? [line.name] : []) + [first, last, lowest, highest].map { Figure.grouped($0.y) })
         }
         return table
     }

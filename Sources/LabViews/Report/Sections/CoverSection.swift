@@ -1,58 +1,42 @@
-/// The head of the page: the learner, the points, and whether the work counts.
+import Wording
+
+/// The top of the page: the learner, the points, and whether the work counts.
 enum CoverSection {
     static func markup(_ report: EvidenceReport, contents: [ReportSection]) -> Markup {
+        let lead: [Markup] = report.lead.map { "<p class=\"lead\">\(Markup.prose($0))</p>" }
+        let links: [Markup] = contents.map { "<li><a href=\"#\($0.id)\">\($0.title)</a></li>" }
+        return """
+            <header class="cover">
+              <p class="kicker">ShardLab evidence report</p>
+              <h1>\(report.title)</h1>
+              <p class="by">by \(report.learner)</p>
+              <p class="score">\(score(report)), \(report.passed) of \(counted(report.steps.count, "step")) passed</p>
+              <ul class="chips" aria-label="Steps">\(report.steps.map(chip))</ul>
+              \(report.verification.map(verification))
+              \(report.caveat.map { "<p class=\"caveat\">\($0)</p>" })
+              \(lead)
+              \(ReportTables.facts(report.facts))
+              <nav aria-label="Contents"><ol>\(links)</ol></nav>
+            </header>
+            """
+    }
+
+    private static func score(_ report: EvidenceReport) -> Markup {
+        guard report.counts else { return "<strong>No points</strong> are awarded in this mode" }
         let share = report.pointsOf > 0 ? Double(report.points) / Double(report.pointsOf) : 0
-        let score =
-            report.counts
-            ? [
-                Markup.element("strong", [:], "\(report.points)"),
-                .text(" of \(report.pointsOf) points (\(Figure.percent(share)))"),
-            ] : [.element("strong", [:], "No points"), .text(" are given in this mode")]
-        let passed = "\(report.passed) of \(report.steps.count) steps passed"
-        return .element(
-            "header", ["class": "cover"],
-            [
-                .element("p", ["class": "kicker"], "ShardLab evidence report"),
-                .element("h1", [:], report.title),
-                .element("p", ["class": "by"], "by \(report.learner)"),
-                .element("p", ["class": "score"], score + [.text(", \(passed)")]),
-                chips(report.steps),
-            ] + (report.verification.map { [verification($0)] } ?? [])
-                + (report.caveat.map { [.element("p", ["class": "caveat"], $0)] } ?? [])
-                + report.lead.map { .element("p", ["class": "lead"], Markup.prose($0)) }
-                + [
-                    ReportTables.facts(report.facts),
-                    .element(
-                        "nav", ["aria-label": "Contents"],
-                        [
-                            .element(
-                                "ol", [:],
-                                contents.map { section in
-                                    .element(
-                                        "li", [:], [.element("a", ["href": "#\(section.id)"], section.title)])
-                                })
-                        ]),
-                ])
+        return "<strong>\(report.points)</strong> of \(counted(report.pointsOf, "point")) (\(Figure.percent(share)))"
     }
 
     private static func verification(_ verification: EvidenceReport.Verification) -> Markup {
-        .element(
-            "p", ["class": "state"],
-            [
-                ReportTables.verdict(
-                    verification.refusal == nil, yes: "shardlab verify accepts this submission.",
-                    no: "shardlab verify refuses this submission."), .text(verification.refusal.map { " " + $0 } ?? ""),
-            ])
+        let verdict = ReportTables.verdict(
+            verification.refusal == nil, yes: "shardlab verify accepts this submission.",
+            no: "shardlab verify rejects this submission.")
+        return "<p class=\"state\">\(verdict)\(verification.refusal.map { " \($0)" })</p>"
     }
 
-    private static func chips(_ steps: [EvidenceReport.Step]) -> Markup {
-        .element(
-            "ul", ["class": "chips", "aria-label": "Steps"],
-            steps.map { step in
-                let state = step.hasPassed ? "passed" : "open"
-                return .element(
-                    "li", ["class": state],
-                    "\(step.hasPassed ? "\u{2713}" : "\u{25CB}") \(step.number) \(step.title): \(state)")
-            })
+    private static func chip(_ step: EvidenceReport.Step) -> Markup {
+        step.hasPassed
+            ? "<li class=\"passed\">\u{2713} \(step.number) \(step.title): passed</li>"
+            : "<li class=\"open\">\u{25CB} \(step.number) \(step.title): not passed</li>"
     }
 }

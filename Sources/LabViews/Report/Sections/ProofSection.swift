@@ -1,21 +1,19 @@
 /// What is needed to check the evidence: conditions, hashes, files.
 enum ProofSection {
     static func section(_ report: EvidenceReport) -> ReportSection {
-        var parts: [Markup] = [
-            .element(
-                "p", [:],
-                "Everything on this page comes from a replay of the learner's inputs. The page belongs to a submission if both have the same digest: it stands in the last line of the file."
-            ),
-            .element("h3", [:], "Conditions"), ReportTables.facts(report.conditions),
-            .element("h3", [:], "Seed and hashes"), ReportTables.facts(report.hashes),
-        ]
-        if !report.files.isEmpty {
-            let files = report.files.map { file in
-                Markup.element(
-                    "li", [:], [.element("a", ["href": file.name], file.name), .text(": \(file.value)")])
-            }
-            parts += [.element("h3", [:], "Files beside this page"), .element("ul", [:], files)]
-        }
-        return ReportSection("proof", "Conditions, seed and hashes", parts)
+        let files: [Markup] = report.files.map { "<li><a href=\"\($0.name)\">\($0.name)</a>: \($0.value)</li>" }
+        return ReportSection(
+            "proof", "Conditions, seed and hashes",
+            """
+            <p>
+              Everything on this page comes from a replay of the learner's inputs. To match the page to a submission,
+              compare the digest below with the one in the last line of the submission file.
+            </p>
+            <h3>Conditions</h3>
+            \(ReportTables.facts(report.conditions))
+            <h3>Seed and hashes</h3>
+            \(ReportTables.facts(report.hashes))
+            \(if: !files.isEmpty, "<h3>Accompanying files</h3><ul>\(files)</ul>")
+            """)
     }
 }

@@ -14,38 +14,39 @@ enum SceneSection {
                 replication: same.replication == nil ? scene.replication : nil,
                 listings: scene.listings.filter { !same.listings.contains($0) })
         }
-        var parts: [Markup] = []
-        if !(changed(before).isEmpty && changed(after).isEmpty) {
-            parts += self.parts(changed(before), "before", "Before") + self.parts(changed(after), "after", "After")
-        }
-        if !same.isEmpty || same.replication != nil {
-            parts += self.parts(same, "same", "Before and after, the same")
-        }
-        return ReportSection("topology", "Topology before and after", parts)
+        let hasChanged = !(changed(before).isEmpty && changed(after).isEmpty)
+        return ReportSection(
+            "topology", "Topology before and after",
+            """
+            \(if: hasChanged, markup(changed(before), id: "before", title: "Before"))
+            \(if: hasChanged, markup(changed(after), id: "after", title: "After"))
+            \(if: !same.isEmpty || same.replication != nil, markup(same, id: "same", title: "Unchanged"))
+            """)
     }
 
-    private static func parts(_ scene: EvidenceReport.Scene, _ id: String, _ name: String) -> [Markup] {
-        var parts: [Markup] = [.element("h3", [:], name)]
-        if scene.isEmpty, scene.replication == nil { parts.append(.element("p", [:], "Nothing was there yet.")) }
+    private static func markup(_ scene: EvidenceReport.Scene, id: String, title: String) -> Markup {
+        var markup: Markup = "<h3>\(title)</h3>"
+        if scene.isEmpty, scene.replication == nil { markup += "<p>None.</p>" }
         if let cluster = scene.cluster {
-            parts.append(
-                figure(
-                    ClusterSVG.embedded(cluster, title: "Cluster", id: "cluster-\(id)"), named: "Cluster",
-                    lines: ClusterText.lines(cluster, on: .plain)))
+            markup += figure(
+                ClusterSVG.embedded(cluster, title: "Cluster", id: "cluster-\(id)"), named: "Cluster",
+                lines: ClusterText.lines(cluster, on: .plain))
         }
         if let replication = scene.replication, !replication.sets.isEmpty {
-            parts.append(
-                figure(
-                    ReplicationSVG.embedded(replication, title: "Replica sets", id: "replication-\(id)"),
-                    named: "Replica sets",
-                    lines: ReplicationText.lines(replication, on: .plain)))
+            markup += figure(
+                ReplicationSVG.embedded(replication, title: "Replica sets", id: "replication-\(id)"),
+                named: "Replica sets", lines: ReplicationText.lines(replication, on: .plain))
         }
-        return parts + scene.listings.map { ReportTables.table($0.table, caption: $0.title) }
+        return "\(markup)\(scene.listings.map { ReportTables.table($0.table, caption: $0.title) })"
     }
 
-    /// A drawing and the same in words: a narrow page shows the words, any other the drawing.
+    /// A drawing and the same as text: a narrow page shows the text, any other the drawing.
     static func figure(_ drawing: Markup, named name: String, lines: [String]) -> Markup {
-        let words = Markup.element("ul", ["class": "words"], lines.map { .element("li", [:], Markup.code($0)) })
-        return .element("figure", ["class": "drawn"], [ReportTables.wide(drawing, named: name), words])
+        """
+        <figure class="drawn">
+          \(ReportTables.wide(drawing, named: name))
+          <ul class="words">\(lines.map { "<li>\(Markup.code($0))</li>" })</ul>
+        </figure>
+        """
     }
 }

@@ -2,14 +2,15 @@
 enum TimelineSection {
     static func section(_ report: EvidenceReport) -> ReportSection? {
         guard let picture = report.timeline, !picture.isEmpty else { return nil }
-        var parts = [
-            SceneSection.figure(
-                TimelineSVG.embedded(picture, title: "Timeline of the lab", id: "timeline"), named: "Timeline",
-                lines: TimelineText.lines(picture, on: .plain, most: 40))
-        ]
-        if !report.marks.isEmpty { parts.append(marks(report)) }
-        if !report.events.isEmpty { parts.append(events(report)) }
-        return ReportSection("timeline", "Timeline", parts)
+        let drawing = TimelineSVG.embedded(picture, title: "Timeline of the lab", id: "timeline")
+        let lines = TimelineText.lines(picture, on: .plain, limit: 40)
+        return ReportSection(
+            "timeline", "Timeline",
+            """
+            \(SceneSection.figure(drawing, named: "Timeline", lines: lines))
+            \(if: !report.marks.isEmpty, marks(report))
+            \(if: !report.events.isEmpty, events(report))
+            """)
     }
 
     private static func marks(_ report: EvidenceReport) -> Markup {
@@ -17,7 +18,7 @@ enum TimelineSection {
         for mark in report.marks {
             table.append(["\(mark.number)", Figure.clock(seconds: Int64(mark.time)), mark.text])
         }
-        return ReportTables.table(table, caption: "Events that the charts mark by their numbers")
+        return ReportTables.table(table, caption: "Events marked in the charts")
     }
 
     private static func events(_ report: EvidenceReport) -> Markup {
@@ -27,7 +28,7 @@ enum TimelineSection {
         }
         let caption =
             report.earlierEvents > 0
-            ? "The latest \(report.events.count) events (\(report.earlierEvents) before them)" : "Events in order"
-        return .element("div", ["class": "long-table"], [ReportTables.table(table, caption: caption)])
+            ? "The latest \(report.events.count) events (\(report.earlierEvents) earlier not shown)" : "Events in order"
+        return "<div class=\"long-table\">\(ReportTables.table(table, caption: caption))</div>"
     }
 }

@@ -1,0 +1,79 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabViews
+import Wording
+
+/// The commands and files of a step, with fields for their blanks.
+struct StepCode {
+    let page: LabPage
+    /// Earlier steps are read-only.
+    let isCurrent: Bool
+
+    func commands(_ shell: ShellPlan) -> Markup? {
+        guard !shell.commands.isEmpty else { return nil }
+        return """
+            <ol class="lines" role="list">\(shell.commands.map(line))</ol>
+            \(if: isCurrent, "\(shell.blanks.map(help))")
+            """
+    }
+
+    private func line(_ command: ShownCommand) -> Markup {
+        let pieces = command.pieces.map { piece -> Markup in
+            switch piece {
+            case .text(let text): .text(text)
+            case .blank(let number): field(number)
+            }
+        }
+        guard isCurrent else { return "<li><div class=\"line\"><code>\(pieces)</code></div></li>" }
+        let number = command.number
+        let form = page.form(
+            number: number, style: "line",
+            """
+            <code>\(pieces)</code>
+            <button name="do" value="play" aria-label="Play line \(number)" class="play">\u{25B6}</button>
+            """)
+        return "<li id=\"line-\(number)\">\(form)\(LineAnswer(page: page).markup(below: number))</li>"
+    }
+
+    func file(_ fill: FillPlan) -> Markup {
+        let pieces = fill.pieces.map { piece -> Markup in
+            switch piece {
+            case .text(let literal): .text(literal)
+            case .blank(let number): field(number)
+            case .value: "..."
+            }
+        }
+        let file: Markup = "<p class=\"file\">\(fill.file)</p><pre><code>\(pieces)</code></pre>"
+        guard isCurrent else { return file }
+        let button: Markup = #"<button name="do" value="fill" aria-label="Save \#(fill.file)">Save</button>"#
+        return "\(page.form(style: "document", "\(file)\(button)"))\(fill.blanks.map(help))"
+    }
+
+    private func field(_ number: Int) -> Markup {
+        // The session only knows the values of the current step.
+        guard isCurrent else { return "<mark>...</mark>" }
+        let text = page.live.shown.session.state.entered[number] ?? ""
+        return """
+            <input id="blank-\(number)" name="blank-\(number)" value="\(text)" aria-label="Blank \(number)"
+              size="\(min(max(text.count, 10), 40))" autocomplete="off" autocapitalize="off" spellcheck="false">
+            """
+    }
+
+    /// A blank's hint, and a button that reveals its answer.
+    private func help(_ blank: OpenBlank) -> Markup {
+        let hint: Markup = "<span>Blank \(blank.number): \(blank.hint.isEmpty ? "Fill it in." : blank.hint)</span>"
+        if let answer = page.live.session.revealedAnswers[blank.number] {
+            return "<p class=\"blank\">\(hint) Answer: <code>\(answer)</code></p>"
+        }
+        let points = page.live.session.costs.reveal
+        let cost = points == 0 ? "" : " (\(counted(points, "point")))"
+        return page.form(
+            number: blank.number, style: "blank",
+            """
+            \(hint)
+            <button name="do" value="reveal"\(page.disabledOnCopy)
+              aria-label="Show blank \(blank.number)\(cost)">Show it\(cost)</button>
+            """)
+    }
+}

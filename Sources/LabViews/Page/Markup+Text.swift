@@ -1,0 +1,42 @@
+extension Markup {
+    /// A lab's text, in which backticks enclose code.
+    package static func prose(_ text: String) -> Markup {
+        let parts = text.utf8.split(separator: UInt8(ascii: "`"), omittingEmptySubsequences: false)
+        // An odd number of backticks encloses nothing.
+        guard parts.count > 1, parts.count % 2 == 1 else { return code(text) }
+        var markup: Markup = ""
+        for (index, part) in parts.enumerated() {
+            let inner = code(String(Substring(part)))
+            markup += index % 2 == 1 ? "<code>\(inner)</code>" : inner
+        }
+        return markup
+    }
+
+    /// Commands and output. Words that are too long for a narrow page break after punctuation, not within a name.
+    package static func code(_ text: String) -> Markup {
+        var markup: Markup = ""
+        var start = text.startIndex
+        for bytes in text.utf8.split(whereSeparator: { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\n") }) {
+            guard bytes.count > maxWordLength, Substring(bytes).count > maxWordLength else { continue }
+            let before = String(Substring(text.utf8[start..<bytes.startIndex]))
+            markup += "\(before)<span class=\"long\">\(breakable(Substring(bytes)))</span>"
+            start = bytes.endIndex
+        }
+        return markup.isEmpty ? .text(text) : "\(markup)\(String(Substring(text.utf8[start...])))"
+    }
+
+    /// Characters that fit into a line on a phone.
+    private static let maxWordLength = 24
+
+    private static func breakable(_ word: Substring) -> Markup {
+        var markup: Markup = ""
+        var piece = ""
+        for character in word {
+            piece.append(character)
+            guard ".,;:=/([{".contains(character) else { continue }
+            markup += "\(piece)<wbr>"
+            piece = ""
+        }
+        return "\(markup)\(piece)"
+    }
+}
