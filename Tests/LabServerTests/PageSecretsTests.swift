@@ -10,9 +10,9 @@ import Testing
 @Suite("First pages of all labs")
 struct PageSecretsTests {
     private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../labs")
-    private static let mostBytes = 60_000
+    private static let maxBytes = 60_000
     /// Shorter texts may stand on a page by chance.
-    private static let leastLength = 24
+    private static let minLength = 24
 
     private static let labs: [String] = {
         let files = FileManager.default.enumerator(atPath: folder.path)?.compactMap { $0 as? String } ?? []
@@ -28,7 +28,7 @@ struct PageSecretsTests {
 
     @Test("There are labs") func found() { #expect(!Self.labs.isEmpty) }
 
-    @Test("No hint, solution, right answer or reason is in the source of a lab's first page", arguments: labs)
+    @Test("No hint, solution or explanation is in the source of a lab's first page", arguments: labs)
     func secrets(id: String) throws {
         let session = try Self.session(id)
         let page = LabPage(live: LiveAttempt(session), address: LabAddress(lab: id), learner: "ada", next: nil).markup()
@@ -37,13 +37,74 @@ struct PageSecretsTests {
             let shown = told + step.commands.map { $0.text(entered: [:]) }
             let secrets =
                 Self.texts(of: step).compactMap(Self.longestPart)
-                + step.solutions.flatMap(\.commands).filter { $0.count >= Self.leastLength }
+                + step.solutions.flatMap(\.commands).filter { $0.count >= Self.minLength }
             for secret in secrets where !shown.contains(where: { $0.contains(secret) }) {
                 let isGivenAway = page.contains(Self.escaped(secret))
                 #expect(!isGivenAway, "Step \(step.number) gives away: \(secret)")
             }
         }
-        #expect(page.utf8.count <= Self.mostBytes)
+        #expect(page.utf8.count <= Self.maxBytes)
+    }
+
+    /// Real answers are often as short as "3", which any page contains, so these are unmistakable.
+    private static let labWithSecretAnswers = """
+        ---
+        title: Secrets
+        difficulty: beginner
+        minutes: 5
+        modes: [lab, challenge, expert]
+        sandbox: { shards: 1 }
+        ---
+
+        ## Answer
+
+        ```step
+        minutes: 5
+        points: 6
+        ```
+
+        ```shell
+        db.items.insertOne({ _id: {{"secret-command" | a name}} })
+        ```
+
+        ```fill settings.ini points=2
+        key={{secret-file | a key}}
+        size={{= "secret-expression".length * 54321 | a size}}
+        ```
+
+        ```quiz points=2
+        ask: How many?
+        answer: '"secret-quiz".length * 12345'
+        within: 0
+        ```
+
+        ```check points=2 "An item"
+        db.items.countDocuments() == 1   // There is no item.
+        ```
+        """
+
+    @Test("The answers to blanks and questions stay off the page until they are revealed")
+    func answers() throws {
+        let lab = try #require(parseLab(text: Self.labWithSecretAnswers, path: "labs/sample/secrets.md").lab)
+        for mode in lab.modes {
+            var live = LiveAttempt(
+                try Session(lab, identity: SessionIdentity(lab: "sample/secrets", learner: "ada"), mode: mode))
+            func page(after inputs: [Input]) -> String {
+                for input in inputs { live.handle(input, text: input.line()) }
+                return LabPage(live: live, address: LabAddress(lab: "sample/secrets"), learner: "ada", next: nil)
+                    .markup()
+            }
+            let mistakes: [Input] = [.fill(1, "1"), .fill(2, "2"), .fill(3, "3"), .answer(1, "4"), .check]
+            for source in [page(after: []), page(after: mistakes)] {
+                #expect(source.contains("id=\"blank-1\""))
+                for secret in ["secret-", "923457", "923,457", "135795", "135,795"] {
+                    #expect(!source.contains(secret), "\(mode) mode gives away \(secret)")
+                }
+            }
+            guard mode == .lab else { continue }
+            let revealed = page(after: [.reveal(1)])
+            #expect(revealed.contains("secret-command") && !revealed.contains("secret-file"))
+        }
     }
 
     /// What the first step's own text says: a later solution may use a command that it explains.
@@ -73,6 +134,6 @@ struct PageSecretsTests {
     private static func longestPart(_ text: String) -> String? {
         let plain = CharacterSet.letters.union(.decimalDigits).union(.init(charactersIn: " ,.:()/+-"))
         let longest = text.components(separatedBy: plain.inverted).max { $0.count < $1.count } ?? ""
-        return longest.count >= leastLength ? longest.trimmingCharacters(in: .whitespaces) : nil
+        return longest.count >= minLength ? longest.trimmingCharacters(in: .whitespaces) : nil
     }
 }
