@@ -1,10 +1,10 @@
-// Follows a lab's file: when it has been saved, the learner's page in the frame changes, and what stands around it.
+// Follows a lab's file: when it has been saved, the learner's page in the frame changes, and so does everything around it.
 
 const parts = ['head', 'controls', 'notice', 'view', 'notes']
 const content = document.getElementById('content')
 const pause = (milliseconds) => new Promise((wait) => setTimeout(wait, milliseconds))
 
-// Replaces what differs. A frame stays while it shows the same page, and so does a field that somebody types into.
+// Replaces what differs. A frame stays while it shows the same page, and so does a field that has the focus.
 async function update() {
   const text = await (await fetch(location.href)).text()
   const page = new DOMParser().parseFromString(text, 'text/html')
@@ -34,7 +34,7 @@ async function follow() {
     } catch {
       const notice = document.getElementById('notice')
       notice.className = 'notice'
-      notice.textContent = 'The preview has ended. Start shardlab preview again, and this page continues.'
+      notice.textContent = 'The preview server has stopped. Restart shardlab preview and this page will reconnect.'
       version = ''
       await pause(1000)
     }

@@ -38,6 +38,10 @@ def every_page(world: World):
         examine(person, "The catalogue")
         person.open(LAB)
         examine(person, "A lab that begins")
+        person.page.locator("#menu > summary").click()
+        person.page.get_by_text("Begin this lab again").click()
+        examine(person, "The menu")
+        person.page.keyboard.press("Escape")
         person.type(":solution run")
         examine(person, "A lab after a wait")
         person.type("db.test_coll.fnid()")
@@ -53,7 +57,7 @@ def every_page(world: World):
             person.press("Check")
             if person.button("Next").count():
                 person.press("Next")
-        expect("The lab is done" in person.text, "The solutions do not finish the lab.")
+        expect("Lab complete" in person.text, "The solutions do not finish the lab.")
         person.page.get_by_text("More on this").click()
         examine(person, "A finished lab")
 

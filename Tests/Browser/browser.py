@@ -2,6 +2,7 @@
 
 import os
 import re
+from contextlib import contextmanager
 from pathlib import Path
 
 from playwright.sync_api import Locator, sync_playwright
@@ -9,7 +10,7 @@ from playwright.sync_api import Locator, sync_playwright
 LIMIT_MS = 60_000
 # The pages load nothing from elsewhere, and neither shall the browser.
 OPTIONS = ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
-MOST_TABS = 200
+MAX_TABS = 200
 
 
 class Browser:
@@ -90,6 +91,17 @@ class Person:
         self.page.wait_for_load_state()
         self.page.wait_for_selector("body:not(.busy)")
 
+    @contextmanager
+    def slow_network(self):
+        """Holds back the page's forms until the end of the `with` block."""
+        held = []
+        self.page.route("**/*", lambda route: held.append(route) if route.request.method == "POST" else route.fallback())
+        yield
+        while self.page.locator("body.busy").count():
+            while held:
+                held.pop().fallback()
+        self.page.unroute("**/*")
+
     @property
     def status(self) -> str:
         return self.page.get_by_role("status").inner_text()
@@ -115,7 +127,7 @@ class Person:
 
     def tab_to(self, target: Locator, backwards: bool = False):
         """Goes to something with the tab key."""
-        for _ in range(MOST_TABS):
+        for _ in range(MAX_TABS):
             if target.evaluate("element => element === document.activeElement"):
                 return
             self.page.keyboard.press("Shift+Tab" if backwards else "Tab")

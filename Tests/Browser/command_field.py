@@ -34,3 +34,106 @@ def typing(world: World):
         lines = person.answers[-1].splitlines()
         mark = next(index for index, line in enumerate(lines) if "^" in line)
         expect(lines[mark].index("^") == lines[mark - 1].index("missing"), f"The mark is not at the error: {lines}")
+
+
+@ability("type outside the command field without losing points or leaving the step")
+def stray_letters(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open(PATH)
+        keyboard, field = person.page.keyboard, person.field("Command")
+        keyboard.type("sh.shardCollection(")
+        person.wait()
+        expect(not person.answers, f"Stray letters pressed buttons: {person.answers}")
+        expect(field.input_value() == "sh.shardCollection(", f"The field received {field.input_value()!r}.")
+
+        person.type(":solution run")
+        person.press("Check")
+        keyboard.type("db.test_coll.find()")
+        person.wait()
+        expect(person.page.get_by_role("heading", name="Step 1").count() == 1, "A stray letter left the step.")
+        keyboard.press("Alt+n")
+        person.wait()
+        expect(person.page.get_by_role("heading", name="Step 2").count() == 1, "Alt+N does not press Next.")
+
+
+@ability("keep typing while a command runs")
+def typing_ahead(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open(PATH)
+        keyboard, field = person.page.keyboard, person.field("Command")
+        with person.slow_network():
+            field.fill("1+1")
+            keyboard.press("Enter")
+            keyboard.type("2+2")
+            keyboard.press("Enter")
+            keyboard.type("db.a.countDocuments()")
+        expect(field.input_value() == "db.a.countDocuments()", f"The field holds {field.input_value()!r}.")
+        outputs = [answer.split() for answer in person.answers]
+        expect(outputs == [["1+1", "2"], ["2+2", "4"]], f"An input was dropped or changed: {outputs}")
+
+
+@ability("return to an unfinished command after the history, a link, a reload or a failed request")
+def drafts(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open(PATH)
+        keyboard, field = person.page.keyboard, person.field("Command")
+        person.type("1 + 1")
+        field.fill("40 + (2)")
+
+        def expect_draft(after: str):
+            person.wait()
+            expect(field.input_value() == "40 + (2)", f"After {after} the field holds {field.input_value()!r}.")
+
+        keyboard.press("ArrowUp")
+        keyboard.press("ArrowDown")
+        expect_draft("arrow up and down")
+        person.page.get_by_role("link", name="See the goal").click()
+        expect_draft("See the goal")
+        person.page.get_by_role("link", name="Back to your sandbox").click()
+        person.page.route(f"**{PATH}", lambda route: route.fulfill(status=502, body="Bad Gateway"), times=1)
+        person.press("Run")
+        expect_draft("a 502 response")
+        person.page.reload()
+        expect_draft("a reload")
+        person.press("Run")
+        person.page.reload()
+        expect(field.input_value() == "", "A command that ran comes back after a reload.")
+
+
+@ability("compose text with an input method")
+def input_method(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open(PATH)
+        field = person.field("Command")
+        person.type("1 + 1")
+        field.fill("'に")
+        field.dispatch_event("keydown", {"key": "ArrowUp", "isComposing": True})
+        expect(field.input_value() == "'に", "Arrow up during a composition replaces the text.")
+        field.dispatch_event("keydown", {"key": "Enter", "keyCode": 229})
+        person.wait()
+        expect(len(person.answers) == 1, "The Enter that confirms a composition runs the command.")
+
+
+@ability("see commands that have no output in the shell")
+def silent_commands(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open(PATH)
+        person.type("const total = 41")
+        person.page.reload()
+        expect([answer.strip() for answer in person.answers] == ["const total = 41"], f"The shell shows {person.answers}.")
+
+
+@ability("get suggestions for a line with spaces, which are sent as %20")
+def spaces(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open(PATH)
+        with person.page.expect_request("**/complete?*") as asked:
+            person.field("Command").fill("1 + sh.getBalancerS")
+        expect(asked.value.url.endswith("line=1%20%2B%20sh.getBalancerS"), f"The script requests {asked.value.url}.")
+        person.page.get_by_role("option", name="getBalancerState").wait_for()

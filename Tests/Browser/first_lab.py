@@ -28,9 +28,9 @@ class Player:
         self.finish(2)
         self.measure(shard)
         self.finish(3)
-        expect("The lab is done. You have 25 of 25 points." in self.person.text, "The lab does not end with all points.")
-        further = self.person.page.locator(".finished").get_by_role("link")
-        expect(further.get_attribute("href") == "/labs/scale-out/setup", "The end does not name the next lab.")
+        expect("Lab complete. You earned 25 of 25 points." in self.person.text, "The lab does not end with all points.")
+        next_lab = self.person.page.locator(".finished").get_by_role("link")
+        expect(next_lab.get_attribute("href").startswith("/labs/scale-out/setup"), "The end does not name the next lab.")
         expect(not self.person.faults, f"The page has faults: {self.person.faults}")
 
     def divide(self):
@@ -67,7 +67,7 @@ class Player:
 
     def answer(self, question: int):
         self.press(self.person.button(f"Answer question {question}"))
-        expect("Right" in self.person.status, f"The right answer to question {question} is not taken: {self.person.status}")
+        expect("Correct" in self.person.status, f"The right answer to question {question} is not taken: {self.person.status}")
 
     def finish(self, step: int):
         expect("press Check" in self.person.status, f"The tasks of step {step} are not done: {self.person.status}")

@@ -59,10 +59,10 @@ def following(world: World):
         frame.get_by_text("Stock the shelf.").wait_for()
 
         write(world, LAB.replace("points: 4", "points: many"))
-        person.page.get_by_text("Until the file can be played").wait_for()
+        person.page.get_by_text("Showing the last working version").wait_for()
         expect(frame.get_by_text("Stock the shelf.").is_visible(), "A mistake in the file takes the page away.")
         write(world, LAB)
-        person.page.get_by_role("link", name="proofs hold").wait_for()
+        person.page.get_by_role("link", name="tests passed").wait_for()
 
         person.press("Wrong: two items")
         frame.get_by_text("There must be exactly one item.").wait_for()
@@ -81,7 +81,7 @@ def blanks(world: World):
         person.press("Show blank 1 (2 points)")
         expect(person.field("Blank 1").input_value() == '"tea"', "The revealed blank is not filled in.")
         person.press("Play line 1")
-        expect("1 of 1 tasks" in person.status, f"The line does not run with its blank: {person.status}")
+        expect("1 of 1 task done" in person.status, f"The line does not run with its blank: {person.status}")
 
 
 @ability("get a lab as it was last saved, without a restart of the server")

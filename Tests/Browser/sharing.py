@@ -20,7 +20,7 @@ def two_learners(world: World):
             person.type(f"db.items.insertOne({{ _id: '{name}' }})")
         for person, other in ((ada, "Bo"), (bo, "Ada")):
             person.type("db.items.distinct('_id')")
-            person.page.locator("#menu summary").click()
+            person.page.locator("#menu > summary").click()
             expect(person.sees(person.page.get_by_role("link", name="/me/")), "The menu does not have the personal link.")
             expect(f"'{other}'" not in person.text, f"A learner sees the work of {other}.")
         expect(own_link(ada) != own_link(bo), "Two learners have the same link.")

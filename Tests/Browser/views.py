@@ -5,8 +5,8 @@ from abilities import World, ability, expect
 LAB = "/labs/scale-out/overview"
 
 
-@ability("see the answer to a line or a command on a telephone without searching for it")
-def on_a_telephone(world: World):
+@ability("see the answer to a line or a command on a phone without searching for it")
+def on_a_phone(world: World):
     with world.site() as site:
         person = world.person(site, "Ada", width=320, height=640, has_touch=True, is_mobile=True)
         person.open(LAB)

@@ -15,7 +15,7 @@ def with_keyboard(world: World):
         person.page.keyboard.type(LEARNER)
         person.page.keyboard.press("Enter")
         person.page.wait_for_selector("h1:has-text('Labs')")
-        person.tab_to(person.page.locator(f"li a[href='{PATH}']"))
+        person.tab_to(person.page.locator(f"li a[href^='{PATH}']"))
         person.page.keyboard.press("Enter")
         person.page.wait_for_selector("#tasks")
 
@@ -28,11 +28,11 @@ def with_keyboard(world: World):
             tick=lambda box: person.key(box, "Space")).play()
 
 
-@ability("finish a lab by touch alone, on a telephone")
+@ability("finish a lab by touch alone, on a phone")
 def with_fingers(world: World):
     with world.site() as site:
         person = world.person(site, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)
-        person.page.locator(f"li a[href='{PATH}']").tap()
+        person.page.locator(f"li a[href^='{PATH}']").tap()
         person.page.wait_for_selector("#tasks")
 
         def press(button):

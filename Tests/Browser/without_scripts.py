@@ -21,7 +21,7 @@ def by_forms(world: World):
 
         for command in (1, 2, 3):
             person.press(f"Play line {command}")
-        pictures = person.page.get_by_role("region", name="What happened meanwhile").get_by_role("img")
+        pictures = person.page.get_by_role("region", name="What happened during the wait").get_by_role("img")
         expect(pictures.count() >= 3, "There is no row of pictures of what happened during the wait.")
         expect(pictures.first.is_visible(), "The pictures of the wait can't be seen.")
         expect(person.sees(person.button("Play line 3")), "After a line the page begins at its top again.")
