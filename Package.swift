@@ -112,6 +112,8 @@ let package = Package(
         tests("LabLibraryTests", ["LabLibrary"]),
         tests("AuthoringTests", ["Authoring"]),
         tests("LabTerminalTests", ["LabTerminal"]),
+        tests("GradingTests", ["Grading"]),
+        tests("EvidenceTests", ["Evidence"]),
         tests("LabHostingTests", ["LabHosting", grdb]),
         tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         tests(

@@ -9,23 +9,23 @@ struct Comparison {
     /// The end of the work in virtual seconds.
     let now: Double
 
-    private static let mostRows = 16
+    private static let maxRows = 16
     /// Metrics with more lines, such as one for each of ten servers, are left to the charts.
-    private static let mostLines = 4
+    private static let maxLines = 4
     private static let lastSeconds = 300.0
 
     private typealias Line = ChartData.Line
 
     /// Nil where nothing has changed.
     var listing: EvidenceReport.Listing? {
-        let rows = metrics.filter { ["gauge", "summary"].contains($0.kind) && $0.chart.lines.count <= Self.mostLines }
+        let rows = metrics.filter { ["gauge", "summary"].contains($0.kind) && $0.chart.lines.count <= Self.maxLines }
             .flatMap(rows)
         guard !rows.isEmpty else { return nil }
         var table = TextTable([
-            .init("Measured"), .init(join == nil ? "First minutes" : "Before", isNumeric: true),
+            .init("Metric"), .init(join == nil ? "First minutes" : "Before", isNumeric: true),
             .init(join == nil ? "Last minutes" : "After", isNumeric: true), .init("Unit"),
         ])
-        for row in rows.prefix(Self.mostRows) { table.append(row) }
+        for row in rows.prefix(Self.maxRows) { table.append(row) }
         let title =
             join.map { "The ten minutes before \($0.text), and the last five minutes" }
             ?? "The first and the last five minutes of each measurement"

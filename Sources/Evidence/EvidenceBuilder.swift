@@ -1,43 +1,35 @@
 import BSON
 import CloudPlatform
 import Grading
-package import LabEngine
+import LabEngine
 import LabFormat
 import LabSandbox
 import LabTerminal
-package import LabViews
+import LabViews
 import ShardCluster
 import SimKernel
+import Wording
 
 /// Builds the report from the replay's facts, the sandbox at its end and the conditions.
-package struct EvidenceBuilder {
-    package let session: Session
-    package let evidence: EvidenceCollector
-    package let series: SeriesCollector
+struct EvidenceBuilder {
+    let session: Session
+    let evidence: EvidenceCollector
+    let series: SeriesCollector
     /// The edition of the lab that the work was replayed with.
-    package let edition: String
+    let edition: String
     /// The digest in the submission's last line; nil for work that cannot be handed in as it is.
-    package let digest: String?
-
-    package init(
-        session: Session, evidence: EvidenceCollector, series: SeriesCollector, edition: String, digest: String?
-    ) {
-        self.session = session
-        self.evidence = evidence
-        self.series = series
-        self.edition = edition
-        self.digest = digest
-    }
+    let digest: String?
+    let otherHelp: [HelpTaken]
 
     /// Events that the page lists.
-    private static let eventLimit = 200
+    private static let maxEvents = 200
 
     private typealias Fact = EvidenceReport.Fact
 
-    package func report() -> EvidenceReport {
+    func report() -> EvidenceReport {
         let header = session.journal.header
         var report = EvidenceReport(title: session.plan.replaced(session.plan.lab.title), learner: header.learner)
-        report.caveat = header.practice ? "Practice: the seed was chosen, so this work does not count." : nil
+        report.caveat = header.practice ? "Practice with a chosen seed: this work does not count." : nil
         report.lead = lead
         report.points = session.points
         report.pointsOf = session.plan.points
@@ -59,16 +51,16 @@ package struct EvidenceBuilder {
         let joins = joined.map { TimelinePicture.Event(time: $0.time, name: "Shard joined", text: $0.text) }
         report.timeline = history.adding(joins + events, now: session.state.now.inSeconds)
         report.marks = report.timeline?.marks(joined: joined, others: Self.marked) ?? []
-        report.events = Array(events.suffix(Self.eventLimit))
-        report.earlierEvents = max(events.count - Self.eventLimit, 0)
+        report.events = Array(events.suffix(Self.maxEvents))
+        report.earlierEvents = max(events.count - Self.maxEvents, 0)
         report.conditions = conditions
         report.hashes = hashes(header)
         report.files = [
             Fact(
                 "series.csv",
-                "every series of this page, one row per sample; of more than \(SeriesFile.pointLimit), the lowest and highest"
+                "all series on this page, one row per sample; series with more than \(SeriesFile.pointLimit) samples are downsampled to their lows and highs"
             ),
-            Fact("series.json", "the same for programs"),
+            Fact("series.json", "the same data as JSON"),
         ]
         return report
     }
@@ -84,13 +76,13 @@ package struct EvidenceBuilder {
 
     private func facts(_ header: JournalHeader) -> [Fact] {
         let activity = Activity(session.journal.lines)
-        let help = HelpText.text(
+        let help = HelpSummary.text(
             hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions)
-        var facts = [Fact("Lab", header.lab), Fact("Edition of the lab", edition), Fact("Mode", header.mode)]
+        var facts = [Fact("Lab", header.lab), Fact("Lab edition", edition), Fact("Mode", header.mode)]
         if !header.course.isEmpty { facts.append(Fact("Course", header.course)) }
         if let attempt = header.attempt { facts.append(Fact("Attempt", "\(attempt)")) }
         if let reached = activity.reached {
-            let doubt = activity.clockWentBack ? " (the learner's clock went back meanwhile)" : ""
+            let doubt = activity.clockWentBack ? " (the learner's clock was set back)" : ""
             facts.append(Fact("Points reached", DateFormatting.wall(reached) + doubt))
         }
         if let began = activity.began { facts.append(Fact("First input", DateFormatting.wall(began))) }
@@ -98,10 +90,14 @@ package struct EvidenceBuilder {
         facts += [
             Fact("Time worked", Figure.span(seconds: Double(activity.worked))),
             Fact("Help taken", help.isEmpty ? "none" : help),
+        ]
+        let other = HelpSummary.text(ofOtherAttempts: otherHelp)
+        if !other.isEmpty { facts.append(Fact("Help in other attempts", other)) }
+        facts += [
             Fact("Inputs", "\(evidence.inputs)"),
             Fact("Virtual time", Figure.clock(seconds: Int64(session.state.now.inSeconds))),
         ]
-        return facts + (digest.map { [Fact("Digest of the submission", $0, isExact: true)] } ?? [])
+        return facts + (digest.map { [Fact("Submission digest", $0, isExact: true)] } ?? [])
     }
 
     private static func value(of data: ChartData) -> String {
@@ -132,18 +128,18 @@ package struct EvidenceBuilder {
     private static let marked = Set(
         [
             "NODE_ADDED", "NODE_REMOVED", "NODE_SCALED", "SCALING_COMPLETED", "DATABASE_SCALED", "DATABASE_PROMOTED",
-        ].map(ReaderWords.phrase))
+        ].map(MetricLabel.phrase))
 
     /// The platform's events, oldest first; queried on a copy.
     private var events: [TimelinePicture.Event] {
         var sandbox = session.state.sandbox
-        let told = (try? sandbox.call("events.list", []))?.array ?? []
-        return told.compactMap { notice in
+        let described = (try? sandbox.call("events.list", []))?.array ?? []
+        return described.compactMap { notice in
             guard let fields = notice.document, let name = fields["event"]?.string, case .date(let ms)? = fields["ts"]
             else { return nil }
             let text = fields.filter { $0.key != "event" && $0.key != "ts" }
                 .map { "\($0.key) \(ValueText.of($0.value))" }.joined(separator: ", ")
-            return .init(time: VirtualDate.time(ms: ms).inSeconds, name: ReaderWords.phrase(name), text: text)
+            return .init(time: VirtualDate.time(ms: ms).inSeconds, name: MetricLabel.phrase(name), text: text)
         }
     }
 
@@ -152,13 +148,14 @@ package struct EvidenceBuilder {
         var facts = [
             Fact("Engine", "shardlab \(Release.version)"),
             Fact(
-                "Cluster at the beginning",
-                sandbox.shards == 0 ? "none" : "\(sandbox.shards) shards of \(sandbox.replicas) members"),
+                "Initial cluster",
+                sandbox.shards == 0
+                    ? "none" : "\(counted(sandbox.shards, "shard")) with \(counted(sandbox.replicas, "member")) each"),
         ]
         if sandbox.shards > 0 { facts += [Fact("Tier", sandbox.tier), Fact("Region", sandbox.region)] }
         let costs = Costs(session.plan.mode)
         if session.plan.mode.counts {
-            facts.append(Fact("Price of help", "hint \(costs.hint), blank \(costs.reveal), solution half of the step"))
+            facts.append(Fact("Cost of help", "hint \(costs.hint), blank \(costs.reveal), solution half of the step"))
         }
         for variable in session.plan.variables { facts.append(Fact("Variable \(variable.name)", variable.value)) }
         return facts
@@ -168,11 +165,11 @@ package struct EvidenceBuilder {
         let behaviours = Journal.behaviours(header, session.journal.lines).map { "\($0)" }
         return [
             Fact("Seed", header.seed.description, isExact: true),
-            Fact("Behaviour of the engine", behaviours.joined(separator: ", then "), isExact: true),
-            Fact("Lab's logic", header.logic, isExact: true),
-            Fact("Lab's text", header.text, isExact: true),
-            Fact("State at the end", Hex64(session.stateHash()).description, isExact: true),
-            Fact("Trace of all events", Hex64(session.state.sandbox.traceHash).description, isExact: true),
+            Fact("Engine behaviour", behaviours.joined(separator: ", then "), isExact: true),
+            Fact("Lab logic", header.logic, isExact: true),
+            Fact("Lab text", header.text, isExact: true),
+            Fact("Final state", Hex64(session.stateHash()).description, isExact: true),
+            Fact("Event trace", Hex64(session.state.sandbox.traceHash).description, isExact: true),
         ]
     }
 }

@@ -1,11 +1,12 @@
-package import LabEngine
+import LabEngine
 import LabFormat
-package import LabViews
+import LabViews
 import SimKernel
+import Wording
 
 /// Collects a report's facts during a replay: each step's verdicts, answers and inputs, and the sandbox at the beginning.
-package struct EvidenceCollector {
-    package private(set) var steps: [EvidenceReport.Step] = []
+struct EvidenceCollector {
+    private(set) var steps: [EvidenceReport.Step] = []
     private(set) var before: EvidenceReport.Scene?
     private(set) var inputs = 0
     private var current = 0
@@ -13,12 +14,10 @@ package struct EvidenceCollector {
     private var waiting: [(quiz: Int, answer: Int)] = []
 
     /// The most inputs of a step, and the most characters of an input's output, that are shown.
-    static let inputLimit = 400
-    static let outputLimit = 4_000
+    static let maxInputs = 400
+    static let maxOutputLength = 4_000
 
-    package init() {}
-
-    package mutating func observe(_ session: Session, _ event: ReplayEvent) {
+    mutating func observe(_ session: Session, _ event: ReplayEvent) {
         switch event {
         case .begun:
             before = EvidenceReport.Scene(session.state.sandbox)
@@ -44,28 +43,28 @@ package struct EvidenceCollector {
     }
 
     private mutating func note(_ line: JournalLine, _ effects: [Effect], _ session: Session) {
-        guard steps[current].inputs.count < Self.inputLimit else {
+        guard steps[current].inputs.count < Self.maxInputs else {
             steps[current].furtherInputs += 1
             return
         }
-        let told = InputText(input: line.input, effects: effects)
+        let described = InputText(input: line.input, effects: effects)
         steps[current].inputs.append(
             .init(
-                number: line.n, time: line.at.inSeconds, text: told.text, outcome: told.outcome,
-                output: told.output(most: Self.outputLimit), hasFailed: told.hasFailed))
+                number: line.n, time: line.at.inSeconds, text: described.text, outcome: described.outcome,
+                output: described.output(maxLength: Self.maxOutputLength), hasFailed: described.hasFailed))
     }
 
     private mutating func note(_ effect: Effect, _ input: Input, _ session: Session) {
         switch effect {
         case .verdicts(let verdicts): note(verdicts)
         case .hint(let number, _, _, let cost): help("hint \(number)", cost)
-        case .revealed(let blank, _, let cost): help("blank \(blank) shown", cost)
+        case .revealed(let blank, _, let cost): help("blank \(blank) revealed", cost)
         case .solution: help("solution shown", 0)
         case .answered(let quiz, let right, _):
             if case .answer(_, let text) = input {
                 answer(text, to: quiz, right, session)
             } else if steps[current].quizzes.indices.contains(quiz - 1) {
-                steps[current].quizzes[quiz - 1].answers.append(.init(text: "(by the solution)", isRight: right))
+                steps[current].quizzes[quiz - 1].answers.append(.init(text: "(from the solution)", isRight: right))
             }
         default: break
         }
@@ -113,7 +112,7 @@ package struct EvidenceCollector {
     }
 
     private mutating func help(_ text: String, _ cost: Int) {
-        let words = cost == 0 ? text : "\(text) (\(cost == 1 ? "1 point" : "\(cost) points"))"
+        let words = cost == 0 ? text : "\(text) (\(counted(cost, "point")))"
         if !steps[current].help.contains(words) { steps[current].help.append(words) }
     }
 }

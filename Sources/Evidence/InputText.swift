@@ -24,25 +24,25 @@ struct InputText {
             switch effect {
             case .failed(let text): text
             case .refused(let refusal): refusal.message
-            case .verdicts(let verdicts): "\(verdicts.count { $0.holds }) of \(verdicts.count) parts hold."
+            case .verdicts(let verdicts): "\(verdicts.count { $0.holds }) of \(verdicts.count) checks passed."
             case .points(let points): "\(points.points) of \(counted(points.of, "point"))."
-            case .hint(let number, let count, _, _): "Hint \(number) of \(count) is shown."
-            case .solution: "The solution is shown."
-            case .filled(let blank, _, _): "Blank \(blank) is filled."
-            case .revealed(let blank, _, _): "Blank \(blank) is shown."
-            case .answered(_, let right, _): right.map { $0 ? "Right." : "Not right." } ?? "Noted."
-            case .broken(let title, _): "\"\(title)\" is no longer kept."
-            case .undone(let inputs): inputs.count == 1 ? "An input is undone." : "\(inputs.count) inputs are undone."
+            case .hint(let number, let count, _, _): "Hint \(number) of \(count) shown."
+            case .solution: "Solution shown."
+            case .filled(let blank, _, _): "Blank \(blank) filled in."
+            case .revealed(let blank, _, _): "Blank \(blank) revealed."
+            case .answered(_, let right, _): right.map { $0 ? "Correct." : "Incorrect." } ?? "Answer recorded."
+            case .broken(let title, _): "\"\(title)\" no longer holds."
+            case .undone(let inputs): "\(counted(inputs.count, "input")) undone."
             case .passed(let step, _): "Step \(step) passed."
-            case .entered(let step): "Step \(step) begins."
-            case .finished: "The lab is done."
+            case .entered(let step): "Step \(step) started."
+            case .finished: "Lab complete."
             case .output, .error, .echo: nil
             }
         }.joined(separator: " ")
     }
 
-    /// What the shell printed, cut after `most` characters.
-    func output(most: Int) -> String {
+    /// What the shell printed, cut after `maxLength` characters.
+    func output(maxLength: Int) -> String {
         let texts = effects.compactMap { effect -> String? in
             switch effect {
             case .output(let text, _): text
@@ -52,7 +52,7 @@ struct InputText {
         }
         var text = texts.joined(separator: "\n")
         while text.last?.isNewline == true { text.removeLast() }
-        return text.count > most ? text.prefix(most) + "\n(cut)" : text
+        return text.count > maxLength ? text.prefix(maxLength) + "\n(truncated)" : text
     }
 
     var hasFailed: Bool {

@@ -1,66 +1,88 @@
 import Foundation
-package import LabViews
-package import SystemIO
+import LabEngine
+import LabFormat
+import LabViews
+import SystemIO
 
-/// The folder of a report; other files in it are never overwritten.
+/// The folder of a report. Files that are not part of an earlier report are never overwritten.
 package struct ReportFolder {
-    private let url: URL
     private let path: String
 
     private static let page = "report.html"
     private static let csv = "series.csv"
     private static let json = "series.json"
-    package static let names = [page, csv, json]
-
-    /// The folder of a report without `-o`, such as `ada-scale-out-overview-report`.
-    package static func name(learner: String, lab: String) -> String {
-        OutputFile.name(of: [learner, lab]).prefix(60) + "-report"
-    }
+    private static let names = [page, csv, json]
+    private static let maxNameLength = 60
 
     /// Checks that a report may be written there; writes nothing yet.
-    package init(_ path: String) throws(Problem) {
+    package init(_ path: String) throws(EvidenceError) {
         self.path = path
-        url = URL(filePath: path, directoryHint: .isDirectory)
-        var isFolder: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: url.path, isDirectory: &isFolder) else { return }
-        guard isFolder.boolValue else { throw Problem("\(path) is a file. Name a folder with -o.") }
-        let there = Self.names.filter { FileManager.default.fileExists(atPath: url.appending(path: $0).path) }
-        guard let first = there.first else { return }
-        guard isOurs else {
-            throw Problem("\(path)/\(first) was not written by shardlab report. Name another folder with -o.")
+        guard let facts = FileFacts(path) else { return }
+        guard facts.kind == .folder else { throw EvidenceError("\(path) is not a folder. Choose a folder with -o.") }
+        if let existing = Self.names.first(where: { FileFacts("\(path)/\($0)") != nil }), !holdsReport {
+            throw EvidenceError(
+                "\(path)/\(existing) was not written by shardlab report. Choose another folder with -o.")
         }
     }
 
-    /// The page names its generator within its head.
-    private var isOurs: Bool {
-        guard let file = try? FileHandle(forReadingFrom: url.appending(path: Self.page)) else { return false }
+    /// A folder such as `ada-scale-out-overview-report` after `prefix`; numbered if another learner's report has that name.
+    package init(for evidence: WorkEvidence, prefix: String = "") throws(EvidenceError) {
+        let name = OutputFile.name(of: [evidence.report.learner, evidence.session.plan.lab.id])
+        let stem = "\(prefix)\(name.prefix(Self.maxNameLength))-report"
+        let own = Owner(learner: evidence.session.journal.header.learner, lab: evidence.session.plan.lab.id)
+        var (path, number) = (stem, 1)
+        while let owner = Owner(folder: path), owner != own {
+            number += 1
+            path = "\(stem)-\(number)"
+        }
+        try self.init(path)
+    }
+
+    /// Whose work an existing report shows.
+    private struct Owner: Decodable, Equatable {
+        let learner: String
+        let lab: String
+
+        init(learner: String, lab: String) {
+            (self.learner, self.lab) = (learner, lab)
+        }
+
+        init?(folder: String) {
+            guard let data = FileManager.default.contents(atPath: "\(folder)/\(ReportFolder.json)"),
+                let owner = try? JSONDecoder().decode(Owner.self, from: data)
+            else { return nil }
+            self = owner
+        }
+    }
+
+    /// The page names its generator in its head.
+    private var holdsReport: Bool {
+        guard let file = FileHandle(forReadingAtPath: "\(path)/\(Self.page)") else { return false }
         defer { try? file.close() }
         guard let head = try? file.read(upToCount: 4_096) else { return false }
         return String(decoding: head, as: UTF8.self).contains(ReportPage.mark)
     }
 
-    package func write(page: String, series: SeriesFile) throws(Problem) {
+    package func write(_ evidence: WorkEvidence) throws(EvidenceError) -> WrittenReport {
         let json: String
         do {
-            json = try series.json()
+            json = try evidence.series.json()
         } catch {
-            throw Problem("The series cannot be written as JSON: \(error).", kind: .bug)
+            throw EvidenceError("Cannot encode the series as JSON: \(error).", kind: .bug)
         }
         do {
-            try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
+            try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
         } catch {
-            throw Problem("The folder \(path) cannot be made. Name another one with -o.")
+            throw EvidenceError("Cannot create the folder \(path). Choose another folder with -o.")
         }
-        try put(page, Self.page)
-        try put(series.csv, Self.csv)
-        try put(json, Self.json)
-    }
-
-    private func put(_ text: String, _ name: String) throws(Problem) {
-        do {
-            try OutputFile.write(text, to: url.appending(path: name).path)
-        } catch {
-            throw Problem("\(path)/\(name) cannot be written. Name another folder with -o.")
+        for (name, text) in zip(Self.names, [evidence.page, evidence.series.csv, json]) {
+            do {
+                try OutputFile.write(text, to: "\(path)/\(name)")
+            } catch {
+                let reason = String(cString: strerror(error.code.rawValue))
+                throw EvidenceError("Cannot write \(path)/\(name): \(reason). Choose another folder with -o.")
+            }
         }
+        return WrittenReport(evidence, folder: path, files: Self.names)
     }
 }

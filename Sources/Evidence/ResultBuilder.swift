@@ -4,6 +4,7 @@ import LabEngine
 import LabSandbox
 import LabViews
 import SimKernel
+import Wording
 
 /// The result of the work, from the goals, the measured series and what the learner wrote down.
 struct ResultBuilder {
@@ -17,7 +18,7 @@ struct ResultBuilder {
 
     /// Labs ask learners to write what they found into a collection of this name.
     private static let findings = "findings"
-    private static let mostRows = 40
+    private static let maxRows = 40
 
     private var comparison: Comparison {
         Comparison(join: joined.first, metrics: series.metrics, now: session.state.now.inSeconds)
@@ -38,7 +39,7 @@ struct ResultBuilder {
 
     var sentences: [String] {
         [goals] + joined.map(sentence) + (joined.isEmpty ? [] : observed) + inserts
-            + (incidents.isEmpty ? [] : ["Meanwhile: \(incidents)."])
+            + (incidents.isEmpty ? [] : ["During the lab: \(incidents)."])
     }
 
     private var goals: String {
@@ -46,17 +47,18 @@ struct ResultBuilder {
         let missed = parts.filter { !$0.holds }.map(\.title)
         if parts.isEmpty { return "No step was checked." }
         let open = steps.count { !$0.hasPassed && $0.parts.isEmpty }
-        let rest = open == 0 ? "" : open == 1 ? " One step was not checked." : " \(open) steps were not checked."
+        let rest = open == 0 ? "" : " \(counted(open, "step was", plural: "steps were")) not checked."
         guard !missed.isEmpty else {
-            return (parts.count == 1 ? "The checked goal is reached." : "All \(parts.count) goals are reached.") + rest
+            return (parts.count == 1 ? "The checked goal was reached." : "All \(parts.count) goals were reached.")
+                + rest
         }
-        let reached = "\(parts.count - missed.count) of \(parts.count) goals are reached"
+        let reached = "\(parts.count - missed.count) of \(parts.count) goals were reached"
         return "\(reached); not reached: \(missed.joined(separator: ", ")).\(rest)"
     }
 
     private func sentence(_ join: TimelinePicture.Event) -> String {
         let count = moves.count { $0.to == join.name }
-        let received = count == 1 ? "1 range of documents" : "\(count) ranges of documents"
+        let received = "\(counted(count, "range")) of documents"
         return "\(join.text) after \(Figure.clock(seconds: Int64(join.time))) and received \(received)."
     }
 
@@ -76,7 +78,9 @@ struct ResultBuilder {
     private var inserts: [String] {
         let (done, failed) = batches
         guard done + failed > 0 else { return [] }
-        return [failed == 0 ? "No insert failed." : "\(failed) batches of inserts failed."]
+        return [
+            failed == 0 ? "No insert failed." : "\(counted(failed, "insert batch", plural: "insert batches")) failed."
+        ]
     }
 
     var tables: [EvidenceReport.Listing] { [comparison.listing, totals, findings].compactMap(\.self) }
@@ -85,7 +89,7 @@ struct ResultBuilder {
         var rows: [(String, Double)] = []
         for join in joined { rows.append(("Ranges moved to \(join.name)", Double(moves.count { $0.to == join.name }))) }
         let (done, failed) = batches
-        if done + failed > 0 { rows += [("Batches inserted", Double(done)), ("Batches that failed", Double(failed))] }
+        if done + failed > 0 { rows += [("Batches inserted", Double(done)), ("Batches failed", Double(failed))] }
         for metric in series.metrics where metric.kind == "counter" {
             let total = metric.chart.lines.reduce(0) { $0 + ($1.points.last?.y ?? 0) }
             // Zero tells something of a database or a client, but nothing where there was none.
@@ -94,9 +98,9 @@ struct ResultBuilder {
             rows.append((help.isEmpty ? metric.words.title : help, total * metric.words.factor))
         }
         guard !rows.isEmpty else { return nil }
-        var table = TextTable([.init("Counted"), .init("Total", isNumeric: true)])
-        for (name, value) in rows.prefix(Self.mostRows) { table.append([name, Figure.grouped(value)]) }
-        return .init("Totals of the whole lab", table)
+        var table = TextTable([.init("Counter"), .init("Total", isNumeric: true)])
+        for (name, value) in rows.prefix(Self.maxRows) { table.append([name, Figure.grouped(value)]) }
+        return .init("Totals for the whole lab", table)
     }
 
     /// What the learner wrote down, field by field.
@@ -111,11 +115,11 @@ struct ResultBuilder {
             let reply = sandbox.run(["find": .string(Self.findings), "limit": 20], database: name)
             for record in reply["cursor"]?.document?["firstBatch"]?.array?.compactMap(\.document) ?? [] {
                 let id = record["_id"].map(ValueText.of) ?? ""
-                for (field, value) in record where field != "_id" && table.rows.count < Self.mostRows {
+                for (field, value) in record where field != "_id" && table.rows.count < Self.maxRows {
                     table.append([id, field, ValueText.of(value).cut(to: 300)])
                 }
             }
         }
-        return table.rows.isEmpty ? nil : .init("What the learner wrote down", table)
+        return table.rows.isEmpty ? nil : .init("The learner's findings", table)
     }
 }

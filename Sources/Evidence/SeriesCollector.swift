@@ -1,12 +1,12 @@
 import BSON
 import CloudPlatform
-package import LabEngine
+import LabEngine
 import LabSandbox
-package import LabViews
+import LabViews
 import SimKernel
 
 /// The sandbox's metrics and the learner's charts at the end of a session.
-package struct SeriesCollector {
+struct SeriesCollector {
     /// A metric with its unit and description.
     struct Measured {
         let chart: ChartData
@@ -14,7 +14,7 @@ package struct SeriesCollector {
         let help: String
         /// `gauge`, `counter`, `histogram` or `summary`.
         let kind: String
-        let words: ReaderWords
+        let words: MetricLabel
 
         /// For readers: with words for its title and axes.
         var shown: ChartData { chart.shown(title: words.title, unit: words.unit, factor: words.factor) }
@@ -23,10 +23,10 @@ package struct SeriesCollector {
     /// The metrics that have samples, in the sandbox's order.
     let metrics: [Measured]
     let charts: [ChartData]
-    package let file: SeriesFile
+    let file: SeriesFile
 
     /// Runs on a copy, so that a view changes nothing.
-    package init(session: Session) {
+    init(session: Session) {
         var sandbox = session.state.sandbox
         let known = (try? sandbox.call("metrics.list", []))?.array?.compactMap(\.document) ?? []
         metrics = known.compactMap { metric in
@@ -40,7 +40,7 @@ package struct SeriesCollector {
             let largest = chart.lines.flatMap(\.points).map(\.y).max() ?? 0
             return Measured(
                 chart: chart, unit: unit, help: metric["help"]?.string ?? "", kind: metric["kind"]?.string ?? "",
-                words: ReaderWords(name: name, unit: unit, largest: largest))
+                words: MetricLabel(name: name, unit: unit, largest: largest))
         }
         let titles = (try? sandbox.call("charts.list", []))?.array?.compactMap { $0.document?["title"]?.string } ?? []
         charts = titles.compactMap { title in
@@ -65,7 +65,7 @@ package struct SeriesCollector {
             let points = chart.lines.flatMap(\.points)
             let words = measured.first { !points.isEmpty && points.allSatisfy($0.1.contains) }?.0
             return chart.shown(
-                title: chart.title, unit: words?.unit ?? ReaderWords.phrase(chart.yTitle), factor: words?.factor ?? 1)
+                title: chart.title, unit: words?.unit ?? MetricLabel.phrase(chart.yTitle), factor: words?.factor ?? 1)
         }
     }
 

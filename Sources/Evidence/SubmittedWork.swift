@@ -1,65 +1,50 @@
-import Foundation
-package import Grading
-package import LabEngine
+import Grading
+import LabEngine
 import LabFormat
-package import LabLibrary
-import SystemIO
+import LabLibrary
 
-/// The work in a submission, replayed for its page, and what `verify` says of it.
-package struct SubmittedWork {
-    package let submission: Submission
-    package let verified: VerifiedFile
-    package let session: Session
-    package let evidence: EvidenceCollector
+/// The work in a submission, replayed for its page, and the verdict of `verify`.
+struct SubmittedWork {
+    let submission: Submission
+    let verified: VerifiedFile
+    let session: Session
+    let evidence: EvidenceCollector
     /// The edition of the lab that the page shows.
-    package let edition: String
-    /// The first input that could not be repeated; nil if all were.
-    package let stoppedAt: Int?
+    let edition: String
+    /// The first input that could not be replayed; nil if all were.
+    let stoppedAt: Int?
 
-    /// Whether an argument names a file rather than a lab.
-    package static func isFile(_ path: String) -> Bool {
-        if path.hasSuffix(".submission") { return true }
-        let type = try? FileManager.default.attributesOfItem(atPath: path)[.type] as? FileAttributeType
-        return type == .typeRegular && !path.hasSuffix(".md")
-    }
-
-    /// - Parameter labs: The folder of labs to grade by, as with `verify --labs`.
-    package init(file: String, labs: String?, library: LabSearchPath) throws {
-        guard let bytes = HandedInContents.content(file) else {
-            throw Problem("\(file) cannot be read. Name a file that shardlab submit wrote.")
+    init(
+        file: String, _ editions: GradingEditions, _ grader: Grader, beforeUntrustedReplay: () -> Void
+    ) throws(EvidenceError) {
+        guard let bytes = SubmittedFileReader.contents(of: file) else {
+            throw EvidenceError("Cannot read \(file). Specify a file that shardlab submit wrote.")
         }
         do {
             submission = try Submission(bytes: bytes)
         } catch {
-            throw Problem("\(file): \(error.description)")
+            throw EvidenceError("\(file): \(error.description)")
         }
-        let editions = try GradingEditions(folder: labs, library: library)
-        let graded = GradingProcess(labs: labs).grade([HandedInFile(name: file, path: file)])
-        guard let verified = graded.first, verified.verification.lab != nil else {
-            throw Problem("\(file) takes too long to replay. See: shardlab verify \(RunCall.quoted(file))")
+        let graded = grader.grade([SubmittedFile(name: file, path: file)]).first
+        guard let verified = graded, verified.verification.lab != nil else {
+            throw EvidenceError("\(file): \(graded?.verification.reason ?? "The replay failed.")")
         }
         self.verified = verified
         let known = editions.editions(submission.header)
-        if let graded = known.first(where: { $0.source == verified.gradedBy }), verified.verification.accepted {
-            (session, evidence, stoppedAt) = try Self.replayed(submission, graded.edition, file)
-            edition = "\(graded.source), edition \(graded.edition.name)"
-            return
-        }
+        let accepted = known.first { verified.verification.accepted && $0.source == verified.gradedBy }
         // Work that is refused is shown as it was played.
-        guard let played = submission.edition?.edition ?? known.first?.edition else {
-            throw Problem("\(file): \(verified.verification.reason ?? "Its lab is not known.")")
+        guard let shown = accepted?.edition ?? submission.edition?.edition ?? known.first?.edition else {
+            throw EvidenceError("\(file): \(verified.verification.reason ?? "Its lab is unknown.")")
         }
-        GradingProcess.limitMemory()
-        GradingProcess.limitTime(to: GradingProcess.limitMinutes * 60)
-        (session, evidence, stoppedAt) = try Self.replayed(submission, played, file)
-        let source = known.first { $0.logic == played.logic }?.source
-        edition = "\(source ?? "the learner's copy of \(submission.header.lab)"), edition \(played.name)"
+        if accepted == nil { beforeUntrustedReplay() }
+        (session, evidence, stoppedAt) = try Self.replayed(submission, shown, file)
+        edition = shown.label(among: known)
     }
 
     /// Replays all inputs, or those before the first that leads to another result.
     private static func replayed(
         _ submission: Submission, _ edition: LabEdition, _ file: String
-    ) throws(Problem) -> (Session, EvidenceCollector, Int?) {
+    ) throws(EvidenceError) -> (Session, EvidenceCollector, Int?) {
         var count = submission.lines.count
         while true {
             var evidence = EvidenceCollector()
@@ -70,8 +55,10 @@ package struct SubmittedWork {
                 ) { evidence.observe($0, $1) }
                 return (session, evidence, count < submission.lines.count ? count + 1 : nil)
             } catch {
-                guard let held = error.heldLines, held < count else { throw Problem("\(file): \(error.description)") }
-                count = held
+                guard let valid = error.validLines, valid < count else {
+                    throw EvidenceError("\(file): \(error.description)")
+                }
+                count = valid
             }
         }
     }
@@ -79,7 +66,7 @@ package struct SubmittedWork {
 
 extension ReplayError {
     /// How many lines can be replayed; nil where the cause is not a line.
-    fileprivate var heldLines: Int? {
+    fileprivate var validLines: Int? {
         switch self {
         case .differs(let line, _), .notCarriedOver(let line, _): max(line - 1, 0)
         case .continuesElsewhere(let lines, _, _, _, _): lines

@@ -16,6 +16,8 @@ package struct FileFacts: Equatable {
     package let owner: uid_t
     let group: gid_t
     let permissions: mode_t
+    private let device: dev_t
+    private let inode: ino_t
     /// Changes when the file is saved, also by editors that put a new file in the place of the old one.
     private let stamp: [Int64]
 
@@ -32,7 +34,11 @@ package struct FileFacts: Equatable {
         self.init(facts)
     }
 
+    /// Whether both are one file, whatever paths and links lead to it.
+    package func isSameFile(as other: FileFacts) -> Bool { (device, inode) == (other.device, other.inode) }
+
     private init(_ facts: stat) {
+        (device, inode) = (facts.st_dev, facts.st_ino)
         kind =
             switch facts.st_mode & S_IFMT {
             case S_IFREG: .file

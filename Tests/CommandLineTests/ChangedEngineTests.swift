@@ -38,7 +38,7 @@ extension CommandLineTests {
                 try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "early.jsonl").output
                     == """
                     early.jsonl: sample/shop, 0 of 4 points, 0 of 1 steps passed.
-                    Step 1 is done but not checked, so it does not count. Type :check in it, then submit again: shardlab run sample/shop --learner ann
+                    Step 1 is done but not checked, so it does not count. Type :check in the lab, then submit again: shardlab run sample/shop --learner ann
 
                     """)
             #expect(try shardlab("verify", "early.jsonl").status == 0)

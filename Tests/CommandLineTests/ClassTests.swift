@@ -91,11 +91,11 @@ extension CommandLineTests {
             for number in 1...26 { #expect(lines.count { $0.contains(": Learner \(number), sample/shop") } == 1) }
             for line in [
                 "in/altered.txt: refused. It was altered: its digest does not match. Hand in the file as shardlab submit wrote it.",
-                "in/beheaded.txt: refused. It is cut: its first line is missing. Hand in the whole file.",
-                "in/cut.submission: refused. It is cut: its seal is missing. Hand in the whole file.",
+                "in/beheaded.txt: refused. It is truncated: its first line is missing. Hand in the whole file.",
+                "in/cut.submission: refused. It is truncated: its last line is missing. Hand in the whole file.",
                 "in/empty.submission: refused. It is empty. Hand in the file that shardlab submit wrote.",
                 "in/marks.txt: refused. Its quotation marks were changed, as word processors and web pages do. Attach the file instead of pasting its text.",
-                "Left out, because they are no submissions: in/README.md, in/course.zip/onlinetext.html, in/essay.docx.",
+                "Skipped 3 files that are not submissions: in/README.md, in/course.zip/onlinetext.html, in/essay.docx.",
             ] { #expect(lines.contains(line), "\(line)\n\(result.output)") }
             #expect(lines.count == 32)
             #expect(result.output.contains("in/course.zip/learner4_LATE_12_34_work.zip/mine.submission: Learner 23,"))
@@ -111,13 +111,13 @@ extension CommandLineTests {
             try shardlab.write("Read me.\n", to: "in/README.md")
             let none = try shardlab("verify", "in")
             #expect(none.status == 2)
-            #expect(none.error == "shardlab: There is no submission in in.\n")
+            #expect(none.error == "shardlab: No submissions found in in.\n")
             try shardlab.write(Self.submission("ann"), to: "in/ann.submission")
             #expect(try shardlab("verify", "in").status == 0)
             #expect(try shardlab("verify", "in/README.md", "in/ann.submission").status == 1)
             let json = try shardlab("verify", "in", "--json")
             #expect(json.status == 0)
-            #expect(json.error == "shardlab: Left out, because it is no submission: in/README.md.\n")
+            #expect(json.error == "shardlab: Skipped 1 file that is not a submission: in/README.md.\n")
             let list = try #require(try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [[String: Any]])
             #expect(list.compactMap { $0["file"] as? String } == ["in/ann.submission"])
         }
@@ -136,7 +136,7 @@ extension CommandLineTests {
             let result = try shardlab("verify", "cut.tar")
             #expect(result.status == 1)
             #expect(result.output.contains("cut.tar/a.submission: ann, sample/shop (lab): 4 of 4 points"))
-            #expect(result.output.contains("cut.tar: refused. It is an archive that cannot be read to its end:"))
+            #expect(result.output.contains("cut.tar: refused. Part of the archive cannot be read:"))
         }
 
         @Test("Equal inputs are named: copies of a file, and long own work in the same order")
@@ -155,8 +155,8 @@ extension CommandLineTests {
             let output = try shardlab("verify", "in").output.split(separator: "\n").suffix(2)
             #expect(
                 output == [
-                    "The same 7 inputs at the same times, as in copies of one file: in/ann.submission (ann), in/ann2.submission (ann).",
-                    "The same 7 inputs in the same order, at other times: in/ann.submission (ann), in/ann2.submission (ann), in/bob.submission (bob).",
+                    "The same 7 inputs at the same times, probably copies of one file: in/ann.submission (ann), in/ann2.submission (ann).",
+                    "The same 7 inputs in the same order, at different times: in/ann.submission (ann), in/ann2.submission (ann), in/bob.submission (bob).",
                 ])
         }
 
@@ -170,14 +170,14 @@ extension CommandLineTests {
             let inTime = try shardlab("verify", "ann.submission", "--due", "2026-09-28 10:01 +02:00")
             #expect(inTime.output.contains("Reached on 2026-09-28 08:01:00 UTC.\n"))
             #expect(
-                inTime.output.hasSuffix("Points count until 2026-09-28 08:01:00 UTC (time zone +02:00).\n"),
+                inTime.output.hasSuffix("Deadline: 2026-09-28 08:01:00 UTC (time zone +02:00).\n"),
                 "\(inTime.output)")
             let late = try shardlab("verify", "ann.submission", "--due", "2026-09-28 08:00:59Z", "--csv", "points.csv")
-            #expect(late.output.contains("08:01:00 UTC. All of it is late: no points count.\n"))
+            #expect(late.output.contains("08:01:00 UTC. All points were reached after the deadline, so none count.\n"))
             #expect(try shardlab.read("points.csv") == "learner,sample/shop\nann,0\n")
             #expect(
                 try shardlab("verify", "bob.submission").output.contains(
-                    "UTC by a clock that is ahead of this machine's.\n"))
+                    "UTC (the learner's clock is ahead of this machine's).\n"))
             for text in ["tomorrow", "2026-02-30 18:00", "2026-10-01 18:00 Mars/Olympus"] {
                 let wrong = try shardlab("verify", "ann.submission", "--due", text)
                 #expect(wrong.status == 2)
@@ -185,7 +185,7 @@ extension CommandLineTests {
             }
             #expect(
                 try shardlab("verify", "ann.submission", "--due", "2026-10-01").output.contains(
-                    "23:59:59 UTC (this machine's time zone, "))
+                    "23:59:59 UTC (local time zone "))
         }
 
         @Test("The report on a class names who is stuck, and the checks that fail")
@@ -203,13 +203,13 @@ extension CommandLineTests {
 
                     lab sample/shop, learners 2, done 1, median points 1 of 4, median time 2 min, took help 1
 
-                    Checks that fail for most learners
-                    lab sample/shop, step 1, check An item, learners 2, still fails 1
+                    Most often failed checks
+                    lab sample/shop, step 1, check An item, learners 2, still failing 1
 
                     Stuck
                     learner bob, lab sample/shop, step 1, check An item, failed 2 times
 
-                    Everybody
+                    All learners
                     learner ann, lab sample/shop, steps 1 of 1, points 3 of 4, time 3 min, help taken 1 hint
                     learner bob, lab sample/shop, steps 0 of 1, points 0 of 4, time 60 s
 

@@ -30,10 +30,6 @@ extension CommandLineTests {
                     "shardlab: There is no lab \"sample/shp\". Did you mean sample/shop? shardlab list shows what there is.\n"
                 ),
                 (
-                    ["submit", "sample/shop", "-o", "x"],
-                    "shardlab: Whose work is it? Add your name: --learner 'First Last'.\n"
-                ),
-                (
                     ["submit", "shop", "--learner", "ann"],
                     "shardlab: There is no lab \"shop\". Did you mean sample/shop? shardlab list shows what there is.\n"
                 ),

@@ -53,7 +53,7 @@ extension CommandLineTests {
             let result = try shardlab("verify", "in", "--csv", "-")
             #expect(result.status == 0)
             #expect(result.output == "learner,sample/shop\n'-1+1,0\n\"'=HYPERLINK(\"\"x\"\")\",4\nbob,4\n")
-            #expect(result.error.contains("shardlab: Handed in without a name, so without a row: in/3.submission.\n"))
+            #expect(result.error.contains("shardlab: Skipped, submitted without a name: in/3.submission.\n"))
         }
 
         @Test("Canvas: learners are matched by name or login, and those who are not are named")
@@ -67,9 +67,9 @@ extension CommandLineTests {
             #expect(result.status == 0, "\(result.error)")
             #expect(try shardlab.read("new.csv") == Self.expected)
             for remark in [
-                "Not on the class list, so without a row: Eve (in/3.submission).\n",
-                "Several people on the class list have this name, so there is no row: Ann Smith (in/2.submission).\n",
-                "On the class list, but without accepted work: Smith, Ann; Smith, Ann; Zuse, Konrad.\n",
+                "Skipped, not on the class list: Eve (in/3.submission).\n",
+                "Skipped, several people on the class list have this name: Ann Smith (in/2.submission).\n",
+                "On the class list, but without an accepted submission: Smith, Ann; Smith, Ann; Zuse, Konrad.\n",
             ] { #expect(result.output.contains(remark), "\(result.output)") }
         }
 
@@ -124,7 +124,7 @@ extension CommandLineTests {
                     Eve,Adams,7,Eve@uni.example,0
 
                     """)
-            #expect(result.error.contains("address on the class list, so without a row: Bo Ek (in/1.submission).\n"))
+            #expect(result.error.contains("address for them: Bo Ek (in/1.submission).\n"))
         }
 
         @Test("What is no class list is refused with its cause, and no submission is overwritten")
@@ -133,10 +133,10 @@ extension CommandLineTests {
             defer { shardlab.remove() }
             let lists = [
                 "PK\u{3}\u{4}": "is a workbook or an archive", "<html><table>": "is a web page or XML",
-                "a,b\n1,2\n": "has no header that names people",
-                "Student,ID,SIS Login ID\nAnn,1,ann\n": "has no column Section",
+                "a,b\n1,2\n": "has no header row with names",
+                "Student,ID,SIS Login ID\nAnn,1,ann\n": "has no Section column",
                 "First name,Last name\nAnn,Lee\n": "has names only",
-                "First name,Last name,Username\n\"Ann,Lee,al\n": "the quotation mark in line 2 is never closed",
+                "First name,Last name,Username\n\"Ann,Lee,al\n": "the quotation mark on line 2 is never closed",
             ]
             for (text, cause) in lists {
                 try shardlab.write(text, to: "list.csv")
@@ -146,7 +146,9 @@ extension CommandLineTests {
             }
             let overwriting = try shardlab("verify", "in", "--csv", "in/0.submission")
             #expect(
-                overwriting.error == "shardlab: in/0.submission would be overwritten. Name another file with --csv.\n")
+                overwriting.error
+                    == "shardlab: Refusing to overwrite in/0.submission, which is an input or a submission. Choose another file with --csv.\n"
+            )
         }
     }
 }

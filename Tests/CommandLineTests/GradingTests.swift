@@ -43,7 +43,8 @@ extension CommandLineTests {
             #expect(run.output.contains("The lab is done: 4 of 4 points."))
             let submit = try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "me.jsonl")
             #expect(
-                submit.output.contains("me.jsonl: sample/shop, 4 of 4 points, 1 of 1 steps passed.\nThis is work on "))
+                submit.output.contains(
+                    "me.jsonl: sample/shop, 4 of 4 points, 1 of 1 steps passed.\nThis work was done in "))
             let refused = try shardlab("verify", "me.jsonl")
             #expect(refused.status == 1)
             #expect(
@@ -59,7 +60,8 @@ extension CommandLineTests {
                     "4 of 4 points, 1 of 1 steps passed. Graded by own/sample/shop.md.\n"))
             #expect(try shardlab("progress", "--plain").output.hasSuffix("inputs 1, another edition of the lab\n"))
             #expect(try shardlab("report", "sample/shop", "--learner", "ann", "-o", "evidence").status == 0)
-            #expect(try shardlab.read("evidence/report.html").contains("This is work on another edition of the lab"))
+            #expect(
+                try shardlab.read("evidence/report.html").contains("This work was done in another edition of the lab"))
             let resumed = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: ":quit\n")
             #expect(
                 resumed.output.contains(
@@ -108,7 +110,8 @@ extension CommandLineTests {
             let other = try shardlab("verify", "a.submission", "--lab", "scale-out/overview")
             #expect(other.status == 1)
             #expect(
-                other.output == "a.submission: refused. It is work on sample/shop, not on scale-out/overview.\n")
+                other.output
+                    == "a.submission: refused. It is a submission for sample/shop, not for scale-out/overview.\n")
         }
 
         @Test("A submission cannot name a file as its lab")

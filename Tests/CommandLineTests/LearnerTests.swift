@@ -34,7 +34,10 @@ extension CommandLineTests {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: Self.solved).status == 0)
-            #expect(try shardlab("submit", "sample/shop").status == 2)
+            let unnamed = try shardlab("submit", "sample/shop", "-o", "bo.submission")
+            #expect(unnamed.status == 0)
+            #expect(unnamed.error.hasPrefix("shardlab: warning: This submission has no name"))
+            #expect(try shardlab("verify", "bo.submission").status == 0)
             let submit = try shardlab("submit", "sample/shop", "--learner", "Bo", "-o", "bo.submission")
             #expect(submit.output.hasSuffix("This work was recorded without a name, and the file says so.\n"))
             #expect(try shardlab("verify", "bo.submission").output.hasPrefix("bo.submission: Bo (recorded as me), "))
@@ -62,16 +65,13 @@ extension CommandLineTests {
             #expect(try shardlab("verify", "a").output.contains("sample/shop (lab, attempt 2): 4 of 4 points"))
         }
 
-        @Test("A missing option is named, and only a submission is replaced")
+        @Test("Work under a group's label is submitted without it, and only a submission is replaced")
         func misplaced() throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
             _ = try shardlab(
                 "run", "sample/shop", "--learner", "dee", "--course", "autumn", "--script", "-", input: Self.solved)
-            let refused = try shardlab("submit", "sample/shop", "--learner", "dee")
-            #expect(
-                refused.error
-                    == "shardlab: dee has done sample/shop in the course autumn. Add --course autumn.\n")
+            #expect(try shardlab("submit", "sample/shop", "--learner", "dee").status == 0)
             try shardlab.write("my thesis", to: "thesis.txt")
             let call = ["submit", "sample/shop", "--learner", "dee", "--course", "autumn", "-o", "thesis.txt"]
             for (more, status) in [([String](), Int32(2)), (["--force"], 0), ([], 0)] {

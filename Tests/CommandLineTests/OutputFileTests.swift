@@ -84,7 +84,7 @@ extension CommandLineTests {
             #expect(!FileManager.default.fileExists(atPath: shardlab.folder.appending(path: "none").path))
             let unnamed = try shardlab("progress", "--data-dir", "")
             #expect(unnamed.status == 2)
-            #expect(unnamed.error.contains("--data-dir needs the name of a folder"))
+            #expect(unnamed.error.contains("--data-dir must not be empty"))
         }
 
         @Test("An emptied progress file is named, with what to do")

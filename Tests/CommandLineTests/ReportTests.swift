@@ -38,11 +38,14 @@ extension CommandLineTests {
             try shardlab.write("<html>my own</html>", to: "mine/report.html")
             try shardlab.write("a file", to: "plain")
             let calls: [([String], String)] = [
-                (["-o", "mine"], "mine/report.html was not written by shardlab report. Name another folder with -o."),
-                (["-o", "plain"], "plain is a file. Name a folder with -o."),
+                (
+                    ["-o", "mine"],
+                    "mine/report.html was not written by shardlab report. Choose another folder with -o."
+                ),
+                (["-o", "plain"], "plain is not a folder. Choose a folder with -o."),
                 (
                     ["-o", "new", "--learner", "bob"],
-                    "bob has no work on sample/shop. Begin with: shardlab run sample/shop --learner bob"
+                    "bob has no work on sample/shop. Start with: shardlab run sample/shop --learner bob"
                 ),
             ]
             for (words, message) in calls {
@@ -80,7 +83,7 @@ extension CommandLineTests {
             let parts = [
                 "by Ann Lee", "shardlab verify accepts this submission.", "labs/sample/shop.md, edition ",
                 "Points reached",
-                "1 hint", "The checked goal is reached.",
+                "1 hint", "The checked goal was reached.",
             ]
             for part in parts { #expect(page.contains(part), "\(part)") }
         }
@@ -110,11 +113,11 @@ extension CommandLineTests {
             _ = try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "a.submission")
             try shardlab.write("my thesis", to: "thesis.txt")
             let calls: [([String], String)] = [
-                (["none.submission"], "none.submission cannot be read. Name a file that shardlab submit wrote."),
-                (["thesis.txt"], "thesis.txt: It is no submission. Hand in a file that shardlab submit wrote."),
+                (["none.submission"], "Cannot read none.submission. Specify a file that shardlab submit wrote."),
+                (["thesis.txt"], "thesis.txt: It is not a submission. Hand in a file that shardlab submit wrote."),
                 (
                     ["a.submission", "--learner", "bob"],
-                    "a.submission says whose work it is. Leave --learner and --course out."
+                    "--learner and --course cannot be used with a submission file."
                 ),
             ]
             for (words, message) in calls {

@@ -31,7 +31,7 @@ extension CommandLineTests {
             #expect(
                 refused.output == """
                     bob.jsonl: refused. It was altered: its digest does not match. Hand in the file as shardlab submit wrote it.
-                    cut.jsonl: refused. It is cut: its seal is missing. Hand in the whole file.
+                    cut.jsonl: refused. It is truncated: its last line is missing. Hand in the whole file.
 
                     """)
         }
@@ -50,7 +50,7 @@ extension CommandLineTests {
                     == "learner me, lab sample/shop, mode lab, steps passed 1 of 1, points 4 of 4, inputs 3\n")
             #expect(try shardlab("learners", "list").output == "me  1 attempt\n")
             #expect(try shardlab("learners", "export", "me").output.contains("\"do\" : \"check\""))
-            #expect(try shardlab("learners", "forget", "me").output == "me is forgotten.\n")
+            #expect(try shardlab("learners", "forget", "me").output == "Deleted me and all of their work.\n")
             #expect(try shardlab("learners", "list").output == "")
         }
 

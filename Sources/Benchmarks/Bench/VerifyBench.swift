@@ -23,10 +23,10 @@ extension Benchmark {
                 try text.write(to: folder.appending(path: "\(copy).submission"))
             }
         }
-        let files = try HandedInFile.find([folder.path])
+        let files = try SubmittedFile.find([folder.path])
         var accepted = 0
         let seconds = Stopwatch.seconds {
-            accepted = GradingProcess(labs: nil).grade(files).count { $0.verification.accepted }
+            accepted = Grader.workers(WorkerCommand(labs: nil)).grade(files).count { $0.verification.accepted }
         }
         guard accepted == count else {
             throw BenchError("\(count - accepted) of \(count) submissions were refused.", kind: .bug)

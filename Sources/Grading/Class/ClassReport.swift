@@ -12,7 +12,7 @@ package struct ClassReport: Encodable {
         let points: Int
         let of: Int
         let workedSeconds: Int64
-        /// Learners who took hints, revealed blanks or solutions.
+        /// Learners who took hints, revealed blanks or solutions in any attempt.
         let tookHelp: Int
     }
 
@@ -38,7 +38,9 @@ package struct ClassReport: Encodable {
         let workedSeconds: Int64
         package let hints: Int
         package let revealedBlanks: Int
-        package let solutions: Int
+        let solutions: Int
+        /// Help taken in other attempts and modes.
+        let otherHelp: [HelpTaken]
         /// What fails in the step that the learner has not passed.
         let stuck: [Stuck]
     }
@@ -56,7 +58,7 @@ package struct ClassReport: Encodable {
     let checks: [Check]
     /// The best attempt of each learner in each lab.
     package let work: [Work]
-    let equalInputs: [EqualWork]
+    let equalInputs: [DuplicateWork]
 
     package init(_ results: [VerifiedFile]) {
         let best = Self.best(results)
@@ -65,23 +67,22 @@ package struct ClassReport: Encodable {
         refused = results.count { !$0.verification.accepted }
         labs = Set(work.map(\.lab)).sorted().map { [work] lab in Lab(lab, work.filter { $0.lab == lab }) }
         checks = Self.checks(best)
-        equalInputs = EqualWork.find(in: results)
+        equalInputs = DuplicateWork.find(in: results)
     }
 
-    /// Work without a name is told apart by its file.
+    /// Work without a name is described apart by its file.
     private static func learner(_ result: VerifiedFile) -> String {
         let name = result.verification.learner ?? ""
         return name == SessionIdentity.unnamed ? "\(name) \(result.file)" : LearnerName.key(name)
     }
 
     private static func best(_ results: [VerifiedFile]) -> [VerifiedFile] {
-        var found: [String: VerifiedFile] = [:]
-        for result in results where result.verification.accepted {
-            let key = "\(learner(result))\n\(result.verification.lab ?? "")"
-            if let other = found[key], other.points >= result.points { continue }
-            found[key] = result
-        }
-        return found.sorted { $0.key < $1.key }.map(\.value)
+        Dictionary(grouping: results.filter(\.verification.accepted)) { "\(learner($0))\n\($0.verification.lab ?? "")" }
+            .sorted { $0.key < $1.key }.compactMap { _, files in
+                var best = files.best(by: \.score)
+                best?.addHelp(from: files)
+                return best
+            }
     }
 
     private static func checks(_ results: [VerifiedFile]) -> [Check] {
@@ -112,7 +113,7 @@ extension ClassReport.Lab {
         points = Int(Self.median(work.map { Int64($0.points) }))
         of = work.map(\.of).max() ?? 0
         workedSeconds = Self.median(work.map(\.workedSeconds))
-        tookHelp = work.count { $0.hints + $0.revealedBlanks + $0.solutions > 0 }
+        tookHelp = work.count { $0.hints + $0.revealedBlanks + $0.solutions > 0 || !$0.otherHelp.isEmpty }
     }
 
     /// Of an even number of values, the mean of the middle two, rounded down.
@@ -137,8 +138,41 @@ extension ClassReport.Work {
         hints = verification.activity?.hints ?? 0
         revealedBlanks = verification.activity?.revealedBlanks ?? 0
         solutions = verification.activity?.solutions ?? 0
+        otherHelp = result.otherHelp ?? []
         stuck = (verification.activity?.failures ?? []).filter { failure in
             !failure.solved && steps.indices.contains(failure.step - 1) && !steps[failure.step - 1].passed
         }.map { ClassReport.Stuck(step: $0.step, check: $0.title, times: $0.times) }
+    }
+}
+
+extension VerifiedFile {
+    /// Adds the help that the learner's other files show, once for each attempt.
+    fileprivate mutating func addHelp(from files: [VerifiedFile]) {
+        let own = { (file: VerifiedFile) in
+            file.verification.activity.map {
+                HelpTaken(mode: file.verification.mode ?? "", attempt: file.verification.attempt, $0)
+            }
+        }
+        var help = otherHelp ?? []
+        for file in files {
+            let isSameCourse = file.verification.course == verification.course
+            for taken in [own(file)].compactMap(\.self) + (file.otherHelp ?? []) where !taken.isEmpty {
+                if isSameCourse, own(self)?.isOfSameAttempt(as: taken) == true { continue }
+                guard let index = help.firstIndex(where: taken.isOfSameAttempt) else {
+                    help.append(taken)
+                    continue
+                }
+                help[index].hints = max(help[index].hints, taken.hints)
+                help[index].revealedBlanks = max(help[index].revealedBlanks, taken.revealedBlanks)
+                help[index].solutions = max(help[index].solutions, taken.solutions)
+            }
+        }
+        otherHelp = help
+    }
+}
+
+extension HelpTaken {
+    fileprivate func isOfSameAttempt(as other: HelpTaken) -> Bool {
+        (mode, attempt, practice) == (other.mode, other.attempt, other.practice)
     }
 }

@@ -11,11 +11,11 @@ package struct ClassReportText {
         self.surface = surface
     }
 
-    private static let longestList = 10
+    private static let maxListedChecks = 10
 
     package var lines: [String] {
         let sections = [
-            ("", labs), ("Checks that fail for most learners", checks), ("Stuck", stuck), ("Everybody", everybody),
+            ("", labs), ("Most often failed checks", checks), ("Stuck", stuck), ("All learners", everybody),
         ]
         var lines = [overview]
         for (title, table) in sections where !table.rows.isEmpty {
@@ -31,7 +31,7 @@ package struct ClassReportText {
         let stuck = Set(report.work.filter { !$0.stuck.isEmpty }.map(\.learner)).count
         let parts = [
             counted(report.learners, "learner"), counted(report.labs.count, "lab"), "\(stuck) stuck",
-            report.refused > 0 ? "\(counted(report.refused, "file")) refused (shardlab verify says why)" : nil,
+            report.refused > 0 ? "\(counted(report.refused, "file")) refused (see shardlab verify)" : nil,
         ]
         return parts.compactMap(\.self).joined(separator: ", ") + "."
     }
@@ -54,9 +54,9 @@ package struct ClassReportText {
     private var checks: TextTable {
         var table = TextTable([
             .init("lab", isWhole: true), .init("step", isNumeric: true), .init("check"),
-            .init("learners", isNumeric: true), .init("still fails", isNumeric: true),
+            .init("learners", isNumeric: true), .init("still failing", isNumeric: true),
         ])
-        for check in report.checks.prefix(Self.longestList) {
+        for check in report.checks.prefix(Self.maxListedChecks) {
             table.append([check.lab, "\(check.step)", check.check, "\(check.learners)", "\(check.unsolved)"])
         }
         return table
@@ -69,7 +69,7 @@ package struct ClassReportText {
         ])
         for work in report.work {
             for stuck in work.stuck {
-                table.append([work.learner, work.lab, "\(stuck.step)", stuck.check, "\(stuck.times) times"])
+                table.append([work.learner, work.lab, "\(stuck.step)", stuck.check, counted(stuck.times, "time")])
             }
         }
         return table
@@ -84,22 +84,20 @@ package struct ClassReportText {
             table.append([
                 work.learner, work.lab, "\(work.passed) of \(work.steps)", "\(work.points) of \(work.of)",
                 Self.span(work.workedSeconds),
-                HelpText.text(hints: work.hints, revealedBlanks: work.revealedBlanks, solutions: work.solutions),
+                Self.help(work),
             ])
         }
         return table
     }
 
+    private static func help(_ work: ClassReport.Work) -> String {
+        [
+            HelpSummary.text(hints: work.hints, revealedBlanks: work.revealedBlanks, solutions: work.solutions),
+            HelpSummary.text(ofOtherAttempts: work.otherHelp),
+        ].filter { !$0.isEmpty }.joined(separator: "; ")
+    }
+
     private static func span(_ seconds: Int64) -> String {
         seconds == 0 ? "" : Figure.span(seconds: Double(seconds))
-    }
-}
-
-/// The help that a learner took, in words.
-package enum HelpText {
-    /// Empty without any.
-    package static func text(hints: Int, revealedBlanks: Int, solutions: Int) -> String {
-        [(hints, "hint"), (revealedBlanks, "revealed blank"), (solutions, "solution")].filter { $0.0 > 0 }
-            .map { counted($0, $1) }.joined(separator: ", ")
     }
 }

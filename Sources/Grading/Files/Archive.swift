@@ -6,7 +6,7 @@ import Foundation
 /// Names of entries are only shown, never used as paths.
 final class Archive {
     /// Why an archive cannot be read, as the end of a sentence.
-    struct Fault: Error {
+    struct ReadError: Error {
         let reason: String
     }
 
@@ -18,18 +18,20 @@ final class Archive {
     }
 
     /// What an archive may unpack to. More can only be a mistake, or made to fill a disk.
-    static let limitBytes = 4 << 30
+    static let maxBytes = 4 << 30
 
+    /// Set once an entry has been skipped.
+    private(set) var damage: ReadError?
     private let library: shardlab_archive_library
     private let reader: OpaquePointer
     /// Keeps the bytes that the reader reads.
     private let content: UnsafeMutableRawBufferPointer?
 
-    convenience init(path: String) throws(Fault) {
+    convenience init(path: String) throws(ReadError) {
         try self.init(content: nil) { library, reader in library.open_filename(reader, path, 1 << 16) }
     }
 
-    convenience init(bytes: [UInt8]) throws(Fault) {
+    convenience init(bytes: [UInt8]) throws(ReadError) {
         let content = UnsafeMutableRawBufferPointer.allocate(byteCount: bytes.count, alignment: 16)
         content.copyBytes(from: bytes)
         try self.init(content: content) { library, reader in
@@ -39,11 +41,11 @@ final class Archive {
 
     private init(
         content: UnsafeMutableRawBufferPointer?, open: (shardlab_archive_library, OpaquePointer) -> Int32
-    ) throws(Fault) {
+    ) throws(ReadError) {
         self.content = content
         guard let library = Self.library, let reader = library.read_new() else {
             content?.deallocate()
-            throw Fault(reason: "libarchive is not installed. Unpack the archive and name its folder")
+            throw ReadError(reason: "libarchive is not installed. Extract the archive and pass its folder instead")
         }
         self.library = library
         self.reader = reader
@@ -51,7 +53,7 @@ final class Archive {
             library.support_zip, library.support_tar, library.support_7zip, library.support_raw, library.support_gzip,
             library.support_bzip2, library.support_xz,
         ] { _ = support?(reader) }
-        guard open(library, reader) == ARCHIVE_OK else { throw fault }
+        guard open(library, reader) == ARCHIVE_OK else { throw failure }
     }
 
     deinit {
@@ -59,36 +61,49 @@ final class Archive {
         content?.deallocate()
     }
 
-    /// Nil behind the last one.
-    func next() throws(Fault) -> Entry? {
+    /// Nil after the last entry. Entries with a damaged header are skipped, see `damage`.
+    func next() throws(ReadError) -> Entry? {
         var entry: OpaquePointer?
-        let result = Self.withNamesInUTF8 { library.next_header(reader, &entry) }
+        var result = ARCHIVE_RETRY
+        while result == ARCHIVE_RETRY {
+            try checkSize(adding: 0)
+            result = Self.withNamesInUTF8 { library.next_header(reader, &entry) }
+            if result == ARCHIVE_RETRY { damage = damage ?? failure }
+        }
         if result == ARCHIVE_EOF { return nil }
-        guard result == ARCHIVE_OK || result == ARCHIVE_WARN, let entry else { throw fault }
+        guard result == ARCHIVE_OK || result == ARCHIVE_WARN, let entry else { throw failure }
         let size = Int(library.size(entry))
-        guard Int(library.filter_bytes(reader, 0)).addingReportingOverflow(size).partialValue <= Self.limitBytes,
-            size >= 0
-        else { throw Fault(reason: "it holds more than \(Self.limitBytes >> 30) GiB") }
-        let name = Self.withNamesInUTF8 { library.pathname(entry).map { String(cString: $0) } }
+        try checkSize(adding: size)
+        let name = Self.withNamesInUTF8 {
+            library.pathname(entry).map {
+                EntryName.decoded(Array(UnsafeRawBufferPointer(start: $0, count: strlen($0))))
+            }
+        }
         return Entry(name: name ?? "?", isFile: library.filetype(entry) & S_IFMT == S_IFREG, sizeBytes: size)
     }
 
+    private func checkSize(adding size: Int) throws(ReadError) {
+        guard size >= 0, size <= Self.maxBytes - Int(library.filter_bytes(reader, 0)) else {
+            throw ReadError(reason: "it holds more than \(Self.maxBytes >> 30) GiB")
+        }
+    }
+
     /// The next bytes of the present entry, at most `count`; fewer at its end.
-    func read(_ count: Int) throws(Fault) -> [UInt8] {
+    func read(_ count: Int) throws(ReadError) -> [UInt8] {
         var bytes: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: min(count, 1 << 16))
         while bytes.count < count {
             let length = library.read_data(reader, &piece, min(piece.count, count - bytes.count))
-            guard length >= 0 else { throw fault }
+            guard length >= 0 else { throw failure }
             if length == 0 { break }
             bytes += piece[..<length]
         }
         return bytes
     }
 
-    private var fault: Fault {
+    private var failure: ReadError {
         let text = library.error_string(reader).map { String(cString: $0) } ?? "it is damaged"
-        return Fault(reason: text)
+        return ReadError(reason: text)
     }
 
     /// Nil where libarchive is not installed.
@@ -97,7 +112,7 @@ final class Archive {
         return shardlab_archive_load(&library) ? library : nil
     }()
 
-    /// Without a UTF-8 locale, libarchive gives no names with other letters than English ones.
+    /// Without a UTF-8 locale, libarchive returns no names with non-ASCII characters.
     private static func withNamesInUTF8<Result>(_ body: () -> Result) -> Result {
         guard let locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", nil) else { return body() }
         let old = uselocale(locale)

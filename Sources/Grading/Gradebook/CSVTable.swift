@@ -1,27 +1,26 @@
 import Foundation
-import SystemIO
 
 /// Reads tables as people save them.
 enum CSVTable {
-    static let limitBytes = 32 << 20
+    static let maxBytes = 32 << 20
     static let separators: [Unicode.Scalar] = [",", ";", "\t"]
 
-    /// A file's text, whatever its encoding. A workbook, which is no text, throws what to do.
-    static func text(of bytes: [UInt8], path: String) throws(Problem) -> String {
-        guard bytes.count <= limitBytes else {
-            throw Problem("\(path) is larger than \(limitBytes >> 20) MiB. Name an export of the gradebook as CSV.")
+    /// A file's text, whatever its encoding. Throws for a workbook and other files that are not text.
+    static func text(of bytes: [UInt8], path: String) throws(GradingError) -> String {
+        guard bytes.count <= maxBytes else {
+            throw GradingError("\(path) is larger than \(maxBytes >> 20) MiB. Export the gradebook as CSV.")
         }
         let workbooks: [[UInt8]] = [Array("PK\u{3}\u{4}".utf8), [0xD0, 0xCF, 0x11, 0xE0]]
         if workbooks.contains(where: bytes.starts) {
-            throw Problem("\(path) is a workbook or an archive. Open it and save the class list as CSV.")
+            throw GradingError("\(path) is a workbook or an archive. Open it and save the class list as CSV.")
         }
         let head = String(decoding: bytes.prefix(200), as: UTF8.self).lowercased()
         if head.contains("<html") || head.contains("<table") || head.contains("<?xml") {
-            throw Problem("\(path) is a web page or XML. Export the gradebook as CSV, or as a plain text file.")
+            throw GradingError("\(path) is a web page or XML. Export the gradebook as CSV, or as a plain text file.")
         }
         if let text = marked(bytes) ?? String(validating: bytes, as: UTF8.self) {
             guard !text.unicodeScalars.contains("\0") else {
-                throw Problem("\(path) is no text. Export the gradebook as CSV.")
+                throw GradingError("\(path) is not a text file. Export the gradebook as CSV.")
             }
             return text
         }

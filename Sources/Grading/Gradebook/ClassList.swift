@@ -1,10 +1,9 @@
 import Foundation
 import LabViews
-package import SystemIO
 
 /// The people of a course, from an export of its gradebook, in the form in which the gradebook imports them.
 package struct ClassList {
-    package enum Gradebook {
+    package enum Platform {
         case canvas
         /// Moodle, and any other table with a column that identifies people.
         case moodle
@@ -21,23 +20,25 @@ package struct ClassList {
         let row: [String]
     }
 
-    let gradebook: Gradebook
+    let platform: Platform
     /// The titles of the identity columns, as the gradebook exports them.
     package let header: [String]
     /// The titles of all columns, as exported.
     let titles: [String]
+    /// The indices of the identity columns.
+    let identityColumns: [Int]
     let people: [Person]
     /// Canvas's row of the points that can be reached; nil if the export has none.
     let possible: [String]?
 
-    package init(path: String) throws(Problem) {
+    package init(path: String) throws(GradingError) {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw Problem("\(path) cannot be read. Name an export of the gradebook as CSV.")
+            throw GradingError("Cannot read \(path). Specify a gradebook that was exported as CSV.")
         }
         try self.init(CSVTable.text(of: Array(data), path: path), path: path)
     }
 
-    package init(_ text: String, path: String) throws(Problem) {
+    package init(_ text: String, path: String) throws(GradingError) {
         var openQuote: CSVTable.OpenQuote?
         var table: [[String]]?
         for separator in CSVTable.separators where table == nil {
@@ -53,11 +54,11 @@ package struct ClassList {
             }
         }
         guard let table else {
-            throw Problem(
+            throw GradingError(
                 openQuote.map {
-                    "\(path): the quotation mark in line \($0.line) is never closed. Export the gradebook again."
+                    "\(path): the quotation mark on line \($0.line) is never closed. Export the gradebook again."
                 }
-                    ?? "\(path) has no header that names people. Name a gradebook's export: Canvas has the columns Student, ID and Section, Moodle has First name, Last name and Email address."
+                    ?? "\(path) has no header row with names. Use a gradebook export: Canvas has the columns Student, ID and Section; Moodle has First name, Last name and Email address."
             )
         }
         let columns = ClassListColumns(table[0])
@@ -69,19 +70,21 @@ package struct ClassList {
         let identity: [Int]
         if columns.isCanvas {
             guard columns.section != nil else {
-                throw Problem("\(path) has no column Section, without which Canvas imports nothing. Export it again.")
+                throw GradingError(
+                    "\(path) has no Section column, which Canvas requires for the import. Export the gradebook again.")
             }
-            (gradebook, identity) = (.canvas, columns.canvas.map(\.place))
+            (platform, identity) = (.canvas, columns.canvas.map(\.index))
         } else {
             guard !columns.identifiers.isEmpty else {
-                throw Problem(
+                throw GradingError(
                     "\(path) has names only. Export the gradebook with a column that identifies people, such as their e-mail address."
                 )
             }
-            (gradebook, identity) = (.moodle, (columns.names + columns.identifiers).sorted())
+            (platform, identity) = (.moodle, (columns.names + columns.identifiers).sorted())
         }
         let isPossible = { (row: [String]) in columns.isCanvas && row[identity[0]].hasPrefix("Points Possible") }
         header = columns.isCanvas ? columns.canvas.map(\.title) : identity.map { table[0][$0] }
+        identityColumns = identity
         possible = rows.first(where: isPossible)
         people = rows.filter { row in !isPossible(row) && identity.contains { !row[$0].isEmpty } }.map { row in
             Person(
@@ -102,7 +105,7 @@ struct ClassListColumns {
     private(set) var names: [Int] = []
     private(set) var identifiers: [Int] = []
     /// Canvas's identity columns, in the order and the spelling in which it imports them.
-    let canvas: [(title: String, place: Int)]
+    let canvas: [(title: String, index: Int)]
     let section: Int?
 
     var isCanvas: Bool { canvas.count > 2 }

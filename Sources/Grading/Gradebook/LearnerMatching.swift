@@ -10,14 +10,14 @@ struct LearnerMatching {
         case several
     }
 
-    /// From the strictest way to compare to the loosest; each gives a person's keys.
-    private let ways: [(key: (String) -> String, people: [String: Set<Int>])]
+    /// From the strictest strategy to compare to the loosest; each gives a person's keys.
+    private let strategies: [(key: (String) -> String, people: [String: Set<Int>])]
 
     init(_ people: [ClassList.Person]) {
         let keys: [((String) -> String, (ClassList.Person) -> [String])] = [
             (LearnerName.key, { $0.identifiers }), (Self.words, { [$0.name] }), (Self.plainWords, { [$0.name] }),
         ]
-        ways = keys.map { key, texts in
+        strategies = keys.map { key, texts in
             var found: [String: Set<Int>] = [:]
             for (index, person) in people.enumerated() {
                 for text in texts(person) where !key(text).isEmpty { found[key(text), default: []].insert(index) }
@@ -27,8 +27,8 @@ struct LearnerMatching {
     }
 
     func match(_ learner: String) -> Match {
-        for way in ways {
-            guard let found = way.people[way.key(learner)], let first = found.first else { continue }
+        for strategy in strategies {
+            guard let found = strategy.people[strategy.key(learner)], let first = found.first else { continue }
             return found.count == 1 ? .one(first) : .several
         }
         return .none

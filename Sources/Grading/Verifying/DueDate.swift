@@ -1,6 +1,4 @@
 package import Foundation
-import LabEngine
-package import SystemIO
 
 /// The time until which points count.
 package struct DueDate {
@@ -11,14 +9,14 @@ package struct DueDate {
     package var seconds: Int64 { Int64(date.timeIntervalSince1970) }
 
     /// Reads `2026-10-01 18:00`, perhaps with seconds and a time zone; a date alone is the end of that day.
-    package init(_ text: String, local: TimeZone = .current) throws(Problem) {
+    package init(_ text: String, local: TimeZone = .current) throws(GradingError) {
         let form = #/(\d{4})-(\d\d?)-(\d\d?)(?:[T ]+(\d\d?):(\d\d)(?::(\d\d))?)?\s*(\S*)/#
         guard let match = text.trimmingCharacters(in: .whitespaces).wholeMatch(of: form) else {
-            throw Self.problem(text, "is no date")
+            throw Self.invalid(text, "is not a valid date")
         }
         let parts = match.output
         guard let zone = parts.7.isEmpty ? local : Self.zone(String(parts.7)) else {
-            throw Self.problem(text, "has no known time zone")
+            throw Self.invalid(text, "has an unknown time zone")
         }
         var calendar = Calendar(identifier: .gregorian)
         calendar.timeZone = zone
@@ -29,15 +27,15 @@ package struct DueDate {
             day: number(parts.3, 0), hour: number(parts.4, 23), minute: number(parts.5, 59),
             second: number(parts.6, hasTime ? 0 : 59))
         guard components.isValidDate(in: calendar), let date = calendar.date(from: components) else {
-            throw Self.problem(text, "is no date of the calendar")
+            throw Self.invalid(text, "is not a valid date")
         }
         self.date = date
-        let taken = parts.7.isEmpty ? "this machine's time zone, \(zone.identifier)" : "time zone \(parts.7)"
-        self.text = "Points count until \(DateFormatting.wall(Int64(date.timeIntervalSince1970))) (\(taken))."
+        let taken = parts.7.isEmpty ? "local time zone \(zone.identifier)" : "time zone \(parts.7)"
+        self.text = "Deadline: \(DateFormatting.wall(Int64(date.timeIntervalSince1970))) (\(taken))."
     }
 
-    private static func problem(_ text: String, _ what: String) -> Problem {
-        Problem("--due \"\(text)\" \(what). Write it as \"2026-10-01 18:00\" or \"2026-10-01 18:00 +02:00\".")
+    private static func invalid(_ text: String, _ what: String) -> GradingError {
+        GradingError("--due \"\(text)\" \(what). Use \"2026-10-01 18:00\" or \"2026-10-01 18:00 +02:00\".")
     }
 
     /// `Z`, `UTC`, `+02:00`, `+0200`, `+02`, `Europe/Berlin` or `CEST`.
@@ -49,26 +47,5 @@ package struct DueDate {
             return TimeZone(secondsFromGMT: (offset.1 == "-" ? -1 : 1) * (hours * 3_600 + minutes * 60))
         }
         return text.contains("/") ? TimeZone(identifier: text) : TimeZone(abbreviation: text.uppercased())
-    }
-}
-
-/// Points by a due date.
-struct DuePoints: Codable, Sendable, Hashable {
-    /// Reached until then: these count.
-    var points: Int
-    /// Added after it.
-    var later: Int
-
-    /// By the learner's clock. Help that was taken after the due date takes no points away.
-    init(_ activity: Activity, of total: Int, until due: Int64) {
-        points = activity.history.last { ($0.clock ?? .min) <= due }?.points ?? 0
-        later = max(total - points, 0)
-    }
-
-    var remark: String? {
-        guard later > 0 else { return nil }
-        return points == 0
-            ? "All of it is late: no points count."
-            : "\(points) points count; \(later) were reached after the due date."
     }
 }

@@ -2,9 +2,9 @@ import Foundation
 import LabEngine
 import Synchronization
 
-/// A process that grades one file after another, and is started again behind a file that ended it.
+/// A process that grades one file after another, and is restarted after a file that crashed it.
 final class GradingWorker {
-    private let labs: String?
+    private let command: WorkerCommand
     private var running: Running?
 
     private struct Running {
@@ -13,14 +13,14 @@ final class GradingWorker {
         let output: FileHandle
     }
 
-    init(labs: String?) {
-        self.labs = labs
+    init(_ command: WorkerCommand) {
+        self.command = command
     }
 
-    func grade(_ file: HandedInFile) -> VerifiedFile {
+    func grade(_ file: SubmittedFile) -> VerifiedFile {
         running = running ?? start()
         guard let running, let request = try? JSONLine.encode(file) else {
-            return VerifiedFile(file, refusal: "No process could be started to replay it. Try again with fewer files.")
+            return VerifiedFile(file, refusal: "Cannot start a process to replay it. Try again with fewer files.")
         }
         try? running.input.write(contentsOf: Data((request + "\n").utf8))
         if let answer = answer(from: running.output) { return answer }
@@ -29,7 +29,7 @@ final class GradingWorker {
         return VerifiedFile(file, refusal: Self.reason(running.process))
     }
 
-    func end() {
+    func stop() {
         // An empty line ends it even if another process has inherited the pipe.
         try? running?.input.write(contentsOf: Data("\n".utf8))
         running?.process.waitUntilExit()
@@ -44,13 +44,13 @@ final class GradingWorker {
             if data.isEmpty { return nil }
             line += data
         }
-        return try? JSONDecoder().decode(GradingProcess.Line.self, from: line).result
+        return try? JSONDecoder().decode(WorkerService.Reply.self, from: line).result
     }
 
     private static func reason(_ process: Process) -> String {
         process.terminationReason == .uncaughtSignal && process.terminationStatus == SIGXCPU
-            ? "Its replay took too long and was stopped. It may compute for \(GradingProcess.limitMinutes) minutes."
-            : "Its replay needed more than \(GradingProcess.limitGiB) GiB of memory or met a fault of shardlab, and was stopped. Please report it with the file."
+            ? "Its replay took too long and was stopped. The limit is \(ResourceLimits.maxMinutes) minutes of CPU time."
+            : "Its replay crashed: it needed more than \(ResourceLimits.maxGiB) GiB of memory, or hit a bug in shardlab. Please report it and attach the file."
     }
 
     /// Held while a process is started, so that none inherits another's pipes: their ends would not be noticed.
@@ -59,8 +59,8 @@ final class GradingWorker {
     private func start() -> Running? {
         Self.starting.withLock { _ in
             let process = Process()
-            process.executableURL = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-            process.arguments = ["verify", "--in-process"] + (labs.map { ["--labs", $0] } ?? []) + ["-"]
+            process.executableURL = URL(filePath: command.executable).resolvingSymlinksInPath()
+            process.arguments = command.arguments
             // A crash is reported above; its backtrace would take seconds and tell an instructor nothing.
             process.environment = ProcessInfo.processInfo.environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
             let (input, output) = (Pipe(), Pipe())

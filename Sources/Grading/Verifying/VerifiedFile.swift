@@ -1,7 +1,7 @@
 import Foundation
 package import LabEngine
 import LabLibrary
-import Wording
+import Progress
 
 /// A submission's file and its verdict.
 package struct VerifiedFile: Codable, Sendable {
@@ -9,93 +9,123 @@ package struct VerifiedFile: Codable, Sendable {
     package var verification: Verification
     /// The lab's file or release that it was graded by; nil if it was refused before one was needed.
     package var gradedBy: String?
-    /// What counts if there is a due date.
-    var due: DuePoints?
-    /// The learner's clock was ahead of this machine's, so that no date can be trusted.
+    /// The verdicts on the other attempts in the file, which count if they had more points at the deadline.
+    package var otherAttempts: [Verification]?
+    /// Help that the learner took in other attempts and modes, as the file states it.
+    package var otherHelp: [HelpTaken]?
+    /// What counts if there is a deadline.
+    package var due: DuePoints?
+    /// The learner's clock was ahead of this machine's, so no date can be trusted.
     var clockAhead: Bool?
     /// It could not be read at all.
     package var isUnreadable = false
-    /// It was found beside submissions and is none.
+    /// It was found beside submissions and is not one.
     var isStray = false
+    private var deadline: Int64?
 
     private enum CodingKeys: String, CodingKey {
-        case file, gradedBy, due, clockAhead
+        case file, gradedBy, otherAttempts, otherHelp, due, clockAhead
         case verification = "result"
     }
 
-    /// What clocks of two machines may differ by.
+    /// How much the clocks of two machines may differ.
     private static let clockToleranceSeconds: Int64 = 600
 
-    init(_ file: HandedInFile, _ contents: HandedInContents, _ editions: GradingEditions) {
-        self.init(file, refusal: "It cannot be read. Name a file that shardlab submit wrote.")
-        if let fault = file.fault {
-            verification = .refused(fault)
+    init(_ file: SubmittedFile, _ reader: SubmittedFileReader, _ editions: GradingEditions) {
+        self.init(file, refusal: file.failure ?? "The file cannot be read.")
+        guard file.failure == nil else { return }
+        let bytes: [UInt8]?
+        do {
+            bytes = try reader.bytes(file)
+        } catch {
+            verification = .refused("The file cannot be extracted: \(error.reason).")
             return
         }
-        do throws(Archive.Fault) {
-            guard let bytes = try contents.bytes(file) else {
-                isUnreadable = true
-                return
-            }
-            let grading = Grading(bytes) { editions.editions($0) }
-            verification = grading.verification
-            gradedBy = grading.source
-            isStray = grading.isStray && file.isFound && !file.name.hasSuffix(".submission")
-            let latest = Int64(Date().timeIntervalSince1970) + Self.clockToleranceSeconds
-            if let ended = verification.activity?.ended, ended > latest { clockAhead = true }
+        guard let bytes else {
+            isUnreadable = true
+            return
+        }
+        do {
+            grade(try Submission(bytes: bytes), editions)
         } catch {
-            verification = .refused("It cannot be unpacked: \(error.reason).")
+            verification = .refused(error.description)
+            isStray = error.isStray && file.isDiscovered && !file.name.hasSuffix(".submission")
         }
     }
 
-    /// A file whose replay was stopped.
-    init(_ file: HandedInFile, refusal: String) {
+    /// A file that was not replayed to its end.
+    init(_ file: SubmittedFile, refusal: String) {
         self.file = file.name
         verification = .refused(refusal)
     }
 
+    private mutating func grade(_ submission: Submission, _ editions: GradingEditions) {
+        let grading = Grading(submission, find: editions.editions)
+        (verification, gradedBy) = (grading.verification, grading.source)
+        guard verification.accepted else { return }
+        let latest = Int64(Date().timeIntervalSince1970) + Self.clockToleranceSeconds
+        if let ended = verification.activity?.ended, ended > latest { clockAhead = true }
+        if !submission.otherHelp.isEmpty { otherHelp = submission.otherHelp }
+        guard !submission.otherAttempts.isEmpty else { return }
+        otherAttempts = submission.otherAttempts.map { text in
+            let other = Grading(Array(text.utf8), find: editions.editions).verification
+            let isOwn = other.learner == submission.learner && other.lab == submission.header.lab
+            return isOwn || !other.accepted ? other : .refused("It belongs to another learner or lab.")
+        }
+    }
+
     /// The same verdict for work on this lab, and a refusal for accepted work on another.
-    package func expected(on lab: String) -> VerifiedFile {
+    func expected(on lab: String) -> VerifiedFile {
         guard verification.accepted, let found = verification.lab, found != lab else { return self }
         var refused = self
-        refused.verification = .refused("It is work on \(found), not on \(lab).")
+        refused.verification = .refused("It is a submission for \(found), not for \(lab).")
         refused.verification.learner = verification.learner
         refused.verification.lab = found
-        refused.gradedBy = nil
+        (refused.gradedBy, refused.otherAttempts, refused.otherHelp) = (nil, nil, nil)
         return refused
     }
+
+    func applying(deadline: Int64) -> VerifiedFile {
+        guard verification.accepted else { return self }
+        var dated = self
+        dated.deadline = deadline
+        let (counting, points) = (dated.counting, dated.score.points)
+        let isOther = counting != verification
+        dated.due = DuePoints(
+            points: points, later: max((verification.points ?? 0) - points, 0),
+            attempt: isOther ? counting.attempt ?? 1 : nil, mode: isOther ? counting.mode : nil)
+        return dated
+    }
+
+    /// The attempt in the file that counts.
+    var counting: Verification {
+        guard let deadline else { return verification }
+        let best = (otherAttempts ?? []).filter(\.accepted).best { $0.score(deadline: deadline) }
+        guard let best, best.score(deadline: deadline).points > verification.score(deadline: deadline).points else {
+            return verification
+        }
+        return best
+    }
+
+    var score: AttemptScore { counting.score(deadline: deadline) }
 
     /// The points that count.
     package var points: Int { due?.points ?? verification.points ?? 0 }
 }
 
-/// Verdicts as text.
-extension VerifiedFile {
-    package var line: String { verdict + (gradedBy.map { " Graded by \($0)." } ?? "") + details }
-
-    private var verdict: String {
-        guard verification.accepted else { return "\(file): refused. \(verification.reason ?? "")" }
-        let steps = verification.steps ?? []
-        let course = verification.course.map { $0.isEmpty ? "" : " in \($0)" } ?? ""
-        let recordedAs = verification.recordedAs.map { " (recorded as \($0))" } ?? ""
-        let attempt = verification.attempt.map { ", attempt \($0)" } ?? ""
-        return
-            "\(file): \(verification.learner ?? "")\(recordedAs)\(course), \(verification.lab ?? "") (\(verification.mode ?? "")\(attempt)): "
-            + "\(verification.points ?? 0) of \(counted(verification.of ?? 0, "point")), "
-            + "\(steps.count { $0.passed }) of \(steps.count) steps passed."
+extension Verification {
+    fileprivate func score(deadline: Int64?) -> AttemptScore {
+        AttemptScore(history: activity?.history ?? [], passedSteps: steps?.count { $0.passed } ?? 0, deadline: deadline)
     }
+}
 
-    /// When the points were reached, and which help was taken.
-    private var details: String {
-        guard let activity = verification.activity else { return "" }
-        let help = HelpText.text(
-            hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions)
-        let faults = [
-            activity.clockWentBack ? "went back" : nil, clockAhead == true ? "is ahead of this machine's" : nil,
-        ].compactMap(\.self)
-        let clock = faults.isEmpty ? "" : " by a clock that \(faults.joined(separator: " and "))"
-        let reached = activity.reached.map { " Reached on \(DateFormatting.wall($0))\(clock)." } ?? ""
-        let late = due.flatMap(\.remark).map { " \($0)" } ?? ""
-        return reached + late + (help.isEmpty ? "" : " Help taken: \(help).")
-    }
+/// Points at a deadline.
+package struct DuePoints: Codable, Sendable, Hashable {
+    /// Reached before it: these count.
+    package var points: Int
+    /// Added after it.
+    package var later: Int
+    /// Set if the points are those of another attempt in the file.
+    package var attempt: Int?
+    package var mode: String?
 }

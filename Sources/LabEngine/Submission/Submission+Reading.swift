@@ -21,6 +21,7 @@ extension Submission {
             lines.append(line)
         }
         (header, name, edition) = (head.header, head.name, head.edition)
+        (otherAttempts, otherHelp) = (head.otherAttempts ?? [], head.otherHelp ?? [])
         self.lines = lines
         self.seal = seal
     }
@@ -52,20 +53,20 @@ package enum SubmissionError: Error, Sendable, Hashable, CustomStringConvertible
 
     package var description: String {
         switch self {
-        case .notASubmission: "It is no submission. Hand in a file that shardlab submit wrote."
+        case .notASubmission: "It is not a submission. Hand in a file that shardlab submit wrote."
         case .empty: "It is empty. Hand in the file that shardlab submit wrote."
         case .otherKind(let kind): "It is \(kind), not a submission. Hand in the file that shardlab submit wrote."
         case .otherVersion(let version):
-            "Its format has version \(version), and this shardlab reads version \(Submission.version). Use a shardlab that knows it."
+            "It has format version \(version), but this version of shardlab reads version \(Submission.version). Upgrade shardlab."
         case .tooLarge(let limit): "It is larger than \(limit >> 20) MiB. Hand in the file as shardlab submit wrote it."
         case .changedMarks:
             "Its quotation marks were changed, as word processors and web pages do. Attach the file instead of pasting its text."
         case .brokenLines:
-            "Its lines were broken, as mail programs do with pasted text. Attach the file instead."
-        case .cut: "It is cut: its seal is missing. Hand in the whole file."
-        case .headless: "It is cut: its first line is missing. Hand in the whole file."
+            "Its lines were wrapped, as e-mail programs do with pasted text. Attach the file instead."
+        case .cut: "It is truncated: its last line is missing. Hand in the whole file."
+        case .headless: "It is truncated: its first line is missing. Hand in the whole file."
         case .lineCount(let sealed, let found):
-            "It is cut or spliced: it has \(found) lines of journal, and its seal says \(sealed). Hand in the whole file."
+            "It is truncated or was edited: its journal has \(found) lines instead of \(sealed). Hand in the whole file."
         case .altered: "It was altered: its digest does not match. Hand in the file as shardlab submit wrote it."
         case .unreadableLine(let line):
             "Line \(line) of its journal cannot be read. Hand in the file as shardlab submit wrote it."

@@ -12,6 +12,10 @@ package struct Submission: Sendable, Hashable {
     package var name: String?
     /// The lab as the learner played it; nil in files of version 0.1.0.
     package var edition: LogicTexts?
+    /// Submissions of the learner's attempts that had more points than this one at some time, as text.
+    package var otherAttempts: [String] = []
+    /// Help taken in the learner's other attempts on the lab.
+    package var otherHelp: [HelpTaken] = []
     package var lines: [JournalLine]
     package var seal: Seal
 
@@ -21,9 +25,11 @@ package struct Submission: Sendable, Hashable {
         var header: JournalHeader
         var name: String?
         var edition: LogicTexts?
+        var otherAttempts: [String]?
+        var otherHelp: [HelpTaken]?
 
         private enum CodingKeys: String, CodingKey {
-            case format, version, header, name
+            case format, version, header, name, otherAttempts, otherHelp
             case edition = "lab"
         }
     }
@@ -47,10 +53,12 @@ extension Submission {
 
     /// The file's text for a session; `name` is for work that was recorded without one.
     package static func text(
-        of session: Session, edition: LogicTexts? = nil, name: String? = nil
+        of session: Session, edition: LogicTexts? = nil, name: String? = nil, otherAttempts: [String] = [],
+        otherHelp: [HelpTaken] = []
     ) throws -> String {
         let head = Head(
-            format: format, version: version, header: session.journal.header, name: name, edition: edition?.portable)
+            format: format, version: version, header: session.journal.header, name: name, edition: edition?.portable,
+            otherAttempts: otherAttempts.isEmpty ? nil : otherAttempts, otherHelp: otherHelp.isEmpty ? nil : otherHelp)
         var body = try JSONLine.encode(head) + "\n"
         for line in session.journal.lines { body += try JSONLine.encode(line) + "\n" }
         let seal = Seal(

@@ -68,6 +68,10 @@ extension Grading {
             self.init(verification: .refused(error.description), isStray: error.isStray)
             return
         }
+        self.init(submission, find: find)
+    }
+
+    package init(_ submission: Submission, find: (JournalHeader) -> [GradingEdition]) {
         if let reason = submission.reasonNotToCount {
             self.init(verification: .refused(reason, submission))
             return
@@ -107,9 +111,16 @@ extension Submission {
 
     fileprivate func verification(by graded: LabEdition) -> Verification {
         do {
+            // Lines of an earlier behaviour may record any points, and a deadline can fall on any line.
+            var replayed: [JournalLine] = []
             let session = try Replay.session(
-                graded.lab, enhancements: graded.enhancements, header: header, lines: lines)
-            return reasonToRefuse(session).map { .refused($0, self) } ?? result(session)
+                graded.lab, enhancements: graded.enhancements, header: header, lines: lines
+            ) {
+                guard case .done(var line, _) = $1 else { return }
+                line.record.points = $0.points
+                replayed.append(line)
+            }
+            return reasonToRefuse(session).map { .refused($0, self) } ?? result(session, lines: replayed)
         } catch {
             guard case .otherLogic = error, let played = edition?.edition else {
                 return .refused(error.description, self)
@@ -149,7 +160,7 @@ extension Submission {
             "It was made with another edition of \(header.lab), where its inputs lead to other results: \(place). If you distributed that edition, pass its folder with --labs."
     }
 
-    private func result(_ session: Session) -> Verification {
+    private func result(_ session: Session, lines: [JournalLine]) -> Verification {
         let steps = session.plan.steps.map { step in
             Verification.StepResult(
                 id: step.id, passed: session.hasPassed(step: step.number),

@@ -4,7 +4,7 @@ import Wording
 
 extension LabSearchPath {
     /// For a name that is no lab's: the labs that may be meant, or the course that has this name.
-    func unknownLab(_ name: String) -> LibraryError {
+    package func unknownLab(_ name: String) -> LibraryError {
         let ids = folders.flatMap { $0.ids() }.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
         let meant = Self.meant(by: name, ids)
         let hint =

@@ -2,15 +2,14 @@ import ArgumentParser
 import Grading
 import LabLibrary
 import LabTerminal
-import LabViews
 import SystemIO
 
-/// Shows how a class got on.
+/// Summarizes the submissions of a class.
 struct ClassCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "class",
-        abstract: "Show how a class got on: who is stuck, which checks fail, time worked and help taken.",
-        discussion: "Reads the same files, folders and archives as verify. Of several attempts the best is taken.")
+        abstract: "Summarize a class's submissions: who is stuck, which checks fail, time worked and help taken.",
+        discussion: "Reads the same files, folders and archives as verify, and shows each learner's best attempt.")
 
     @Argument(help: "Submissions, folders and archives.", completion: .file())
     var files: [String]
@@ -18,19 +17,20 @@ struct ClassCommand: ParsableCommand {
     @Flag(help: "Print a JSON object.")
     var json = false
 
-    @Flag(help: "For screen readers: no columns.")
+    @Flag(help: "Print no columns, for screen readers.")
     var plain = false
 
-    @Option(help: "Grade by the labs in this folder.")
+    @Option(help: "Grade against the labs in this folder.")
     var labs: String?
 
     func run() throws {
+        // A wrong folder is reported once, and not by every worker.
         _ = try GradingEditions(folder: labs, library: .current)
-        let report = ClassReport(try HandIns(files, labs: labs, showsProgress: TerminalFacts.canRedrawErrors).results)
+        let report = ClassReport(VerifiedBatch(gradeShowingProgress(try SubmittedFile.find(files), labs: labs)).results)
         if json { return try Console.print(try JSONText.pretty(report)) }
         guard !report.work.isEmpty else {
             throw Problem(
-                "There is no accepted submission in \(files.joined(separator: ", ")). shardlab verify says why.")
+                "No accepted submissions found in \(files.joined(separator: ", ")). Run shardlab verify for details.")
         }
         let surface = TerminalFacts.now().tableSurface(isPlain: plain)
         for line in ClassReportText(report: report, surface: surface).lines { try Console.print(line) }

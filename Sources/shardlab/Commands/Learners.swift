@@ -9,12 +9,12 @@ import SystemIO
 /// Lists, exports and deletes what is stored about learners.
 struct Learners: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "List learners, export all that is known about one, or forget one.",
+        abstract: "List learners, print their links, and export or delete their data.",
         subcommands: [ListLearners.self, LinkLearner.self, ExportLearner.self, ForgetLearner.self])
 }
 
 struct ListLearners: ParsableCommand {
-    static let configuration = CommandConfiguration(commandName: "list", abstract: "List the learners.")
+    static let configuration = CommandConfiguration(commandName: "list", abstract: "List all learners.")
 
     @Flag(help: "Print a JSON array.")
     var json = false
@@ -34,12 +34,12 @@ struct ListLearners: ParsableCommand {
 
 struct LinkLearner: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "link", abstract: "Print a learner's personal link to a server of `shardlab serve --host`.")
+        commandName: "link", abstract: "Print a learner's personal link for `shardlab serve --host`.")
 
-    @Argument(help: "The learner.")
+    @Argument(help: "The learner's name.")
     var learner: String
 
-    @Option(help: "The server's address, as it was printed.")
+    @Option(help: "The server's address, as printed by shardlab serve.")
     var address = "http://localhost:\(PortOption.defaultPort)"
 
     @OptionGroup var data: DataFolder
@@ -55,9 +55,9 @@ struct LinkLearner: ParsableCommand {
 
 struct ExportLearner: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "export", abstract: "Print all that is known about a learner, as JSON.")
+        commandName: "export", abstract: "Print all stored data about a learner as JSON.")
 
-    @Argument(help: "The learner.")
+    @Argument(help: "The learner's name.")
     var learner: String
 
     @OptionGroup var data: DataFolder
@@ -73,9 +73,9 @@ struct ExportLearner: ParsableCommand {
 
 struct ForgetLearner: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "forget", abstract: "Delete a learner with all attempts and journals. There is no way back.")
+        commandName: "forget", abstract: "Delete a learner and all of their work. This cannot be undone.")
 
-    @Argument(help: "The learner.")
+    @Argument(help: "The learner's name.")
     var learner: String
 
     @OptionGroup var data: DataFolder
@@ -87,6 +87,6 @@ struct ForgetLearner: ParsableCommand {
             try store.forget(learner: name)
             return name
         }
-        try Console.print(TerminalText.cleanLine("\(name) is forgotten."))
+        try Console.print(TerminalText.cleanLine("Deleted \(name) and all of their work."))
     }
 }

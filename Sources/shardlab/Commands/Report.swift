@@ -1,137 +1,62 @@
 import ArgumentParser
 import Evidence
 import Grading
-import LabEngine
-import LabFormat
 import LabLibrary
 import LabViews
-import Progress
 import SystemIO
-import Wording
 
 /// Writes an evidence page of a learner's work, with the measured series beside it.
 struct Report: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Write the evidence of your work on a lab: one page, and the measured series beside it.",
+        abstract: "Write a report of your work on a lab: an HTML page and the measured series.",
         discussion: """
-            The page opens from disk without a server, and prints. It shows your best attempt that counts; where none \
-            counts, one of practice, and the page says so. Given a submission, it shows that work on any machine, and \
-            whether verify accepts it.
+            The page opens without a server and can be printed. It shows your best graded attempt, or a practice \
+            attempt if there is none. Given a submission file, it shows that work and whether verify accepts it.
             """)
 
-    @Argument(help: "topic/name of the lab, or a file that shardlab submit wrote.", completion: .labs)
+    @Argument(help: "The lab, as topic/name, or a submission file.", completion: .labs)
     var lab: String
 
     @Option(
         name: [.customShort("o"), .customLong("output")],
-        help: "The folder to write into; by default one here that is named after the learner and the lab.")
+        help: "The folder to write to. Defaults to a folder named after the learner and the lab.")
     var output: String?
 
     @OptionGroup var learner: LearnerOption
 
-    @Option(help: "The course that the lab was played in.")
+    @Option(help: "Use only attempts that count for this course.")
     var course = ""
 
-    @Option(help: "Grade a submission by the labs in this folder, as verify does.")
+    @Option(help: "Grade the submission against the labs in this folder, as verify does.")
     var labs: String?
 
-    @Flag(help: "Print a JSON object that says what was written.")
+    @Flag(help: "Print a JSON object that describes the report.")
     var json = false
 
     @OptionGroup var data: DataFolder
 
     func run() throws {
-        // A folder that cannot be written into is refused before the work is replayed.
-        let named = try output.map { path throws in try ReportFolder(path) }
-        let shown = SubmittedWork.isFile(lab) ? try submitted() : try stored()
-        let path = output ?? ReportFolder.name(learner: shown.report.learner, lab: shown.session.plan.lab.id)
-        try (named ?? ReportFolder(path)).write(page: ReportPage.document(shown.report), series: shown.series.file)
-        let session = shown.session
-        let written = WrittenReport(
-            folder: path, files: ReportFolder.names, learner: shown.report.learner, lab: session.plan.lab.id,
-            points: session.points, of: session.plan.points, passed: session.passedSteps,
-            steps: session.plan.steps.count, digest: shown.digest,
-            accepted: shown.report.verification.map { $0.refusal == nil }, reason: shown.report.verification?.refusal)
+        // An unusable folder is refused before the work is replayed.
+        let folder = try output.map { try ReportFolder($0) }
+        let isFile = lab.hasSuffix(".submission") || FileFacts(lab)?.kind == .file && !lab.hasSuffix(".md")
+        let evidence = isFile ? try submitted() : try stored()
+        let written = try (folder ?? ReportFolder(for: evidence)).write(evidence)
         try Console.print(json ? try JSONText.pretty(written) : TerminalText.cleanLine(written.line))
     }
 
-    private struct Shown {
-        let session: Session
-        let series: SeriesCollector
-        let digest: String?
-        var report: EvidenceReport
-
-        init(_ session: Session, _ evidence: EvidenceCollector, edition: String, digest: String?) {
-            self.session = session
-            self.digest = digest
-            series = SeriesCollector(session: session)
-            report = EvidenceBuilder(
-                session: session, evidence: evidence, series: series, edition: edition, digest: digest
-            ).report()
-        }
-    }
-
-    private func submitted() throws -> Shown {
+    private func submitted() throws -> WorkEvidence {
         guard learner.name == nil, course.isEmpty else {
-            throw Problem("\(lab) says whose work it is. Leave --learner and --course out.")
+            throw Problem("--learner and --course cannot be used with a submission file.")
         }
-        let work = try SubmittedWork(file: lab, labs: labs, library: .current)
-        var shown = Shown(
-            work.session, work.evidence, edition: work.edition, digest: work.submission.seal.digest)
-        shown.report.learner = work.submission.learner
-        if let name = work.submission.recordedAs { shown.report.facts.insert(.init("Recorded as", name), at: 0) }
-        let verification = work.verified.verification
-        shown.report.verification = .init(refusal: verification.accepted ? nil : verification.reason ?? "")
-        if let input = work.stoppedAt {
-            shown.report.caveat = "Input \(input) cannot be repeated. This page shows the work before it."
-        }
-        return shown
+        return try WorkEvidence(
+            file: lab, editions: GradingEditions(folder: labs, library: .current),
+            grader: .workers(WorkerCommand(labs: labs)), beforeUntrustedReplay: ResourceLimits.applyForNextFile)
     }
 
-    private func stored() throws -> Shown {
-        guard labs == nil else { throw Problem("--labs is for submissions. Leave it out.") }
+    private func stored() throws -> WorkEvidence {
+        guard labs == nil else { throw Problem("--labs can only be used with a submission file.") }
         let store = try data.storeToRead()
-        let learner = try learner.stored(in: store)
-        let submitted = SubmittedAttempt(library: .current, store: store, learner: learner, course: course)
-        let attempt = try submitted.best(lab, orPractice: true)
-        var evidence = EvidenceCollector()
-        let replayed = try submitted.replayed(attempt) { evidence.observe($0, $1) }
-        let session = replayed.session
-        // Work without a name is handed in under one, which changes the file.
-        let text = learner == SessionIdentity.unnamed ? nil : try Submission.text(of: session, edition: replayed.texts)
-        let edition = LabEdition(lab: session.plan.lab, enhancements: [])
-        let known = try GradingEditions(folder: nil, library: .current).editions(attempt.header).first {
-            $0.logic == edition.logic
-        }
-        var shown = Shown(
-            session, evidence,
-            edition: "\(known?.source ?? "the learner's copy of \(attempt.header.lab)"), edition \(edition.name)",
-            digest: try text.map { try Submission(text: $0).seal.digest })
-        if replayed.isOtherEdition, shown.report.caveat == nil {
-            shown.report.caveat =
-                "This is work on another edition of the lab than the present one, where it leads to other results."
-        }
-        return shown
-    }
-}
-
-/// What was written, as text or JSON.
-private struct WrittenReport: Encodable {
-    var folder: String
-    var files: [String]
-    var learner: String
-    var lab: String
-    var points: Int
-    var of: Int
-    var passed: Int
-    var steps: Int
-    var digest: String?
-    /// Whether `verify` accepts the submission, and why not.
-    var accepted: Bool?
-    var reason: String?
-
-    var line: String {
-        "\(folder): \(files.joined(separator: ", ")). \(lab), \(points) of \(counted(of, "point")), \(passed) of \(steps) steps passed."
-            + (reason.map { " verify refuses it: \($0)" } ?? "")
+        let work = try LearnerWork(of: learner.stored(in: store), store: store, library: .current, course: course)
+        return try WorkEvidence(lab: lab, of: work, editions: GradingEditions(library: .current))
     }
 }

@@ -1,22 +1,17 @@
 import ArgumentParser
-import Foundation
 import Grading
-import LabEngine
-import LabFormat
 import LabLibrary
-import LabTerminal
 import LabViews
 import SystemIO
 
 /// Verifies submissions.
 struct Verify: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Replay submissions: the same verdicts and points, or the reason why a file is refused.",
+        abstract: "Replay submissions to confirm their points, and write a gradebook.",
         discussion: """
-            Name files, folders, or archives as a learning platform hands them out. Submissions are graded by the labs \
-            in the folder labs, whatever learners have on their machines, and each verdict names the lab's file. \
-            Corrected texts change nothing; for work on an older edition of a lab, name the folder of that edition \
-            with --labs.
+            Pass files, folders, or the archives that a learning platform provides. Submissions are graded against \
+            your labs, not the learners' copies, and each verdict names the lab's file. Edits to a lab's text do not \
+            affect grading. For work on an older edition of a lab, pass that edition's folder with --labs.
             """)
 
     @Argument(help: "Submissions, folders and archives.", completion: .file())
@@ -25,89 +20,80 @@ struct Verify: ParsableCommand {
     @Flag(help: "Print a JSON array.")
     var json = false
 
-    @Option(help: "Write a gradebook to this file, with a row for each learner and a column for each lab; - prints it.")
+    @Option(
+        help:
+            "Write a gradebook to this file, with a row for each learner and a column for each lab. Use - to print it.")
     var csv: String?
 
-    @Option(help: "An export of Canvas's or Moodle's gradebook: --csv then writes what it imports.")
+    @Option(help: "A gradebook exported from Canvas or Moodle. --csv then writes a file that the platform can import.")
     var classList: String?
 
-    @Option(help: "Only points reached until then count, such as \"2026-10-01 18:00\", by this machine's time zone.")
+    @Option(
+        help: ArgumentHelp("Put a lab's points in this column of the class list. Repeatable.", valueName: "lab=title"))
+    var column: [String] = []
+
+    @Option(help: ArgumentHelp("Scale all labs, or one lab, to this maximum. Repeatable.", valueName: "[lab=]points"))
+    var maxPoints: [String] = []
+
+    @Flag(help: "Replace grades in the class list even if they are higher or not numbers. EX is always kept.")
+    var overwriteGrades = false
+
+    @Option(help: "Count only points reached by this deadline, such as \"2026-10-01 18:00\" (local time).")
     var due: String?
 
-    @Option(help: "Refuse work on any other lab than this one, such as scale-out/overview.")
+    @Option(help: "Accept only submissions for this lab, such as scale-out/overview.")
     var lab: String?
 
-    @Option(help: "Grade by the labs in this folder.")
+    @Option(help: "Grade against the labs in this folder.")
     var labs: String?
 
     /// Version 0.1.0 read old editions of labs from there. The option is still accepted, and ignored.
     @Option(name: .customLong("data-dir"), help: .hidden)
     var ignoredDataFolder: String?
 
-    /// What `GradingWorker` calls: the files are named on standard input.
+    /// Runs this process as a worker, see `WorkerCommand`.
     @Flag(help: .hidden)
     var inProcess = false
 
     func validate() throws {
-        if json, csv == "-" { throw ValidationError("--json and --csv - both print. Name a file with --csv.") }
-        if classList != nil, csv == nil {
-            throw ValidationError(
-                "--class-list belongs to --csv. Call: shardlab verify FOLDER --csv FILE --class-list EXPORT")
+        if json, csv == "-" { throw ValidationError("--json cannot be used with --csv -. Pass a file to --csv.") }
+        if csv == nil, classList != nil || !maxPoints.isEmpty {
+            throw ValidationError("\(classList == nil ? "--max-points" : "--class-list") requires --csv.")
+        }
+        if classList == nil, !column.isEmpty || overwriteGrades {
+            throw ValidationError("\(overwriteGrades ? "--overwrite-grades" : "--column") requires --class-list.")
         }
     }
 
     func run() throws {
         let editions = try GradingEditions(folder: labs, library: .current)
-        if inProcess { return try GradingProcess.serve(editions) }
-        let due = try due.map { text throws in try DueDate(text) }
-        let list = try classList.map { path throws in try ClassList(path: path) }
-        try checkGradebookFile()
-        let handIns = try HandIns(files, labs: labs, due: due, showsProgress: TerminalFacts.canRedrawErrors)
-        let results = lab.map { lab in handIns.results.map { $0.expected(on: lab) } } ?? handIns.results
-        if json {
-            try Console.print(try JSONText.pretty(results))
-        } else if csv != "-" {
-            for result in results { try Console.print(TerminalText.cleanLine(result.line)) }
+        if inProcess { return try serve(WorkerService(editions)) }
+        let due = try due.map { try DueDate($0) }
+        let list = try classList.map { try ClassList(path: $0) }
+        let options = try GradebookOptions(columns: column, maxPoints: maxPoints, overwritesGrades: overwriteGrades)
+        let submitted = try SubmittedFile.find(files)
+        let file = try csv.flatMap { $0 == "-" ? nil : try GradebookFile($0, classList: classList, files: submitted) }
+        let batch = VerifiedBatch(gradeShowingProgress(submitted, labs: labs), due: due, lab: lab)
+        if json { try Console.print(try JSONText.pretty(batch.results)) }
+        try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + batch.remarks)
+        if batch.results.isEmpty { throw Problem("No submissions found in \(files.joined(separator: ", ")).") }
+        if csv != nil {
+            let table = try Gradebook(batch.results, options: options).table(for: list)
+            if let file { try file.write(table) } else { try Console.write(table.csv) }
+            try show(table.remarks)
         }
-        var remarks = handIns.remarks + EqualWork.find(in: results).map(\.line) + (due.map { [$0.text] } ?? [])
-        if csv == "-" {
-            remarks.insert(contentsOf: results.filter { !$0.verification.accepted }.map(\.line), at: 0)
-        }
-        if let csv {
-            var gradebook = Gradebook(results)
-            let text = CSVText.text(list.map { gradebook.table(for: $0) } ?? gradebook.table)
-            try write(text, to: csv)
-            remarks += gradebook.remarks
-        }
-        try show(remarks)
-        if results.isEmpty { throw Problem("There is no submission in \(files.joined(separator: ", ")).") }
-        if results.contains(where: { $0.isUnreadable }) { throw ExitStatus.usageError }
-        if results.contains(where: { !$0.verification.accepted }) { throw ExitStatus.failed }
+        if batch.results.contains(where: \.isUnreadable) { throw ExitStatus.usageError }
+        if !batch.refused.isEmpty { throw ExitStatus.failed }
     }
 
-    /// On standard error where standard output is for a program.
-    private func show(_ remarks: [String]) throws {
-        for remark in remarks.map({ TerminalText.cleanLine($0) }) {
-            if json || csv == "-" { Console.printError(remark) } else { try Console.print(remark) }
+    /// Prints to standard error if standard output is meant for a program.
+    private func show(_ lines: [String]) throws {
+        for line in lines.map({ TerminalText.cleanLine($0) }) {
+            if json || csv == "-" { Console.printError(line) } else { try Console.print(line) }
         }
     }
 
-    /// `--csv *.submission` would name the first submission.
-    private func checkGradebookFile() throws {
-        guard let csv, HandedInFile.isFile(csv) else { return }
-        guard csv != classList, !files.contains(csv),
-            !Submission.isSubmission(FileManager.default.contents(atPath: csv) ?? Data())
-        else {
-            throw Problem("\(csv) would be overwritten. Name another file with --csv.")
-        }
-    }
-
-    private func write(_ text: String, to file: String) throws {
-        if file == "-" { return try Console.write(text) }
-        do {
-            try OutputFile.write(text, to: file)
-        } catch {
-            throw Problem("\(file) cannot be written. Choose another file with --csv.")
-        }
+    private func serve(_ service: WorkerService) throws {
+        while let request = readLine(), !request.isEmpty { try Console.print(service.reply(to: request)) }
     }
 }

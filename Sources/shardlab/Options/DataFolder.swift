@@ -5,11 +5,11 @@ import SystemIO
 
 /// The option `--data-dir` of all commands that use stored progress.
 struct DataFolder: ParsableArguments {
-    @Option(name: .customLong("data-dir"), help: "The folder that holds your progress.", completion: .directory)
+    @Option(name: .customLong("data-dir"), help: "The folder where progress is stored.", completion: .directory)
     var path: String?
 
     func validate() throws {
-        if path == "" { throw ValidationError("--data-dir needs the name of a folder.") }
+        if path == "" { throw ValidationError("--data-dir must not be empty.") }
     }
 
     /// Without the option, `shardlab` in the user's XDG data home.

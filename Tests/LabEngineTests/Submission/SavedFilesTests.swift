@@ -41,11 +41,11 @@ struct SavedFilesTests {
             row.utf8.count < 80 ? "\(row)\n" : "\(row.prefix(76))\n\(row.dropFirst(76))\n"
         }.joined()
         let saved: [(String, [UInt8])] = [
-            ("Its lines were broken", Array(broken.utf8)),
+            ("Its lines were wrapped", Array(broken.utf8)),
             ("Its quotation marks were changed", Array(text.replacing("\"", with: "\u{201D}").utf8)),
             ("Its quotation marks were changed", Array(text.replacing("\"", with: "&quot;").utf8)),
             (
-                "It is cut: its first line is missing",
+                "It is truncated: its first line is missing",
                 Array(text.split(separator: "\n").dropFirst().joined(separator: "\n").utf8)
             ),
             ("It is empty", Array("\n\n".utf8)),

@@ -51,7 +51,7 @@ struct SubmissionTests {
         let cut = (rows.prefix(4) + rows.suffix(2)).joined(separator: "\n")
         #expect(
             try verify(cut).reason
-                == "It is cut or spliced: it has 3 lines of journal, and its seal says \(rows.count - 3). Hand in the whole file."
+                == "It is truncated or was edited: its journal has 3 lines instead of \(rows.count - 3). Hand in the whole file."
         )
     }
 

@@ -1,15 +1,15 @@
 import LabEngine
 
 /// Submissions of one lab that hold the same inputs in the same order.
-package struct EqualWork: Encodable {
+package struct DuplicateWork: Encodable {
     /// Commands of their own that two learners do not type by chance in the same order.
-    private static let fewestOwnCommands = 3
-    private static let fewestInputs = 6
+    private static let minOwnCommands = 3
+    private static let minInputs = 6
     /// Inputs that a class may give in the same seconds, because somebody says so.
-    private static let fewestTimedInputs = 3
+    private static let minTimedInputs = 3
 
     package let lab: String
-    /// The inputs also arrived at the same times, as in copies of one file.
+    /// The inputs also arrived at the same times, probably copies of one file.
     let sameTimes: Bool
     package let inputs: Int
     package let files: [File]
@@ -20,7 +20,7 @@ package struct EqualWork: Encodable {
     }
 
     /// In the order of the files. Inputs that only repeat what the lab shows say nothing, unless their times are equal, too.
-    package static func find(in results: [VerifiedFile]) -> [EqualWork] {
+    package static func find(in results: [VerifiedFile]) -> [DuplicateWork] {
         var groups: [String: [VerifiedFile]] = [:]
         var order: [String] = []
         for result in results where result.verification.accepted && result.verification.inputs ?? 0 > 0 {
@@ -32,7 +32,7 @@ package struct EqualWork: Encodable {
     }
 
     /// `results` have equal inputs.
-    private static func equal(_ results: [VerifiedFile]) -> [EqualWork] {
+    private static func equal(_ results: [VerifiedFile]) -> [DuplicateWork] {
         guard results.count > 1, let first = results.first?.verification, let activity = first.activity else {
             return []
         }
@@ -48,13 +48,13 @@ package struct EqualWork: Encodable {
         }
         let learners = { (files: [VerifiedFile]) in Set(files.map { $0.verification.learner ?? "" }).count }
         let copies = byTimes.filter { files in
-            files.count > 1 && activity.began != nil && (inputs >= fewestTimedInputs || learners(files) == 1)
+            files.count > 1 && activity.began != nil && (inputs >= minTimedInputs || learners(files) == 1)
         }
-        var found = copies.map { EqualWork($0, sameTimes: true) }
-        if byTimes.count > 1, learners(results) > 1, inputs >= fewestInputs,
-            activity.ownCommands >= fewestOwnCommands
+        var found = copies.map { DuplicateWork($0, sameTimes: true) }
+        if byTimes.count > 1, learners(results) > 1, inputs >= minInputs,
+            activity.ownCommands >= minOwnCommands
         {
-            found.append(EqualWork(results, sameTimes: false))
+            found.append(DuplicateWork(results, sameTimes: false))
         }
         return found
     }
@@ -70,7 +70,7 @@ package struct EqualWork: Encodable {
         let names = files.map { "\($0.file) (\($0.learner))" }.joined(separator: ", ")
         let what = inputs == 1 ? "The same input" : "The same \(inputs) inputs"
         return sameTimes
-            ? "\(what) at the same times, as in copies of one file: \(names)."
-            : "\(what) in the same order, at other times: \(names)."
+            ? "\(what) at the same times, probably copies of one file: \(names)."
+            : "\(what) in the same order, at different times: \(names)."
     }
 }

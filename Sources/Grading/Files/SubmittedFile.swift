@@ -1,50 +1,51 @@
 import Foundation
 import LabEngine
-package import SystemIO
+import SystemIO
 
 /// A file to grade: on disk, or in an archive.
-package struct HandedInFile: Codable, Sendable, Hashable {
+package struct SubmittedFile: Codable, Sendable, Hashable {
     /// What messages call it.
     package var name: String
     package var path: String
     /// The number of its entry in the archive, then in the archive that this entry is.
     var entries: [Int] = []
     /// It was found in a folder or an archive, where other files may lie, too.
-    var isFound = false
+    var isDiscovered = false
     /// Why it cannot be read, if that is known already.
-    var fault: String?
+    var failure: String?
 
-    package init(name: String, path: String, entries: [Int] = [], isFound: Bool = false, fault: String? = nil) {
+    package init(name: String, path: String, entries: [Int] = [], isDiscovered: Bool = false, failure: String? = nil) {
         self.name = name
         self.path = path
         self.entries = entries
-        self.isFound = isFound
-        self.fault = fault
+        self.isDiscovered = isDiscovered
+        self.failure = failure
     }
 }
 
-extension HandedInFile {
-    static let limitCount = 10_000
+extension SubmittedFile {
+    static let maxFiles = 10_000
 
-    /// What a call names: files, and everything in folders and archives, sorted, without hidden files.
-    package static func find(_ names: [String]) throws(Problem) -> [HandedInFile] {
-        var files: [HandedInFile] = []
+    /// The files with these paths, and everything in folders and archives, sorted, without hidden files.
+    package static func find(_ names: [String]) throws(GradingError) -> [SubmittedFile] {
+        var files: [SubmittedFile] = []
         for name in names {
             var isFolder: ObjCBool = false
             let exists = FileManager.default.fileExists(atPath: name, isDirectory: &isFolder)
             if exists, isFolder.boolValue {
                 files += try found(in: name)
             } else {
-                files += entries(of: HandedInFile(name: name, path: name))
+                files += entries(of: SubmittedFile(name: name, path: name))
             }
-            guard files.count <= limitCount else {
-                throw Problem("\(name) holds more than \(limitCount) files. Name the folder of the submissions.")
+            guard files.count <= maxFiles else {
+                throw GradingError(
+                    "\(name) contains more than \(maxFiles) files. Specify the folder that holds the submissions.")
             }
         }
         return files
     }
 
-    private static func found(in folder: String) throws(Problem) -> [HandedInFile] {
+    private static func found(in folder: String) throws(GradingError) -> [SubmittedFile] {
         let root = folder.hasSuffix("/") ? folder : folder + "/"
         var paths: [String] = []
         let walk = FileManager.default.enumerator(atPath: folder)
@@ -54,10 +55,10 @@ extension HandedInFile {
             } else if isFile(root + path) {
                 paths.append(path)
             }
-            guard paths.count <= limitCount else { break }
+            guard paths.count <= maxFiles else { break }
         }
         return paths.sorted { $0.compare($1, options: .numeric) == .orderedAscending }.flatMap { path in
-            entries(of: HandedInFile(name: root + path, path: root + path, isFound: true))
+            entries(of: SubmittedFile(name: root + path, path: root + path, isDiscovered: true))
         }
     }
 
@@ -68,27 +69,27 @@ extension HandedInFile {
     }
 
     /// Not a pipe or a device, which could be read for ever.
-    package static func isFile(_ path: String) -> Bool { FileFacts(path)?.kind == .file }
+    private static func isFile(_ path: String) -> Bool { FileFacts(path)?.kind == .file }
 }
 
 /// Archives.
-extension HandedInFile {
+extension SubmittedFile {
     /// Archives within an archive: learners hand in zip files, and a course's download is one.
-    private static let deepest = 2
+    private static let maxDepth = 2
 
     /// The files in it if it is an archive; otherwise, and if it is an office document, the file itself.
-    private static func entries(of file: HandedInFile) -> [HandedInFile] {
+    private static func entries(of file: SubmittedFile) -> [SubmittedFile] {
         guard isFile(file.path), let handle = FileHandle(forReadingAtPath: file.path),
             let head = try? handle.read(upToCount: Archive.headBytes), Archive.isArchive(Array(head))
         else { return [file] }
-        return entries(of: file) { () throws(Archive.Fault) in try Archive(path: file.path) }
+        return entries(of: file) { () throws(Archive.ReadError) in try Archive(path: file.path) }
     }
 
     private static func entries(
-        of file: HandedInFile, open: () throws(Archive.Fault) -> Archive
-    ) -> [HandedInFile] {
-        var found: [HandedInFile] = []
-        do throws(Archive.Fault) {
+        of file: SubmittedFile, open: () throws(Archive.ReadError) -> Archive
+    ) -> [SubmittedFile] {
+        var found: [SubmittedFile] = []
+        do throws(Archive.ReadError) {
             let archive = try open()
             var number = 0
             while let entry = try archive.next() {
@@ -98,15 +99,17 @@ extension HandedInFile {
                 // A single compressed file has no entry of its own name.
                 let entryName = entry.name.hasPrefix("./") ? String(entry.name.dropFirst(2)) : entry.name
                 let name = entryName == "data" && number == 0 ? file.name : "\(file.name)/\(entryName)"
-                let inner = HandedInFile(name: name, path: file.path, entries: file.entries + [number], isFound: true)
+                let inner = SubmittedFile(
+                    name: name, path: file.path, entries: file.entries + [number], isDiscovered: true)
                 found += try entries(of: inner, archive)
-                guard found.count <= limitCount else {
-                    throw Archive.Fault(reason: "it holds more than \(limitCount) files")
+                guard found.count <= maxFiles else {
+                    throw Archive.ReadError(reason: "it holds more than \(maxFiles) files")
                 }
             }
+            if let damage = archive.damage { throw damage }
         } catch {
             var damaged = file
-            damaged.fault = "It is an archive that cannot be read to its end: \(error.reason)."
+            damaged.failure = "Part of the archive cannot be read: \(error.reason)."
             found.append(damaged)
         }
         return found
@@ -114,12 +117,12 @@ extension HandedInFile {
 
     /// The present entry of an archive; the entries in it if it is an archive, too.
     private static func entries(
-        of file: HandedInFile, _ archive: Archive
-    ) throws(Archive.Fault) -> [HandedInFile] {
-        guard file.entries.count < deepest, let head = try? archive.read(Archive.headBytes), Archive.isArchive(head)
+        of file: SubmittedFile, _ archive: Archive
+    ) throws(Archive.ReadError) -> [SubmittedFile] {
+        guard file.entries.count < maxDepth, let head = try? archive.read(Archive.headBytes), Archive.isArchive(head)
         else { return [file] }
         let bytes = head + (try archive.read(Submission.limitBytes))
         guard bytes.count <= Submission.limitBytes else { return [file] }
-        return entries(of: file) { () throws(Archive.Fault) in try Archive(bytes: bytes) }
+        return entries(of: file) { () throws(Archive.ReadError) in try Archive(bytes: bytes) }
     }
 }

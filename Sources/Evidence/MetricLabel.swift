@@ -1,7 +1,7 @@
 import LabViews
 
 /// A metric's name and unit as words for a reader: `batch_execution_times` in `s` is "Batch execution times" in "seconds".
-struct ReaderWords {
+struct MetricLabel {
     let title: String
     let unit: String
     /// The measured values times this are in `unit`.

@@ -2,20 +2,21 @@ import Foundation
 import LabEngine
 
 /// Reads the files to grade, those of an archive in one pass.
-package final class HandedInContents {
+package final class SubmittedFileReader {
     private var archive: (path: String, entries: ArchiveEntries)?
 
     /// Nil if the file cannot be read, or is larger than a submission can be.
-    func bytes(_ file: HandedInFile) throws(Archive.Fault) -> [UInt8]? {
-        guard !file.entries.isEmpty else { return Self.content(file.path) }
+    func bytes(_ file: SubmittedFile) throws(Archive.ReadError) -> [UInt8]? {
+        guard !file.entries.isEmpty else { return Self.contents(of: file.path) }
         if archive?.path != file.path {
-            archive = (file.path, ArchiveEntries { () throws(Archive.Fault) in try Archive(path: file.path) })
+            archive = (file.path, ArchiveEntries { () throws(Archive.ReadError) in try Archive(path: file.path) })
         }
         return try archive?.entries.bytes(file.entries[...])
     }
 
-    package static func content(_ path: String) -> [UInt8]? {
-        let size = (try? FileManager.default.attributesOfItem(atPath: path))?[.size] as? Int
+    package static func contents(of path: String) -> [UInt8]? {
+        let target = URL(filePath: path).resolvingSymlinksInPath().path
+        let size = (try? FileManager.default.attributesOfItem(atPath: target))?[.size] as? Int
         guard let size, size <= Submission.limitBytes else { return nil }
         return FileManager.default.contents(atPath: path).map(Array.init)
     }
@@ -23,31 +24,33 @@ package final class HandedInContents {
 
 /// Gives an archive's entries by their numbers; asked for in order, each is unpacked once.
 private final class ArchiveEntries {
-    private let open: () throws(Archive.Fault) -> Archive
+    private let open: () throws(Archive.ReadError) -> Archive
     private var archive: Archive?
     /// The number of the entry that follows.
     private var next = 0
     private var inner: (number: Int, entries: ArchiveEntries)?
 
-    init(_ open: @escaping () throws(Archive.Fault) -> Archive) {
+    init(_ open: @escaping () throws(Archive.ReadError) -> Archive) {
         self.open = open
     }
 
     /// `numbers` lead to an entry, or to one in the archive that an entry is.
-    func bytes(_ numbers: ArraySlice<Int>) throws(Archive.Fault) -> [UInt8] {
+    func bytes(_ numbers: ArraySlice<Int>) throws(Archive.ReadError) -> [UInt8] {
         let number = numbers[numbers.startIndex]
         guard numbers.count > 1 else { return try bytes(number) }
         if inner?.number != number {
             let content = try bytes(number)
-            inner = (number, ArchiveEntries { () throws(Archive.Fault) in try Archive(bytes: content) })
+            inner = (number, ArchiveEntries { () throws(Archive.ReadError) in try Archive(bytes: content) })
         }
         return try inner?.entries.bytes(numbers.dropFirst()) ?? []
     }
 
-    private func bytes(_ number: Int) throws(Archive.Fault) -> [UInt8] {
+    private func bytes(_ number: Int) throws(Archive.ReadError) -> [UInt8] {
         if archive == nil || number < next { (archive, next) = (try open(), 0) }
         while next <= number {
-            guard try archive?.next() != nil else { throw Archive.Fault(reason: "it has changed meanwhile") }
+            guard try archive?.next() != nil else {
+                throw Archive.ReadError(reason: "it changed while it was being read")
+            }
             next += 1
         }
         return try archive?.read(Submission.limitBytes + 1) ?? []

@@ -1,0 +1,42 @@
+import Foundation
+import LabEngine
+import SystemIO
+
+/// The file that a gradebook is written to. It is never one of the files that the gradebook is made from.
+package struct GradebookFile {
+    private let path: String
+
+    /// - Parameter classList: The path of the class list.
+    /// - Throws: an error if `path` is the class list, an archive or file to verify, or any submission.
+    package init(_ path: String, classList: String?, files: [SubmittedFile]) throws(GradingError) {
+        self.path = path
+        guard let facts = FileFacts(path), facts.kind == .file else { return }
+        // An earlier gradebook may lie in a folder of submissions.
+        let inputs = files.filter { !$0.isDiscovered || !$0.entries.isEmpty || $0.failure != nil }.map(\.path)
+        let isInput = Set(inputs + [classList].compactMap(\.self)).contains {
+            FileFacts($0)?.isSameFile(as: facts) == true
+        }
+        guard !isInput, !Self.holdsSubmission(path) else {
+            throw GradingError(
+                "Refusing to overwrite \(path), which is an input or a submission. Choose another file with --csv.")
+        }
+    }
+
+    private static func holdsSubmission(_ path: String) -> Bool {
+        do {
+            _ = try Submission(bytes: SubmittedFileReader.contents(of: path) ?? [])
+            return true
+        } catch {
+            return !error.isStray
+        }
+    }
+
+    package func write(_ table: GradebookTable) throws(GradingError) {
+        do {
+            try OutputFile.write(table.csv, to: path)
+        } catch {
+            let reason = String(cString: strerror(error.code.rawValue))
+            throw GradingError("Cannot write \(path): \(reason). Choose another file with --csv.")
+        }
+    }
+}

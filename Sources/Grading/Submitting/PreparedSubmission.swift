@@ -1,0 +1,107 @@
+package import LabEngine
+import LabFormat
+import LabLibrary
+import Progress
+import SystemIO
+import Wording
+
+/// A learner's work on a lab, replayed and ready to be written to a file.
+package struct PreparedSubmission {
+    /// The name that it is submitted under.
+    package let learner: String
+    /// The best attempt, as its journal left it.
+    package let session: Session
+    package let text: String
+    /// No edition that `verify` knows leads to these results, so the session uses the one that the learner played.
+    package let isOtherEdition: Bool
+    /// Attempts that belong in the file, but cannot be replayed or would make it too large.
+    private let omittedAttempts: Int
+
+    /// `watch` sees the replay of the best attempt.
+    package init(
+        _ attempts: RankedAttempts, of work: LearnerWork, watch: (Session, ReplayEvent) -> Void = { _, _ in }
+    ) throws(GradingError) {
+        let editions = GradingEditions(library: work.library)
+        let best = try ReplayedAttempt(attempts.best, work.store, editions, watch: watch)
+        let name = { (attempt: RecordedAttempt) in attempt.header.learner == work.learner ? nil : work.learner }
+        var others = attempts.others.compactMap { attempt in
+            try? Submission.text(of: ReplayedAttempt(attempt, work.store, editions).session, name: name(attempt))
+        }
+        text = try GradingError.wrapping {
+            while true {
+                let text = try Submission.text(
+                    of: best.session, edition: best.texts, name: name(attempts.best), otherAttempts: others,
+                    otherHelp: attempts.otherHelp)
+                guard text.utf8.count > Submission.limitBytes, others.popLast() != nil else { return text }
+            }
+        }
+        (learner, session, isOtherEdition) = (work.learner, best.session, best.isOtherEdition)
+        omittedAttempts = attempts.others.count - others.count
+    }
+
+    package var lab: String { session.plan.lab.id }
+
+    /// Such as "scale-out/overview, 25 of 25 points, 3 of 3 steps passed."
+    package var summary: String {
+        "\(lab), \(session.points) of \(counted(session.plan.points, "point")), \(session.passedSteps) of \(session.plan.steps.count) steps passed."
+    }
+
+    /// What the learner should know before uploading the file. `dataPath` is the `--data-dir` of suggested commands.
+    package func remarks(dataPath: String?) -> [String] {
+        let header = session.journal.header
+        var remarks: [String] = []
+        if header.learner != learner { remarks.append("This work was recorded without a name, and the file says so.") }
+        if session.isDoneUnchecked {
+            let run = RunCall(
+                lab: header.lab, learner: header.learner, course: header.course, mode: session.plan.mode,
+                dataPath: dataPath)
+            remarks.append(
+                "Step \(session.stepNumber) is done but not checked, so it does not count. Type :check in the lab, then submit again: \(run.text)"
+            )
+        }
+        if let kept = session.unreplayedSteps.first {
+            remarks.append(
+                "Some rules of the sandbox have changed: \(kept). verify accepts it only with a shardlab that has behaviour \(kept.behaviour)."
+            )
+        }
+        if isOtherEdition {
+            remarks.append(
+                "This work was done in another edition of \(lab), and gives different results in the current one. To verify it, pass that edition's folder with --labs."
+            )
+        }
+        if omittedAttempts > 0 {
+            remarks.append(
+                "\(counted(omittedAttempts, "other attempt")) could not be included, so points from before a deadline may be missing."
+            )
+        }
+        return remarks
+    }
+}
+
+/// An attempt replayed with the edition that `verify` would use, or else with the one that the learner played.
+private struct ReplayedAttempt {
+    let session: Session
+    /// The lab's texts as the learner played it; nil if they are lost.
+    let texts: LogicTexts?
+    let isOtherEdition: Bool
+
+    init(
+        _ attempt: RecordedAttempt, _ store: ProgressStore, _ editions: GradingEditions,
+        watch: (Session, ReplayEvent) -> Void = { _, _ in }
+    ) throws(GradingError) {
+        let (header, lines) = (attempt.header, attempt.lines)
+        texts = try GradingError.wrapping { try store.texts(logic: header.logic) }
+        let known = editions.editions(header).first { $0.logic == header.logic || $0.edition.replays(header, lines) }
+        isOtherEdition = known == nil
+        guard let edition = known?.edition ?? texts?.edition else {
+            throw GradingError(AttemptError.logicLost(lab: header.lab).description)
+        }
+        do {
+            session = try Replay.session(
+                edition.lab, enhancements: edition.enhancements, header: header, lines: lines, watch: watch)
+        } catch {
+            let failure = AttemptError.replay(error)
+            throw GradingError(failure.description, kind: failure.isInternalError ? .bug : .invalidInput)
+        }
+    }
+}

@@ -1,0 +1,37 @@
+import LabEngine
+import Wording
+
+/// The verdicts on a set of files, without the files that are not submissions.
+package struct VerifiedBatch {
+    package let results: [VerifiedFile]
+    /// Other files that were found beside the submissions.
+    package let strays: [String]
+    private let due: DueDate?
+
+    private static let maxListedStrays = 20
+
+    /// - Parameter lab: Work on any other lab is refused.
+    package init(_ graded: [VerifiedFile], due: DueDate? = nil, lab: String? = nil) {
+        self.due = due
+        strays = graded.filter(\.isStray).map(\.file)
+        results = graded.filter { !$0.isStray }.map { result in
+            let dated = due.map { result.applying(deadline: $0.seconds) } ?? result
+            return lab.map(dated.expected) ?? dated
+        }
+    }
+
+    package var refused: [VerifiedFile] { results.filter { !$0.verification.accepted } }
+
+    /// Skipped files, files with the same inputs, and how the deadline was read.
+    package var remarks: [String] {
+        [skipped].compactMap(\.self) + DuplicateWork.find(in: results).map(\.line) + (due.map { [$0.text] } ?? [])
+    }
+
+    private var skipped: String? {
+        guard !strays.isEmpty else { return nil }
+        let names = strays.prefix(Self.maxListedStrays).joined(separator: ", ")
+        let more = strays.count > Self.maxListedStrays ? " and \(strays.count - Self.maxListedStrays) more" : ""
+        let what = inflected("is not a submission", for: strays.count, plural: "are not submissions")
+        return "Skipped \(counted(strays.count, "file")) that \(what): \(names)\(more)."
+    }
+}

@@ -1,0 +1,49 @@
+import LabEngine
+package import LabLibrary
+
+/// The side of a worker process: it gets a line for each file, and answers with a line.
+package struct WorkerService {
+    private let editions: GradingEditions
+    private let reader = SubmittedFileReader()
+
+    /// A result, with the fields that its own JSON leaves out.
+    struct Reply: Codable {
+        var file: VerifiedFile
+        var isUnreadable: Bool
+        var isStray: Bool
+
+        var result: VerifiedFile {
+            var result = file
+            result.isUnreadable = isUnreadable
+            result.isStray = isStray
+            return result
+        }
+    }
+
+    package init(_ editions: GradingEditions) {
+        self.editions = editions
+    }
+
+    /// Applies `ResourceLimits` to this process.
+    package func reply(to request: String) throws(GradingError) -> String {
+        ResourceLimits.applyForNextFile()
+        return try GradingError.wrapping {
+            let result = VerifiedFile(try JSONLine.decode(SubmittedFile.self, from: request), reader, editions)
+            return try JSONLine.encode(Reply(file: result, isUnreadable: result.isUnreadable, isStray: result.isStray))
+        }
+    }
+}
+
+/// Starts a process that runs a `WorkerService` on its standard input and output.
+package struct WorkerCommand: Sendable {
+    let executable: String
+    let arguments: [String]
+
+    /// - Parameters:
+    ///   - executable: The `shardlab` program.
+    ///   - labs: The folder of `verify --labs`.
+    package init(executable: String = "/proc/self/exe", labs: String?) {
+        self.executable = executable
+        arguments = ["verify", "--in-process"] + (labs.map { ["--labs=\($0)"] } ?? []) + ["-"]
+    }
+}

@@ -1,0 +1,19 @@
+/// The help that a learner took in one attempt.
+package struct HelpTaken: Sendable, Hashable, Codable {
+    package var mode: String
+    /// From 1.
+    package var attempt: Int
+    package var practice: Bool
+    package var hints: Int
+    package var revealedBlanks: Int
+    package var solutions: Int
+
+    package init(mode: String, attempt: Int?, practice: Bool = false, _ activity: Activity) {
+        self.mode = mode
+        self.attempt = attempt ?? 1
+        self.practice = practice
+        (hints, revealedBlanks, solutions) = (activity.hints, activity.revealedBlanks, activity.solutions)
+    }
+
+    package var isEmpty: Bool { hints <= 0 && revealedBlanks <= 0 && solutions <= 0 }
+}

@@ -1,0 +1,111 @@
+import Foundation
+import Grading
+import LabEngine
+import LabFormat
+import LabLibrary
+import Progress
+import Testing
+
+/// A temporary folder with the labs `t/base` and `t/more`, worth 3 points each, a course of both, and a progress store.
+final class Classroom {
+    static let solved: [Input] = [.command("db.t.insertOne({ _id: 1 })"), .check]
+    /// 2026-09-28 08:00 UTC.
+    static let monday: Int64 = 1_790_582_400
+
+    private static let lab = """
+        ---
+        title: Base
+        difficulty: beginner
+        minutes: 5
+        modes: [lab, challenge]
+        sandbox: { shards: 2 }
+        ---
+
+        ## Insert
+
+        ```step
+        minutes: 5
+        ```
+
+        Insert a document.
+
+        ```check points=3 "It is there"
+        db.t.countDocuments() == 1   // Nothing is there.
+        ```
+
+        ```hint
+        Insert it.
+        ```
+        """
+
+    let store: ProgressStore
+    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+    var library: LabSearchPath { LabSearchPath(from: root) }
+
+    init() throws {
+        store = try ProgressStore()
+        for name in ["base", "more"] { try write(Self.lab, to: "labs/t/\(name).md") }
+        try write(
+            "---\ntitle: Both\nlabs: [t/base, t/more]\nmodes: [lab]\naudience: All.\nstory: None.\n---\n",
+            to: "labs/courses/both.md")
+    }
+
+    deinit { try? FileManager.default.removeItem(at: root) }
+
+    func path(_ name: String) -> String { root.path + "/" + name }
+
+    func write(_ text: String, to name: String) throws { try write(Data(text.utf8), to: name) }
+
+    func write(_ data: Data, to name: String) throws {
+        let url = root.appending(path: name)
+        try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try data.write(to: url)
+    }
+
+    func read(_ name: String) throws -> String { try String(contentsOfFile: path(name), encoding: .utf8) }
+
+    /// Stores a new attempt whose inputs all arrive at `clock`.
+    func play(
+        _ learner: String, _ inputs: [Input] = solved, lab: String = "t/base", mode: Mode = .lab, clock: Int64 = monday
+    ) throws {
+        let texts = try library.texts(of: lab)
+        let identity = try store.identity(opening: SessionIdentity(lab: lab, learner: learner), mode: mode, again: true)
+        var session = try Session(PlayableLab.edition(texts).lab, identity: identity, mode: mode)
+        let saved = try store.begin(session.journal.header, texts: texts, clock: clock)
+        for input in inputs {
+            let previous = session.journal.lines.last
+            _ = session.handle(input, clock: clock)
+            try store.append(try #require(session.journal.lines.last), after: previous, to: saved)
+        }
+    }
+
+    func prepare(
+        _ learner: String, lab: String = "t/base", course: String = "", mode: Mode? = nil,
+        unnamed: LearnerWork.UnnamedWork = .ifAlone
+    ) throws -> PreparedSubmission {
+        let work = try LearnerWork(
+            of: learner, store: store, library: library, course: course, mode: mode, unnamed: unnamed)
+        return try PreparedSubmission(work.attempts(on: lab), of: work)
+    }
+
+    /// Writes into the folder `in`.
+    @discardableResult
+    func submit(_ learner: String, lab: String = "t/base", mode: Mode? = nil) throws -> SubmissionTarget.Written {
+        try SubmissionTarget.folder(path("in/")).write(prepare(learner, lab: lab, mode: mode))
+    }
+
+    func verify(_ name: String = "in", due: String? = nil) throws -> [VerifiedFile] {
+        let graded = Grader.inProcess(GradingEditions(library: library)).grade(try SubmittedFile.find([path(name)]))
+        return VerifiedBatch(graded, due: try due.map { try DueDate($0) }).results
+    }
+}
+
+/// The message of the `GradingError` that `body` throws; empty if it throws none.
+func failure(_ body: () throws -> some Any) -> String {
+    do {
+        _ = try body()
+        return ""
+    } catch {
+        return (error as? GradingError)?.message ?? "\(error) is not a GradingError"
+    }
+}
