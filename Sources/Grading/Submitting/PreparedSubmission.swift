@@ -61,7 +61,7 @@ package struct PreparedSubmission {
         }
         if let kept = session.unreplayedSteps.first {
             remarks.append(
-                "Some rules of the sandbox have changed: \(kept). verify accepts it only with a shardlab that has behaviour \(kept.behaviour)."
+                "Some rules of the sandbox have changed: \(kept). verify accepts it only with \(Release.name(withBehaviour: kept.behaviour)). \(Release.versionHint)"
             )
         }
         if isOtherEdition {
