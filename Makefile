@@ -17,7 +17,10 @@ demo: build
 	done; exit $$failed
 
 # The program and the tests share one build. Debug information would take a sixth of its time.
-BUILD := swift build -c release -debug-info-format none
+# With jemalloc and huge pages the compiler is a tenth faster.
+ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALLOC_CONF=thp:always
+BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none \
+	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/.ci/swift-frontend'
 PROGRAM := .build/release/shardlab
 
 # BSON is built first because the longest chain of modules depends on it, and the package manager would begin with others.
