@@ -22,6 +22,7 @@ ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALL
 BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none \
 	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/.ci/swift-frontend'
 PROGRAM := .build/release/shardlab
+export SHARDLAB_COMMIT ?= $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 
 # BSON is built first because the longest chain of modules depends on it, and the package manager would begin with others.
 build: setup

@@ -32,6 +32,9 @@ let staticSwiftLibraries = LinkerSetting.unsafeFlags(
     ],
     .when(configuration: .release))
 
+/// For `shardlab version`; the Makefile sets it.
+let commit = Context.environment["SHARDLAB_COMMIT"] ?? ""
+
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
 let web: [Target.Dependency] = [
@@ -62,6 +65,7 @@ let package = Package(
         // Without pkg-config, which would link it: the program loads it when it reads an archive.
         .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
         .target(name: "CPeerHeap"),
+        .target(name: "CBuildInfo", cSettings: [.define("SHARDLAB_COMMIT", to: "\"\(commit)\"")]),
         .target(name: "CLabs", exclude: ["released"]),
         .target(name: "CPages", exclude: ["site.css", "site.js", "preview.css", "preview.js", "icon.svg"]),
         module("Wording"),
@@ -90,7 +94,7 @@ let package = Package(
         module("LabServer", ["LabHosting", "LabTerminal", "Authoring", "CPages"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
-            name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", arguments], swiftSettings: settings,
+            name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", "CBuildInfo", arguments], swiftSettings: settings,
             linkerSettings: [staticSwiftLibraries]),
 
         tests("ArchitectureTests", []),

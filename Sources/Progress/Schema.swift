@@ -89,3 +89,8 @@ enum Schema {
         return migrator
     }
 }
+
+extension ProgressStore {
+    /// The number of migrations that a current file has been through.
+    package static var schemaVersion: Int { Schema.migrator.migrations.count }
+}

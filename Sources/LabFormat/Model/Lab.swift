@@ -1,5 +1,8 @@
 /// A parsed lab: front matter, introduction and steps.
 package struct Lab: Sendable, Hashable {
+    /// Rises only when a lab written for the previous version needs changes.
+    package static let formatVersion = 1
+
     /// `topic/name`, from the file's path.
     package let id: String
     package let path: String

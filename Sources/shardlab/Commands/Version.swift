@@ -1,0 +1,39 @@
+import ArgumentParser
+import CBuildInfo
+import LabEngine
+import LabFormat
+import Progress
+import SystemIO
+
+struct Version: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Show the version, the commit, and the versions of the file formats.",
+        discussion: "The behaviour is the version of the simulation and scoring rules.")
+
+    @Flag(help: "Print a JSON object.")
+    var json = false
+
+    private struct Versions: Encodable {
+        let version = Release.version
+        let commit: String?
+        let behaviour = Behaviour.current
+        let labFormat = Lab.formatVersion
+        let submission = Submission.version
+        let progressDatabase = ProgressStore.schemaVersion
+    }
+
+    func run() throws {
+        let commit = String(cString: shardlab_commit())
+        let versions = Versions(commit: commit.isEmpty ? nil : commit)
+        if json { return try Console.print(try JSONText.pretty(versions)) }
+        try Console.print(
+            """
+            shardlab \(versions.version)
+            commit: \(versions.commit ?? "unknown")
+            behaviour: \(versions.behaviour)
+            lab format: \(versions.labFormat)
+            submission format: \(versions.submission)
+            progress database: \(versions.progressDatabase)
+            """)
+    }
+}
