@@ -89,20 +89,20 @@ struct PageSecretsTests {
         for mode in lab.modes {
             var live = LiveAttempt(
                 try Session(lab, identity: SessionIdentity(lab: "sample/secrets", learner: "ada"), mode: mode))
-            func page(after inputs: [Input]) -> String {
-                for input in inputs { live.handle(input, text: input.line()) }
+            func page(after inputs: [Input]) throws -> String {
+                for input in inputs { live = try live.handling(TypedInput(input)) }
                 return LabPage(live: live, address: LabAddress(lab: "sample/secrets"), learner: "ada", next: nil)
                     .markup()
             }
             let mistakes: [Input] = [.fill(1, "1"), .fill(2, "2"), .fill(3, "3"), .answer(1, "4"), .check]
-            for source in [page(after: []), page(after: mistakes)] {
+            for source in try [page(after: []), page(after: mistakes)] {
                 #expect(source.contains("id=\"blank-1\""))
                 for secret in ["secret-", "923457", "923,457", "135795", "135,795"] {
                     #expect(!source.contains(secret), "\(mode) mode gives away \(secret)")
                 }
             }
             guard mode == .lab else { continue }
-            let revealed = page(after: [.reveal(1)])
+            let revealed = try page(after: [.reveal(1)])
             #expect(revealed.contains("secret-command") && !revealed.contains("secret-file"))
         }
     }
