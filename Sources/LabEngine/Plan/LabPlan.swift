@@ -49,7 +49,7 @@ package struct LabPlan: Sendable {
 
     /// A text of the lab with `${x}` replaced by this learner's values.
     package func replaced(_ text: String) -> String {
-        Substitution(variables).text(text)
+        text.utf8.contains(UInt8(ascii: "$")) ? Substitution(variables).text(text) : text
     }
 }
 
