@@ -32,7 +32,7 @@ package enum ProgressLine {
                 var seconds = 1
                 var isDrawn = false
                 while finished.wait(timeout: .now() + 1) == .timedOut {
-                    draw("\r\(what()), \(seconds) s...\(seconds > 2 ? " Ctrl-C stops it." : "")")
+                    draw("\r\(what()), \(seconds) s...\(seconds > 2 ? " Press Ctrl-C to stop." : "")")
                     isDrawn = true
                     seconds += 1
                 }

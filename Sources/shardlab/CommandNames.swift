@@ -21,6 +21,6 @@ enum CommandNames {
 
     private static func unknown(_ call: String, _ word: String, among names: [String]) -> Problem {
         let near = nearest(word, in: names).map { "Did you mean \($0)? " } ?? ""
-        return Problem("There is no command \"\(call)\". \(near)There are: \(names.joined(separator: ", ")).")
+        return Problem("Unknown command \"\(call)\". \(near)Available commands: \(names.joined(separator: ", ")).")
     }
 }

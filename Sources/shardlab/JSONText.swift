@@ -8,7 +8,7 @@ enum JSONText {
         do {
             return String(decoding: try JSONEncoder.sorted(isIndented: true).encode(value), as: UTF8.self)
         } catch {
-            throw Problem("The result cannot be written as JSON: \(error).", kind: .bug)
+            throw Problem("Cannot encode the result as JSON: \(error).", kind: .bug)
         }
     }
 }

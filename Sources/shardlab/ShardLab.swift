@@ -8,7 +8,7 @@ import SystemIO
 struct ShardLab: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "shardlab",
-        abstract: "Labs on sharding and elastic scaling, run against a sharded cluster inside the program.",
+        abstract: "Hands-on labs on sharding and elastic scaling, with a simulated sharded cluster built in.",
         version: Release.version,
         subcommands: [
             Run.self, Serve.self, List.self, Show.self, ShellCommand.self, New.self, Preview.self, Lint.self, Test.self,

@@ -3,7 +3,7 @@ enum UsageMessage {
     /// The first line of the parser's text without `Error: `, and where to find help.
     static func rendered(_ text: String) -> String {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: true).map(String.init)
-        var what = lines.first ?? "The call is wrong"
+        var what = lines.first ?? "Invalid arguments"
         if what.hasPrefix("Error: ") { what.removeFirst("Error: ".count) }
         if let last = what.last, !".?!".contains(last) { what += "." }
         let usage = lines.first { $0.hasPrefix("Usage: ") }.map { String($0.dropFirst("Usage: ".count)) }

@@ -11,15 +11,15 @@ extension CommandLineTests {
                 (["test", "--seeds", "0"], "shardlab: --seeds must be from 1 to 10000. See: shardlab test --help\n"),
                 (
                     ["frob"],
-                    "shardlab: There is no command \"frob\". There are: run, serve, list, show, shell, new, preview, lint, test, progress, submit, verify, class, report, learners, bench.\n"
+                    "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, shell, new, preview, lint, test, progress, submit, verify, class, report, learners, bench, version.\n"
                 ),
                 (
                     ["sumbit", "sample/shop"],
-                    "shardlab: There is no command \"sumbit\". Did you mean submit? There are: run, serve, list, show, shell, new, preview, lint, test, progress, submit, verify, class, report, learners, bench.\n"
+                    "shardlab: Unknown command \"sumbit\". Did you mean submit? Available commands: run, serve, list, show, shell, new, preview, lint, test, progress, submit, verify, class, report, learners, bench, version.\n"
                 ),
                 (
                     ["learners", "lits"],
-                    "shardlab: There is no command \"learners lits\". Did you mean list? There are: list, link, export, forget.\n"
+                    "shardlab: Unknown command \"learners lits\". Did you mean list? Available commands: list, link, export, forget.\n"
                 ),
                 (
                     ["lint", "nofile"],
@@ -27,11 +27,11 @@ extension CommandLineTests {
                 ),
                 (
                     ["show", "sample/shp"],
-                    "shardlab: There is no lab \"sample/shp\". Did you mean sample/shop? shardlab list shows what there is.\n"
+                    "shardlab: There is no lab \"sample/shp\". Did you mean sample/shop? Run shardlab list to see the available labs.\n"
                 ),
                 (
                     ["submit", "shop", "--learner", "ann"],
-                    "shardlab: There is no lab \"shop\". Did you mean sample/shop? shardlab list shows what there is.\n"
+                    "shardlab: There is no lab \"shop\". Did you mean sample/shop? Run shardlab list to see the available labs.\n"
                 ),
                 (
                     ["submit", "sample/shop", "--learner", "Ann O'Neil"],
@@ -61,7 +61,7 @@ extension CommandLineTests {
         func answers() throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
-            #expect(try shardlab("--version").output == "0.1.0\n")
+            #expect(try shardlab("--version").output == "0.3.0\n")
             let list = try shardlab("list", "--plain")
             #expect(list.status == 0)
             #expect(

@@ -38,7 +38,7 @@ extension CommandLineTests {
             again.closeInput()
             let result = again.wait()
             #expect(result.status == 1)
-            #expect(result.output.contains("fails; replay: \(replay)\n"))
+            #expect(result.output.contains("failed; replay: \(replay)\n"))
         }
 
         @Test("A part or a plant that there is not is named")
@@ -47,7 +47,9 @@ extension CommandLineTests {
             defer { shardlab.remove() }
             let result = try shardlab("bench", "swarm", "--seed", "1", "--without", "kil")
             #expect(result.status == 2)
-            #expect(result.error.hasPrefix("shardlab: --without knows no \"kil\". There are: kill, pause, "))
+            #expect(
+                result.error.hasPrefix(
+                    "shardlab: \"kil\" is not a valid value for --without. Valid values: kill, pause, "))
         }
     }
 }

@@ -23,7 +23,7 @@ extension Benchmark {
             whole.append((choosing.max() ?? 0) + commits)
             guard cluster.migrations.history.count - started == shards / 2 else {
                 throw BenchError(
-                    "A round of the bench moved \(cluster.migrations.history.count - started) ranges.",
+                    "A balancer round of the benchmark moved \(cluster.migrations.history.count - started) ranges.",
                     kind: .bug)
             }
         }
@@ -72,7 +72,7 @@ extension Benchmark {
 
     private static func done(_ progress: CommandOutcome) throws {
         guard case .reply(let reply, _) = progress, reply["ok"]?.double == 1 else {
-            throw BenchError("A command of the bench fails.", kind: .bug)
+            throw BenchError("A benchmark command failed.", kind: .bug)
         }
     }
 }

@@ -17,7 +17,7 @@ struct BenchSandbox {
         let reply = sandbox.run(command, database: database)
         guard reply["ok"]?.double == 1, reply["writeErrors"] == nil else {
             throw BenchError(
-                "A command of the bench fails: \(ExtendedJSON.relaxed(.document(reply))).", kind: .bug)
+                "A benchmark command failed: \(ExtendedJSON.relaxed(.document(reply))).", kind: .bug)
         }
         return reply
     }
@@ -27,7 +27,7 @@ struct BenchSandbox {
         do {
             return try sandbox.call(method, arguments)
         } catch {
-            throw BenchError("\(method) of the bench fails: \(error.message).", kind: .bug)
+            throw BenchError("\(method) failed in the benchmark: \(error.message).", kind: .bug)
         }
     }
 
@@ -35,7 +35,7 @@ struct BenchSandbox {
         do {
             try sandbox.wait(span, each: isOver.map { isOver in { !isOver($0) } })
         } catch {
-            throw BenchError("A wait of the bench fails: \(error.message).", kind: .bug)
+            throw BenchError("A wait failed in the benchmark: \(error.message).", kind: .bug)
         }
     }
 

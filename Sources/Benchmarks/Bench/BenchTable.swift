@@ -5,7 +5,7 @@ package enum BenchTable {
     package static func lines(_ results: [BenchResult], on surface: Surface) -> [String] {
         var table = TextTable([
             .init("name"), .init("value", isNumeric: true), .init("wanted", isNumeric: true), .init("unit"),
-            .init("conditions, and peers in this run"),
+            .init("conditions and peers"),
         ])
         for result in results {
             let conditions = TextWrapping.wrap(result.conditions, width: max(surface.width - 52, 40))

@@ -22,7 +22,7 @@ extension Benchmark {
         return .time(
             "fork", seconds: times.sorted()[times.count / 2], wanted: 0.005,
             conditions: Conditions.with(
-                "1,000,000 documents of \(BenchDocuments.bytes) bytes, then 1,000 inserts at random keys one by one, without giving it back, median of 5"
+                "1,000,000 documents of \(BenchDocuments.bytes) bytes, then 1,000 inserts at random keys one by one, excluding deallocation, median of 5"
             ))
     }
 }

@@ -9,7 +9,7 @@ extension Benchmark {
         let library = try labs.nearest.library()
         let files = texts(of: library, in: labs.nearest)
         let once = files.reduce(0) { $0 + $1.bytes.count }
-        guard once > 0 else { throw BenchError("The folder labs has no labs to lint.") }
+        guard once > 0 else { throw BenchError("No labs to lint in the labs folder.") }
         let rounds = 3_000_000 / once + 1
         let linter = Linter(vocabulary: Shell.vocabulary, index: library.index)
         let seconds = Stopwatch.seconds {
@@ -23,7 +23,7 @@ extension Benchmark {
             "lint", perSecond: Double(bytes) / seconds, unit: "B/s", wanted: 3_000_000,
             conditions: Conditions.with(
                 "\(bytes) bytes: the \(files.count) labs of this project \(rounds) times"
-                    + (peer == nil ? "; cmark is not installed here, so no peer" : "")),
+                    + (peer == nil ? "; no peer: cmark is not installed" : "")),
             peers: peer.map { [.init(name: "cmark, the same bytes to HTML in one process", value: Double(bytes) / $0)] }
                 ?? [])
     }

@@ -17,7 +17,7 @@ extension Benchmark {
         let wall = try Stopwatch.seconds { try traffic.run(.seconds(seconds)) }
         let keys = traffic.keys.reduce(0, +)
         guard keys > 4_000_000, traffic.keys.count == nodes else {
-            throw BenchError("The bench routed only \(keys) keys.", kind: .bug)
+            throw BenchError("The benchmark routed only \(keys) keys.", kind: .bug)
         }
         return .time(
             "nodes32", seconds: wall, wanted: 3,
@@ -35,7 +35,7 @@ extension Benchmark {
                 "numInitialChunks": .int32(Int32(ranges)),
             ], database: "admin")
         guard case .reply(let reply, _) = progress, reply["ok"]?.double == 1 else {
-            throw BenchError("The bench cannot shard its collection.", kind: .bug)
+            throw BenchError("The benchmark cannot shard its collection.", kind: .bug)
         }
         return cluster
     }

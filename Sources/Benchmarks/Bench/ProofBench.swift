@@ -54,7 +54,7 @@ extension Benchmark {
             try run.wait(.minutes(10))
             if try run.call("load.running") == .bool(false), try run.call("load.batches").int64 ?? 0 > 0 { return }
         }
-        throw BenchError("The proof does not come to its end.", kind: .bug)
+        throw BenchError("The proof did not finish.", kind: .bug)
     }
 
     /// The load host, the project and the key as the set-up lab leaves them.

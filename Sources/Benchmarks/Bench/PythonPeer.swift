@@ -20,7 +20,7 @@ struct PythonPeer {
     }
 
     var absence: String {
-        "no python3 here can import \(library) (pip install \(library); SHARDLAB_PYTHON names a python3)"
+        "\(library) not found (pip install \(library), or set SHARDLAB_PYTHON to another interpreter)"
     }
 
     private func run(_ python: String) -> String {

@@ -9,6 +9,6 @@ extension Benchmark {
         }
         return .time(
             "cluster-ready", seconds: seconds, wanted: 0.005,
-            conditions: Conditions.with("3 shards of 3 members, made and asked hello, median of 51"))
+            conditions: Conditions.with("3 shards of 3 members, created and sent a hello command, median of 51"))
     }
 }

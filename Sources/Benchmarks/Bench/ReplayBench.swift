@@ -34,7 +34,7 @@ extension Benchmark {
             _ = session.handle(.check)
             guard session.hasPassed(step: session.stepNumber) else {
                 throw BenchError(
-                    "Step \(session.stepNumber) of \(session.plan.lab.id) is not passed by its solution. Run shardlab test."
+                    "The solution of step \(session.stepNumber) of \(session.plan.lab.id) does not pass. Run shardlab test."
                 )
             }
             if !session.isFinished { _ = session.handle(.next) }

@@ -24,7 +24,7 @@ extension Benchmark {
             "swarm", seconds: seconds[seconds.count / 2], wanted: 0.05,
             conditions: Conditions.with(
                 "a seed of 10 virtual minutes on 3 shards of 3 members under faults, \(operations / seconds.count) "
-                    + "operations in \(commands / seconds.count) commands, what an event changes checked after it, "
+                    + "operations in \(commands / seconds.count) commands, changed state checked after each event, "
                     + "all invariants every 10 s, median of \(seconds.count), each the best of 3 runs; the longest "
                     + "\(Int((seconds.last ?? 0) * 1e3)) ms"))
     }

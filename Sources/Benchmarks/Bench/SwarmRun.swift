@@ -21,11 +21,11 @@ package protocol SeedReport: Sendable {
 /// Seeds of a swarm, on all processors; what is printed comes in the order of the seeds.
 package struct SwarmRun<Report: SeedReport> {
     /// Behind a seed that fails.
-    let goesOn: Bool
+    let keepsGoing: Bool
     package let run: @Sendable (UInt64) -> Report
 
-    package init(goesOn: Bool, run: @escaping @Sendable (UInt64) -> Report) {
-        self.goesOn = goesOn
+    package init(keepsGoing: Bool, run: @escaping @Sendable (UInt64) -> Report) {
+        self.keepsGoing = keepsGoing
         self.run = run
     }
 
@@ -38,7 +38,7 @@ package struct SwarmRun<Report: SeedReport> {
 
     /// - Parameter count: how many seeds, the first of them `first`.
     package func many(_ count: UInt64, from first: UInt64) throws {
-        let tally = Mutex(SwarmTally<Report>(first: first, count: max(1, count), goesOn: goesOn))
+        let tally = Mutex(SwarmTally<Report>(first: first, count: max(1, count), keepsGoing: keepsGoing))
         let seconds = Stopwatch.seconds {
             DispatchQueue.concurrentPerform(iterations: max(1, ProcessInfo.processInfo.activeProcessorCount)) { _ in
                 while let seed = tally.withLock({ $0.take() }) {
@@ -58,12 +58,12 @@ extension SeedReport {
     /// Prints what is wrong, if anything is.
     fileprivate func show() throws {
         guard !violations.isEmpty else { return }
-        try Console.print("seed \(seed) fails; replay: \(replay)")
+        try Console.print("seed \(seed) failed; replay: \(replay)")
         for violation in violations.prefix(5) { try Console.print("  \(violation)") }
     }
 
     fileprivate var failure: BenchError {
-        BenchError("The swarm's seed \(seed) fails. Replay it with: \(replay)", kind: .failedCheck)
+        BenchError("Seed \(seed) failed. Replay it with: \(replay)", kind: .failedCheck)
     }
 }
 
@@ -71,7 +71,7 @@ extension SeedReport {
 private struct SwarmTally<Report: SeedReport>: Sendable {
     let first: UInt64
     let last: UInt64
-    let goesOn: Bool
+    let keepsGoing: Bool
     private var next: UInt64
     /// The next whose report is to be shown.
     private var due: UInt64
@@ -81,23 +81,23 @@ private struct SwarmTally<Report: SeedReport>: Sendable {
     /// The output could not be written.
     private(set) var problem: (any Error)?
 
-    init(first: UInt64, count: UInt64, goesOn: Bool) {
+    init(first: UInt64, count: UInt64, keepsGoing: Bool) {
         self.first = first
         last = first + (count - 1)
         next = first
         due = first
-        self.goesOn = goesOn
+        self.keepsGoing = keepsGoing
     }
 
     mutating func take() -> UInt64? {
-        guard next <= last, problem == nil, goesOn || failed.isEmpty else { return nil }
+        guard next <= last, problem == nil, keepsGoing || failed.isEmpty else { return nil }
         defer { next += 1 }
         return next
     }
 
     mutating func put(_ report: Report) {
         waiting[report.seed] = report
-        while let report = waiting.removeValue(forKey: due), goesOn || failed.isEmpty {
+        while let report = waiting.removeValue(forKey: due), keepsGoing || failed.isEmpty {
             due += 1
             let counts = report.counts
             sums = sums.isEmpty ? counts : zip(sums, counts).map { ($0.name, $0.count + $1.count) }
@@ -109,7 +109,7 @@ private struct SwarmTally<Report: SeedReport>: Sendable {
     func text(seconds: Double) -> String {
         let count = due - first
         let parts = ["\(count) seeds"] + sums.map { "\($0.count) \($0.name)" } + ["\(failed.count) failed"]
-        return parts.joined(separator: ", ") + "; \(Int(seconds * 1e3 / Double(max(1, count)))) ms a seed"
+        return parts.joined(separator: ", ") + "; \(Int(seconds * 1e3 / Double(max(1, count)))) ms per seed"
     }
 }
 

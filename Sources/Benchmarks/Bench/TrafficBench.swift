@@ -27,7 +27,7 @@ extension Benchmark {
         return .rate(
             "mm1", perSecond: own,
             conditions: Conditions.with(
-                "\(customers) customers of one server at a load of 0.9 through the same world as traffic; \(comparison)"
+                "\(customers) customers of one server at a load of 0.9 in the same simulation as traffic; \(comparison)"
             ),
             peers: [simpy].compactMap(\.self))
     }
@@ -62,7 +62,7 @@ private struct TrafficRun {
             let after = try copy.figures(of: "users")
             requests = after.answered + after.failed - before.answered - before.failed
             if let wrong = copy.brokenInvariant() {
-                throw BenchError("The bench lost count: \(wrong).", kind: .bug)
+                throw BenchError("The benchmark's request counts do not add up: \(wrong).", kind: .bug)
             }
         }
         return (best, requests)

@@ -29,6 +29,6 @@ extension Benchmark {
     }
 
     private static var failed: BenchError {
-        BenchError("shardlab --version fails when run from bench. Run it by itself.", kind: .bug)
+        BenchError("shardlab --version failed during the benchmark. Run it to see the error.", kind: .bug)
     }
 }

@@ -44,7 +44,7 @@ package struct FuzzRun {
         let found = failures.withLock { $0 }
         for failure in found { try Console.print(failure) }
         try Console.print("\(count) random inputs, \(found.count) failed; \(Int(duration)) s")
-        if !found.isEmpty { throw ExitStatus.failed }
+        if !found.isEmpty { throw BenchError("\(found.count) of the random inputs failed.", kind: .failedCheck) }
     }
 
     /// Continues behind a seed that ends the process.

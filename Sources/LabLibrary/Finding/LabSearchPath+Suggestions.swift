@@ -11,7 +11,7 @@ extension LabSearchPath {
             folders.contains { $0.courseNames().contains(name) }
             ? "It is a course: use --course \(name). "
             : meant.isEmpty ? "" : "Did you mean \(listed(meant, "or"))? "
-        return LibraryError("There is no lab \"\(name)\". \(hint)shardlab list shows what there is.")
+        return LibraryError("There is no lab \"\(name)\". \(hint)Run shardlab list to see the available labs.")
     }
 
     /// Labs of this name in any topic, else the nearest name, else the labs of the topic.

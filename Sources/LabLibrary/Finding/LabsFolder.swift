@@ -142,7 +142,7 @@ extension LabsFolder {
 
     private func text(_ file: String) throws(LibraryError) -> String {
         guard let bytes = bytes(file) else {
-            throw LibraryError("\(path(file)) cannot be read. Give a lab as topic/name or as the path of its file.")
+            throw LibraryError("Cannot read \(path(file)). Specify a lab as topic/name or as a file path.")
         }
         guard let text = String(validating: bytes, as: UTF8.self) else {
             throw LibraryError("\(path(file)) is not UTF-8. Save it as UTF-8.")
@@ -158,10 +158,10 @@ extension Library {
         do {
             library = try load(root: folder)
         } catch {
-            throw LibraryError("The folder \(folder) cannot be read. Check its name and whether you may read it.")
+            throw LibraryError("Cannot read the folder \(folder). Check its name and permissions.")
         }
         guard !library.labs.isEmpty || !library.unreadable.isEmpty || !library.courses.isEmpty else {
-            throw LibraryError("\(folder) holds no labs. Name a lab's file, or a folder of labs.")
+            throw LibraryError("No labs found in \(folder). Specify a lab file or a folder of labs.")
         }
         return library
     }

@@ -24,8 +24,8 @@ package enum PlayableLab {
         let more =
             switch errors.count {
             case 0, 1: ""
-            case 2: "There is one more mistake. "
-            default: "There are \(errors.count - 1) more mistakes. "
+            case 2: "There is 1 more error. "
+            default: "There are \(errors.count - 1) more errors. "
             }
         return LibraryError("\(first)\(more)Run shardlab lint \(path).")
     }

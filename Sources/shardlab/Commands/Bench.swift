@@ -13,19 +13,20 @@ import SystemIO
 /// Measures this program on this machine.
 struct Bench: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Measure how fast this program is here.",
-        discussion: "Names: \(Benchmark.all.map(\.name).joined(separator: ", ")). Without a name all are measured.")
+        abstract: "Run benchmarks, swarms and fuzzers.",
+        discussion: "Names: \(Benchmark.all.map(\.name).joined(separator: ", ")). Without a name, all benchmarks run.")
 
-    @Argument(help: "What to measure.")
+    @Argument(help: "The benchmarks to run.")
     var names: [String] = []
 
     @Flag(help: "Print a JSON list of {name, value, unit, better, conditions, peers}.")
     var json = false
 
-    @Option(help: "With swarm, elastic-swarm or fuzz: run so many seeds, up to the first that fails; fuzz runs all.")
+    @Option(
+        help: "With swarm, elastic-swarm or fuzz: the number of seeds to run. The swarms stop at the first failure.")
     var seeds: UInt64?
 
-    @Option(help: "With --seeds: the first of them.")
+    @Option(help: "With --seeds: the first seed.")
     var from: UInt64?
 
     @Option(help: "With swarm, elastic-swarm or fuzz: run this seed, and print what it did.")
@@ -41,7 +42,7 @@ struct Bench: ParsableCommand {
     @Flag(help: ArgumentHelp(visibility: .hidden))
     var inProcess = false
 
-    @Flag(help: "With --seeds: go on behind a seed that fails.")
+    @Flag(help: "With --seeds: continue after a seed fails.")
     var goOn = false
 
     @Option(help: "With serve: measure this shardlab executable instead, such as an earlier version.")
@@ -51,7 +52,7 @@ struct Bench: ParsableCommand {
         if server != nil, names != ["serve"] { throw ValidationError("--server can only be used with serve.") }
         guard let from else { return }
         guard let seeds else {
-            throw ValidationError("--from belongs to --seeds. Call: shardlab bench swarm --seeds 1000 --from 5001")
+            throw ValidationError("--from requires --seeds. Example: shardlab bench swarm --seeds 1000 --from 5001")
         }
         guard from > 0, !from.addingReportingOverflow(seeds).overflow else {
             throw ValidationError("--from must be at least 1, and the last seed at most \(UInt64.max).")
@@ -77,17 +78,18 @@ struct Bench: ParsableCommand {
             let injectedBugs = Set(try Self.choice(plant, of: InjectedBug.allCases, option: "--plant"))
             let parts = SwarmPart.all.subtracting(
                 try Self.choice(without, of: SwarmPart.allCases, option: "--without"))
-            try runSeeds(SwarmRun(goesOn: goOn) { Swarm.run(seed: $0, injectedBugs: injectedBugs, parts: parts) })
+            try runSeeds(SwarmRun(keepsGoing: goOn) { Swarm.run(seed: $0, injectedBugs: injectedBugs, parts: parts) })
         case ["elastic-swarm"]:
             let injectedBugs = Set(try Self.choice(plant, of: InjectedElasticBug.allCases, option: "--plant"))
-            try runSeeds(SwarmRun(goesOn: goOn) { ElasticSwarm.run(seed: $0, injectedBugs: injectedBugs) })
+            try runSeeds(SwarmRun(keepsGoing: goOn) { ElasticSwarm.run(seed: $0, injectedBugs: injectedBugs) })
         case ["fuzz"]:
             if let seed { return try FuzzRun.show(seed, library: .current) }
             let run = FuzzRun(first: from ?? 1, count: seeds ?? 1, library: .current)
             try inProcess ? run.runInProcess() : run.run()
         default:
             throw Problem(
-                "--seed and --seeds belong to swarm, elastic-swarm and fuzz. Call: shardlab bench swarm --seeds 1000")
+                "--seed and --seeds apply only to swarm, elastic-swarm and fuzz. Example: shardlab bench swarm --seeds 1000"
+            )
         }
     }
 
@@ -103,15 +105,15 @@ struct Bench: ParsableCommand {
         try (text ?? "").split(separator: ",").map { word in
             if let name = Name(rawValue: String(word)) { return name }
             let known = all.map(\.rawValue).joined(separator: ", ")
-            throw Problem("\(option) knows no \"\(word)\". There are: \(known).")
+            throw Problem("\"\(word)\" is not a valid value for \(option). Valid values: \(known).")
         }
     }
 
     private static func benchmark(_ name: String) throws -> Benchmark {
         if let benchmark = Benchmark.all.first(where: { $0.name == name }) { return benchmark }
         let names = Benchmark.all.map(\.name)
-        let known = "There are: \(names.joined(separator: ", "))."
-        guard let nearest = nearest(name, in: names) else { throw Problem("There is no bench \"\(name)\". \(known)") }
-        throw Problem("There is no bench \"\(name)\". Did you mean \(nearest)? \(known)")
+        let known = "Available benchmarks: \(names.joined(separator: ", "))."
+        guard let nearest = nearest(name, in: names) else { throw Problem("Unknown benchmark \"\(name)\". \(known)") }
+        throw Problem("Unknown benchmark \"\(name)\". Did you mean \(nearest)? \(known)")
     }
 }

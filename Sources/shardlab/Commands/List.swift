@@ -10,7 +10,7 @@ import SystemIO
 /// Lists the labs in the folder labs, course by course.
 struct List: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "List the labs, course by course, in the order in which to play them.")
+        abstract: "List the labs by course, in the recommended order.")
 
     @Flag(help: "Print a JSON array.")
     var json = false
@@ -18,7 +18,7 @@ struct List: ParsableCommand {
     @Flag(help: "For screen readers: no columns.")
     var plain = false
 
-    @Flag(help: "Only the courses.")
+    @Flag(help: "List only the courses.")
     var courses = false
 
     func run() throws {

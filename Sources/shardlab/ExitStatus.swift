@@ -1,5 +1,5 @@
 /// The exit code of a call. Thrown, it ends a command without a further message.
-package enum ExitStatus: Int32, Error {
+enum ExitStatus: Int32, Error {
     case success = 0
     /// A check, a lint, a test or a verification failed.
     case failed = 1
