@@ -7,15 +7,15 @@ extension Attempt {
         let kept = session.unreplayedSteps.map { "\($0.step)" }
         if let offer = replayed, !kept.isEmpty {
             lines.append(
-                "Some rules of the sandbox have changed since you began. Step \(kept.joined(separator: ", ")) would not pass like this any more; it stays passed. Verifying it needs \(Release.name(withBehaviour: offer.recorded)). \(Release.versionHint)"
+                "Some sandbox rules have changed since you started. Step \(kept.joined(separator: ", ")) would no longer pass, but still counts as passed. Verifying it requires \(Release.name(withBehaviour: offer.recorded)). \(Release.versionHint)"
             )
         }
         switch change {
         case .adopted:
-            lines.append("The lab has changed since you began. Your work so far counts in the lab as it is now.")
+            lines.append("The lab has changed since you started. Your work so far carries over to the new edition.")
         case .keptOld:
             lines.append(
-                "The lab has changed since you began, and your work so far leads to other results in it. You continue with the lab as it was then; your instructor may need that edition to verify it."
+                "The lab has changed since you started, and your work so far gives different results in the new edition. You will continue with the old edition; your instructor may need it to verify your work."
             )
         case .rehashed, nil: break
         }

@@ -32,9 +32,9 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
         case .newer(let path):
             "\(path) was written by a newer version of shardlab. Use that version, or another --data-dir."
         case .full(let path):
-            "The disk that holds \(path) is full; your last input was not saved and not counted. Free some space and enter it again."
+            "The disk that holds \(path) is full; your last input was not saved or counted. Free some space and enter it again."
         case .unwritten(let path, let detail):
-            "Cannot write \(path) (\(detail)); your last input was not saved and not counted. Free some space or raise the file size limit, then enter it again."
+            "Cannot write \(path) (\(detail)); your last input was not saved or counted. Free some space or raise the file size limit, then enter it again."
         case .noRoom(let path, let detail):
             "Cannot write \(path) (\(detail)). Free some disk space and try again, or choose another --data-dir."
         case .unlockable(let folder, let detail):
@@ -46,11 +46,11 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
         case .attemptTaken(let lab, let holder):
             "\(lab) is already open in another run (\(holder)). Continue there, or quit that run first."
         case .learnerBusy(let learner, let lab, let holder):
-            "\(learner) has \(lab) open in another run (\(holder)), and nothing was deleted. End that run with :quit, then try again."
+            "\(learner) has \(lab) open in another run (\(holder)), so nothing was deleted. End that run with :quit, then try again."
         case .changedElsewhere(let lab):
-            "The saved work on \(lab) was changed or deleted after you opened it; your last input was not saved and not counted. Open the lab again to continue from the saved state."
+            "The saved work on \(lab) was changed or deleted after you opened it; your last input was not saved or counted. Open the lab again to continue from the saved state."
         case .replaced(let path):
-            "\(path) was moved, deleted or replaced while it was open; your last input was not saved and not counted. Open the lab again to continue from the saved state."
+            "\(path) was moved, deleted or replaced while it was open; your last input was not saved or counted. Open the lab again to continue from the saved state."
         case .unknownLearner(let id):
             "There is no learner \"\(id)\". Run shardlab learners list to see all learners."
         }

@@ -24,7 +24,7 @@ package struct ReplayOffer: Sendable, Hashable, CustomStringConvertible {
 
     private var kept: String {
         passed == 0
-            ? "No step has passed yet; the points of this step are counted anew."
+            ? "No step has passed yet; this step's points will be recalculated."
             : "\(Self.counted(passed, "step")) passed \(passed == 1 ? "stays" : "stay") passed with \(passed == 1 ? "its" : "their") points."
     }
 

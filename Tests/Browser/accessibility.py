@@ -39,7 +39,7 @@ def every_page(world: World):
         person.open(LAB)
         examine(person, "A lab that begins")
         person.page.locator("#menu > summary").click()
-        person.page.get_by_text("Begin this lab again").click()
+        person.page.get_by_text("Start this lab over").click()
         examine(person, "The menu")
         person.page.keyboard.press("Escape")
         person.type(":solution run")

@@ -37,7 +37,7 @@ def restart_and_resume(person: Person):
     person.press("Check")
     person.press("Next")
     open_menu()
-    person.page.get_by_text("Begin this lab again").click()
+    person.page.get_by_text("Start this lab over").click()
     person.wait()
     expect("Step 2:" in person.text and "Start a new attempt?" in person.text, "The lab restarts without asking.")
     person.press("Yes, start over")

@@ -45,5 +45,5 @@ def film(world: World):
         picture.get_by_text("The cluster at 0:00:").wait_for()
         slider.press("End")
         expect(picture.inner_text() == end, "The film does not end with the present cluster.")
-        person.page.get_by_text("Latest moves, and why").click()
+        person.page.get_by_text("Recent migrations and their reasons").click()
         expect("held the most data" in person.page.locator("#moves").inner_text(), "A move does not have the balancer's reason.")

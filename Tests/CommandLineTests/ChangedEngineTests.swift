@@ -85,12 +85,12 @@ extension CommandLineTests {
             let run = try shardlab(
                 "run", "sample/shop", "--learner", "ann", "--replay", "--script", "-", input: ":status\n")
             #expect(run.output.contains("Done: 4 of 4 points."))
-            #expect(run.output.contains("Step 1 would not pass like this any more; it stays passed."))
+            #expect(run.output.contains("Step 1 would no longer pass, but still counts as passed."))
             #expect(
                 try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "me.jsonl").output
                     == """
                     me.jsonl: sample/shop, 4 of 4 points, 1 of 1 steps passed.
-                    Some rules of the sandbox have changed: step 1 passed with 4 points, and now does not pass. verify accepts it only with an older shardlab (behaviour 0). Run "shardlab version" to see which one you have.
+                    Some sandbox rules have changed: step 1 passed with 4 points, and now does not pass. verify accepts it only with an older shardlab (behaviour 0). Run "shardlab version" to see which one you have.
 
                     """)
             let verify = try shardlab("verify", "me.jsonl")

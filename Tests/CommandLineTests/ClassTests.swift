@@ -203,7 +203,7 @@ extension CommandLineTests {
 
                     lab sample/shop, learners 2, done 1, median points 1 of 4, median time 2 min, took help 1
 
-                    Most often failed checks
+                    Most frequently failed checks
                     lab sample/shop, step 1, check An item, learners 2, still failing 1
 
                     Stuck

@@ -21,7 +21,7 @@ extension CommandLineTests {
             try fill(
                 shardlab, data: "data/shardlab",
                 command: "trap '' XFSZ; ulimit -f \(size / 512 + 128); exec \"$0\" \"$@\"",
-                message: "(disk I/O error); your last input was not saved and not counted.")
+                message: "(disk I/O error); your last input was not saved or counted.")
         }
 
         @Test("A full disk: the same")
@@ -42,7 +42,7 @@ extension CommandLineTests {
                     exec unshare -m sh -c 'mount -t tmpfs -o size=256k tmpfs disk || exit 99
                     "$0" "$@"; status=$?; cp disk/progress.sqlite kept.sqlite; exit $status' "$0" "$@"
                     """,
-                message: "is full; your last input was not saved and not counted. Free some space and enter it again.")
+                message: "is full; your last input was not saved or counted. Free some space and enter it again.")
         }
 
         private func fill(_ shardlab: Shardlab, data: String, command: String, message: String) throws {

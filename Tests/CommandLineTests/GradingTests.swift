@@ -49,7 +49,7 @@ extension CommandLineTests {
             #expect(refused.status == 1)
             #expect(
                 refused.output.contains(
-                    "refused. It was made with another edition of sample/shop, where its inputs lead to other results: step 1 differs. "
+                    "refused. It was made with another edition of sample/shop, where its inputs give different results: step 1 differs. "
                 ))
             #expect(refused.output.hasSuffix(" Graded by labs/sample/shop.md.\n"))
             #expect(try shardlab("verify", "me.jsonl", "--data-dir", "empty").output == refused.output)
@@ -65,7 +65,7 @@ extension CommandLineTests {
             let resumed = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: ":quit\n")
             #expect(
                 resumed.output.contains(
-                    "You continue with the lab as it was then; your instructor may need that edition"))
+                    "You will continue with the old edition; your instructor may need it"))
         }
 
         @Test("Rewording a lab costs no points, and attempts continue in the new edition")

@@ -39,7 +39,7 @@ extension CommandLineTests {
             #expect(unnamed.error.hasPrefix("shardlab: warning: This submission has no name"))
             #expect(try shardlab("verify", "bo.submission").status == 0)
             let submit = try shardlab("submit", "sample/shop", "--learner", "Bo", "-o", "bo.submission")
-            #expect(submit.output.hasSuffix("This work was recorded without a name, and the file says so.\n"))
+            #expect(submit.output.hasSuffix("This work was recorded without a name, which is noted in the file.\n"))
             #expect(try shardlab("verify", "bo.submission").output.hasPrefix("bo.submission: Bo (recorded as me), "))
         }
 

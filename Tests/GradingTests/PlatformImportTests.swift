@@ -59,7 +59,7 @@ struct PlatformImportTests {
     @Test("Moodle exports no maximum: each lab's is named, and an option sets another")
     func maximum() throws {
         let export = moodle("Assignment: t/base (Real),Assignment: t/more (Real)", bo: "-,-", al: "-,-")
-        #expect(try table(export).remarks[0].contains("out of 3 points. If the assignment has another maximum"))
+        #expect(try table(export).remarks[0].contains("out of 3 points. If the assignment has a different maximum"))
         #expect(try grades(table(export, maxPoints: ["10", "t/more=1.5"])).suffix(2) == [["10", ""], ["", "1"]])
         for text in ["0", "-1", "ten", "t/base="] {
             #expect(failure { try table(export, maxPoints: [text]) }.contains("is not valid"))

@@ -59,7 +59,7 @@ import Testing
     @Test func sleepLetsVirtualTimePass() {
         var bench = Bench()
         #expect(bench.run("const t = Date.now(); sleep(1500); Date.now() - t") == "1500")
-        #expect(bench.run("sleep(-1)") == "-1 is not a valid number of milliseconds. As in sleep(500).")
+        #expect(bench.run("sleep(-1)") == "-1 is not a valid number of milliseconds. For example: sleep(500).")
         #expect(bench.run("if (true) quit()") == "quit must be on a line of its own. Type exit; your work is saved.")
         #expect(
             bench.run("db.createUser({ user: 'a', pwd: passwordPrompt(), roles: [] })").contains("Write it as a string")

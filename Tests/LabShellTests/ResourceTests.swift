@@ -7,7 +7,7 @@ import Testing
 /// Every input ends, with bounded memory, and at the same place on every machine.
 @Suite struct ResourceTests {
     private static let tooMuchWork =
-        "This takes more than 20000 steps. The input is undone. Check for an infinite loop, or split the work into smaller inputs."
+        "This takes more than 20000 steps. The input was undone. Check for an infinite loop, or split the work into smaller inputs."
 
     private static let setup = """
         db.t.insertMany(Array.from({ length: 200 }, (_, i) => ({ _id: i, a: i, text: 'ab'.repeat(40) })))
@@ -78,7 +78,7 @@ import Testing
         var bench = small()
         let result = bench.shell.run(source, on: &bench.sandbox)
         #expect(result.error?.undoesInput == true)
-        #expect(result.error?.text.hasSuffix("The input is undone. Keep fewer or smaller values.") == true)
+        #expect(result.error?.text.hasSuffix("The input was undone. Keep fewer or smaller values.") == true)
     }
 
     @Test func whatIsNoLongerHeldDoesNotCount() {

@@ -69,14 +69,14 @@ import Testing
 
     @Test(arguments: [
         ("sh.addShrad('a')", 3, "sh has no addShrad. Did you mean addShard?"),
-        ("sh.addShard(5)", 3, "addShard takes a string as shard, given 5. As in sh.addShard(\"shard-03\")."),
+        ("sh.addShard(5)", 3, "addShard takes a string as shard, given 5. For example: sh.addShard(\"shard-03\")."),
         ("sh.addShard()", 3, "addShard takes 1 argument, given 0. Usage: addShard(shard)."),
         ("let a = 1; b", 11, "ReferenceError: b is not defined."),
         ("null.x", 5, "TypeError: Cannot read properties of null (reading 'x')."),
         ("db.c.fnid()", 5, "A collection has no fnid. Did you mean find?"),
         (
             "while (true) {}", 13,
-            "This takes more than 5000000 steps. The input is undone. Check for an infinite loop, or split the work into smaller inputs."
+            "This takes more than 5000000 steps. The input was undone. Check for an infinite loop, or split the work into smaller inputs."
         ),
         ("const f = () => f(); f()", 16, "Maximum call stack size exceeded. Check for infinite recursion."),
         ("'a'.repeat(1e9)", 4, "RangeError: Invalid count value: 1000000000."),

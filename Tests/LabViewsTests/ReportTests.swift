@@ -79,7 +79,7 @@ import Testing
     @Test func statesTheResult() throws {
         var report = report("x")
         let page = ReportPage.document(report)
-        #expect(page.contains("shardlab verify rejects this submission.</span> It was altered x"))
+        #expect(page.contains("shardlab verify refuses this submission.</span> It was altered x"))
         #expect(page.contains("<p class=\"result\">All goals are reached. shard-c joined x.</p>"))
         #expect(page.contains("<td class=\"number\" data-title=\"Before\">4.7</td>"))
         let result = try #require(page.firstRange(of: "id=\"result\""))

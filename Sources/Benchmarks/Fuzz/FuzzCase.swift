@@ -54,7 +54,7 @@ struct FuzzCase {
         let text = scripts.joined(separator: "\n\n")
         let first = Self.outcome(of: scripts, seed: seed)
         guard seed % 64 == 3 else { return (text, nil) }
-        return (text, Self.outcome(of: scripts, seed: seed) == first ? nil : "The same input gives another result.")
+        return (text, Self.outcome(of: scripts, seed: seed) == first ? nil : "The same input gives a different result.")
     }
 
     /// The script is limited by a small sandbox, so that it reaches the limit quickly.

@@ -59,7 +59,7 @@ package struct FuzzRun {
             guard let last = lines.last(where: { !$0.contains(":") }).flatMap({ UInt64($0) }) else {
                 return failures + ["Seeds from \(next) on cannot be run: signal \(signal)."]
             }
-            let reason = signal == SIGPROF ? "takes over \(seconds) s" : "ends the program with signal \(signal)"
+            let reason = signal == SIGPROF ? "takes longer than \(seconds) s" : "crashes with signal \(signal)"
             failures.append("seed \(last): \(reason); see it with shardlab bench fuzz --seed \(last)")
             next = last + 1
         }

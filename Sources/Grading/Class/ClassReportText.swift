@@ -15,7 +15,7 @@ package struct ClassReportText {
 
     package var lines: [String] {
         let sections = [
-            ("", labs), ("Most often failed checks", checks), ("Stuck", stuck), ("All learners", everybody),
+            ("", labs), ("Most frequently failed checks", checks), ("Stuck", stuck), ("All learners", everybody),
         ]
         var lines = [overview]
         for (title, table) in sections where !table.rows.isEmpty {

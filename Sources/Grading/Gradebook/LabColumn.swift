@@ -55,7 +55,7 @@ struct LabColumn {
         let column = exported == nil ? "the new column \"\(title)\"" : "the column \"\(title)\""
         guard let maximum, maximum != Double(lab.of) else {
             let advice =
-                exported != nil && maximum == nil ? " If the assignment has another maximum, use --max-points." : ""
+                exported != nil && maximum == nil ? " If the assignment has a different maximum, use --max-points." : ""
             return "\(lab.id) goes to \(column), out of \(lab.of) points.\(advice)"
         }
         return "\(lab.id) goes to \(column), scaled from \(lab.of) to \(Points.text(maximum)) points."

@@ -50,7 +50,9 @@ package struct PreparedSubmission {
     package func remarks(dataPath: String?) -> [String] {
         let header = session.journal.header
         var remarks: [String] = []
-        if header.learner != learner { remarks.append("This work was recorded without a name, and the file says so.") }
+        if header.learner != learner {
+            remarks.append("This work was recorded without a name, which is noted in the file.")
+        }
         if session.isDoneUnchecked {
             let run = RunCall(
                 lab: header.lab, learner: header.learner, course: header.course, mode: session.plan.mode,
@@ -61,7 +63,7 @@ package struct PreparedSubmission {
         }
         if let kept = session.unreplayedSteps.first {
             remarks.append(
-                "Some rules of the sandbox have changed: \(kept). verify accepts it only with \(Release.name(withBehaviour: kept.behaviour)). \(Release.versionHint)"
+                "Some sandbox rules have changed: \(kept). verify accepts it only with \(Release.name(withBehaviour: kept.behaviour)). \(Release.versionHint)"
             )
         }
         if isOtherEdition {

@@ -28,7 +28,7 @@ package enum ReplayError: Error, Sendable, Hashable, CustomStringConvertible {
         case .otherSeed(let learner, let lab):
             "Its seed does not belong to learner \"\(learner)\" in \(lab), so the name was changed. Hand in your own work."
         case .otherLogic(let lab, let journal, let current):
-            "It was made with another edition of \(lab) (logic \(journal.prefix(12)), here \(current.prefix(12))), where its inputs lead to other results. If you distributed that edition, pass its folder with --labs."
+            "It was made with another edition of \(lab) (logic \(journal.prefix(12)), here \(current.prefix(12))), where its inputs give different results. If you distributed that edition, pass its folder with --labs."
         case .lab(let error): error.description
         case .differs(let line, let what):
             "Line \(line) does not replay: \(what). Hand in the file as shardlab submit wrote it."

@@ -22,7 +22,7 @@ extension SessionState {
         var parts: [String] = []
         if sandbox.cluster.contentsHash() != earlier.sandbox.cluster.contentsHash() { parts.append("the cluster") }
         if sandbox.platform.contentsHash() != earlier.sandbox.platform.contentsHash() {
-            parts.append("what runs around the cluster")
+            parts.append("the services around the cluster")
         }
         // The hashes leave out users, indexes and some settings.
         if parts.isEmpty, shell.calls.writes != earlier.shell.calls.writes { return "the sandbox" }

@@ -152,12 +152,12 @@ extension Submission {
         let steps = LabDigest.changedSteps(of: played, since: graded).map { "\($0)" }
         let place =
             switch steps.count {
-            case 0: "its sandbox, variables or set-up differ"
+            case 0: "its sandbox, variables or setup differ"
             case 1: "step \(steps[0]) differs"
             default: "steps \(steps.joined(separator: ", ")) differ"
             }
         return
-            "It was made with another edition of \(header.lab), where its inputs lead to other results: \(place). If you distributed that edition, pass its folder with --labs."
+            "It was made with another edition of \(header.lab), where its inputs give different results: \(place). If you distributed that edition, pass its folder with --labs."
     }
 
     private func result(_ session: Session, lines: [JournalLine]) -> Verification {

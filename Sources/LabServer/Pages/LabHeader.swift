@@ -71,7 +71,7 @@ struct LabHeader {
             : "You will start at step 1."
         return """
             <details id="restart">
-              <summary>Begin this lab again</summary>
+              <summary>Start this lab over</summary>
               <p>Start a new attempt? \(consequence)</p>
               \(page.form("<button name=\"do\" value=\"again\">Yes, start over</button>"))
             </details>

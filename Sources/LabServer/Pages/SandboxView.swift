@@ -79,7 +79,7 @@ struct SandboxView {
         func add(id: String, _ title: String, _ content: Markup) {
             parts += "<details id=\"\(id)\"><summary>\(title)</summary>\(content)</details>"
         }
-        if !moves.isEmpty { add(id: "moves", "Latest moves, and why", "<ol role=\"list\">\(moves)</ol>") }
+        if !moves.isEmpty { add(id: "moves", "Recent migrations and their reasons", "<ol role=\"list\">\(moves)</ol>") }
         if !ranges.rows.isEmpty {
             add(id: "ranges", "Ranges as a table", ReportTables.table(ranges, caption: "Ranges"))
         }

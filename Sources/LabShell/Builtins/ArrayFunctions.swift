@@ -28,7 +28,7 @@ extension Machine {
                 throw .error(
                     ShellError(
                         "TypeError", "Reduce of empty array with no initial value.", at: call.span,
-                        remedy: "Give one: reduce(f, 0)."))
+                        remedy: "Pass one: reduce(f, 0)."))
             }
             result = first.element
         }
@@ -133,7 +133,7 @@ let arrayFunctions: [Method] = [
         where !isTruthy(try machine.callback(call, value, index)) { return .bool(false) }
         return .bool(true)
     },
-    Method("some", [.function("f")], .computes, "Whether a function is true for an element.") {
+    Method("some", [.function("f")], .computes, "Whether a function is true for at least one element.") {
         (machine, call) throws(Interruption) in
         .bool(try machine.firstMatch(call, fromEnd: false) != nil)
     },

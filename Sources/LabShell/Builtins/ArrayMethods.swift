@@ -90,7 +90,7 @@ private let arrayAccess: [Method] = [
         return try machine.array(values)
     },
     Method(
-        "flat", [.number("depth").optional], .computes, "A new array with the elements of inner arrays in their place."
+        "flat", [.number("depth").optional], .computes, "A new array with nested arrays flattened."
     ) {
         (machine, call) throws(Interruption) in
         let depth = call[0].isNullish ? 1 : try machine.number(of: call[0])
@@ -190,7 +190,8 @@ private let arrayChanges: [Method] = [
         return call.receiver
     },
     Method(
-        "sort", [.function("compare").optional], .computes, "Sorts the array; without a function by the elements' text."
+        "sort", [.function("compare").optional], .computes,
+        "Sorts the array; without a function, elements are compared as strings."
     ) {
         (machine, call) throws(Interruption) in
         let sorted = try machine.sorted(machine.receiverArray(call), by: call[0], at: call.span)

@@ -15,7 +15,9 @@ private func kind(
 }
 
 private func wrong(_ machine: Machine, _ call: Call, _ what: String, _ example: String) -> Interruption {
-    .error(ShellError("", "\(machine.describe(call[0])) is not \(what).", at: call.span, remedy: "As in \(example)."))
+    .error(
+        ShellError(
+            "", "\(machine.describe(call[0])) is not \(what).", at: call.span, remedy: "For example: \(example)."))
 }
 
 extension Machine {
@@ -70,7 +72,7 @@ private func decimal(_ name: String) -> MemberTable {
 
 let bsonConstructors: [MemberTable] = [
     kind(
-        "ObjectId", [.any("hex").optional], "An ObjectId; without an argument a new one",
+        "ObjectId", [.any("hex").optional], "An ObjectId; generates a new one if no argument is given",
         example: "ObjectId(\"507f1f77bcf86cd799439011\")"
     ) {
         (machine, call) throws(Interruption) in
@@ -103,7 +105,7 @@ let bsonConstructors: [MemberTable] = [
         return .timestamp(BSONTimestamp(seconds: numbers[0], increment: numbers[1]))
     },
     kind(
-        "UUID", [.any("text").optional], "A UUID; without an argument a new one",
+        "UUID", [.any("text").optional], "A UUID; generates a new one if no argument is given",
         example: "UUID(\"123e4567-e89b-12d3-a456-426614174000\")"
     ) {
         (machine, call) throws(Interruption) in
@@ -153,7 +155,7 @@ private let bsonCommon: [Method] = [
     Method("toJSON", [], .computes, "As Extended JSON.") { (machine, call) throws(Interruption) in
         .string(BSONText.plain(machine.receiverBSON(call)))
     },
-    Method("equals", [.any("other")], .computes, "Whether the other is the same value.") {
+    Method("equals", [.any("other")], .computes, "Whether it equals another value.") {
         (machine, call) throws(Interruption) in
         let value = machine.receiverBSON(call)
         let other = try machine.bson(of: call[0], at: call.span)

@@ -62,9 +62,9 @@ private func text(_ name: String, _ summary: String, _ text: @escaping @Sendable
 }
 
 let dateTexts: [Method] = [
-    text("toDateString", "As Thu Jan 01 2026.", DateString.day),
+    text("toDateString", "The date, such as Thu Jan 01 2026.", DateString.day),
     text("toTimeString", "The time of day with the zone.", DateString.time),
-    text("toUTCString", "As Thu, 01 Jan 2026 00:00:00 GMT.", DateString.utc),
+    text("toUTCString", "The date and time, such as Thu, 01 Jan 2026 00:00:00 GMT.", DateString.utc),
     text("toLocaleString", "As 1/1/2026, 1:00:00 PM.") { DateString.local($0, hasDay: true, hasTime: true) },
     text("toLocaleDateString", "As 1/1/2026.") { DateString.local($0, hasDay: true, hasTime: false) },
     text("toLocaleTimeString", "As 1:00:00 PM.") { DateString.local($0, hasDay: false, hasTime: true) },

@@ -76,7 +76,7 @@ let dateTable = MemberTable(
             }
             return .string(text)
         },
-        Method("toJSON", [], .computes, "As 2026-01-01T00:00:00.000Z, or null.") {
+        Method("toJSON", [], .computes, "An ISO string such as 2026-01-01T00:00:00.000Z, or null.") {
             (machine, call) throws(Interruption) in
             DateString.iso(machine.receiverDate(call)).map { .string($0) } ?? .null
         },
@@ -98,7 +98,10 @@ let dateNamespace = MemberTable(
             (machine, call) throws(Interruption) in
             .number(CalendarTime.milliseconds(try machine.text(of: call[0], at: call.span)).map(Double.init) ?? .nan)
         },
-        Method("UTC", [.any("year"), .rest("fields")], .computes, "Milliseconds since 1970 of calendar fields.") {
+        Method(
+            "UTC", [.any("year"), .rest("fields")], .computes,
+            "Milliseconds since 1970 for a given year, month, day and time."
+        ) {
             (machine, call) throws(Interruption) in .number(try machine.utc(call.arguments))
         },
     ])
@@ -114,7 +117,7 @@ let isoDateNamespace = MemberTable(
             throw .error(
                 ShellError(
                     "", "\(StringLiteral.quoted(text)) is not a valid ISODate.", at: call.span,
-                    remedy: "As in ISODate(\"2026-01-01T00:00:00Z\")."))
+                    remedy: "For example: ISODate(\"2026-01-01T00:00:00Z\")."))
         }
         return try machine.object(.date(Double(milliseconds)))
     }, [])

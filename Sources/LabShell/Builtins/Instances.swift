@@ -9,7 +9,7 @@ extension Machine {
             throw .error(
                 ShellError(
                     "TypeError", "Right-hand side of 'instanceof' is not callable.", at: span,
-                    remedy: "As in x instanceof Date."))
+                    remedy: "For example: x instanceof Date."))
         }
         guard case .object(let object) = value else { return false }
         if name == "Object" { return true }

@@ -51,7 +51,7 @@ let jsonNamespace = MemberTable(
             return try text.map { (text) throws(Interruption) in try machine.checked(text, at: call.span) }
                 ?? .undefined
         },
-        Method("parse", [.any("text"), .function("reviver").optional], .computes, "The value of a JSON text.") {
+        Method("parse", [.any("text"), .function("reviver").optional], .computes, "Parses a JSON string.") {
             (machine, call) throws(Interruption) in
             let text = try machine.text(of: call[0], at: call.span)
             try machine.countParsing(text, at: call.span)
@@ -86,7 +86,7 @@ let ejsonNamespace = MemberTable(
             let indented = text.indentedJSON(by: try machine.indent(call[2]), maxBytes: machine.limits.stringBytes)
             return try machine.checked(indented, at: call.span)
         },
-        Method("parse", [.string("text")], .computes, "The value of an Extended JSON text.") {
+        Method("parse", [.string("text")], .computes, "Parses an Extended JSON string.") {
             (machine, call) throws(Interruption) in
             let text = try machine.text(of: call[0], at: call.span)
             try machine.countParsing(text, at: call.span)

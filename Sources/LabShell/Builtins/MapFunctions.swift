@@ -1,7 +1,7 @@
 import ShellSyntax
 
 let mapNamespace = MemberTable(
-    "Map", "Values by keys of any kind",
+    "Map", "Maps with keys of any type",
     constructor: Method(
         "Map", [.any("entries").optional], .computes, "A map of keys to values.",
         example: "new Map([[\"a\", 1]]).get(\"a\")"
@@ -16,7 +16,7 @@ let mapNamespace = MemberTable(
                     throw .error(
                         ShellError(
                             "TypeError", "Iterator value \(machine.describe(entry)) is not an entry object",
-                            at: call.span, remedy: "Give [key, value] pairs."))
+                            at: call.span, remedy: "Pass [key, value] pairs."))
                 }
                 try machine.step((pair.first?.textBytes ?? 0) / 1_024, at: call.span)
                 map.put(pair.count > 1 ? pair[1] : .undefined, at: pair.first ?? .undefined)
@@ -53,7 +53,7 @@ extension Machine {
 }
 
 let mapTable = MemberTable(
-    "map", "Values by keys of any kind",
+    "map", "Maps with keys of any type",
     [
         Method("size", [], .computes, "The number of entries.", isProperty: true) {
             (machine, call) throws(Interruption) in
@@ -71,7 +71,7 @@ let mapTable = MemberTable(
             _ = try machine.changeEntries(call) { $0.put(call[1], at: call[0]) }
             return call.receiver
         },
-        Method("delete", [.any("key")], .computes, "Removes a key; whether it was there.") {
+        Method("delete", [.any("key")], .computes, "Removes a key; returns whether it was present.") {
             (machine, call) throws(Interruption) in
             .bool(try machine.changeEntries(call) { $0.remove(call[0]) } ?? false)
         },

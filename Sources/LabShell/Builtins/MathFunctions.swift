@@ -35,7 +35,7 @@ private func extreme(
 }
 
 let mathNamespace = MemberTable(
-    "Math", "JavaScript's mathematics",
+    "Math", "JavaScript's Math functions",
     [
         function("abs", "The absolute value.") { $0.magnitude },
         function("ceil", "Rounded up.") { $0.rounded(.up) },
@@ -86,7 +86,7 @@ let mathNamespace = MemberTable(
         },
         extreme("max", "The largest number.", -.infinity) { $0 > $1 },
         extreme("min", "The smallest number.", .infinity) { $0 < $1 },
-        Method("hypot", [.rest("numbers")], .computes, "The root of the sum of squares.") {
+        Method("hypot", [.rest("numbers")], .computes, "The square root of the sum of squares.") {
             (machine, call) throws(Interruption) in
             var sum = 0.0
             for argument in call.arguments {

@@ -21,7 +21,7 @@ let numberTable = MemberTable(
             let number = try machine.number(of: call.receiver)
             return .string(number.isFinite ? NumberText.fixed(number, places) : NumberText.text(number))
         },
-        Method("toString", [.number("radix").optional], .computes, "As text, to a base from 2 to 36.") {
+        Method("toString", [.number("radix").optional], .computes, "As text, in a base from 2 to 36.") {
             (machine, call) throws(Interruption) in
             let number = try machine.number(of: call.receiver)
             let radix = call[0].isNullish ? 10 : try machine.number(of: call[0])
@@ -100,7 +100,7 @@ let numberNamespace = MemberTable(
         constant("MAX_VALUE", .greatestFiniteMagnitude, "The largest number."),
         constant("MIN_VALUE", .leastNonzeroMagnitude, "The smallest number above 0."),
         constant("POSITIVE_INFINITY", .infinity, "Infinity."),
-        constant("NEGATIVE_INFINITY", -.infinity, "-Infinity."), constant("NaN", .nan, "No number."),
+        constant("NEGATIVE_INFINITY", -.infinity, "-Infinity."), constant("NaN", .nan, "Not a number."),
         constant("EPSILON", .ulpOfOne, "The distance from 1 to the next number."),
     ])
 

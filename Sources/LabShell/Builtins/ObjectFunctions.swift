@@ -117,7 +117,7 @@ let objectNamespace = MemberTable(
             (machine, call) throws(Interruption) in
             .bool(machine.ownMember(call[0], try machine.text(of: call[1], at: call.span)) != nil)
         },
-        Method("is", [.any("left"), .any("right")], .computes, "As ===, but NaN equals itself and 0 is not -0.") {
+        Method("is", [.any("left"), .any("right")], .computes, "Like ===, but NaN equals itself and 0 is not -0.") {
             (machine, call) throws(Interruption) in
             guard case .number(let left) = call[0], case .number(let right) = call[1] else {
                 return .bool(machine.strictlyEqual(call[0], call[1]))
@@ -262,7 +262,7 @@ let setTable = MemberTable(
             _ = try machine.changeEntries(call) { $0.put(.undefined, at: call[0]) }
             return call.receiver
         },
-        Method("delete", [.any("value")], .computes, "Removes a value; whether it was there.") {
+        Method("delete", [.any("value")], .computes, "Removes a value; returns whether it was present.") {
             (machine, call) throws(Interruption) in
             .bool(try machine.changeEntries(call) { $0.remove(call[0]) } ?? false)
         },

@@ -208,7 +208,8 @@ let regexpTable = MemberTable(
         Method("flags", [], .computes, "The flags.", isProperty: true) { (machine, call) throws(Interruption) in
             .string(machine.regularExpression(call.receiver)?.options ?? "")
         },
-        Method("toString", [], .computes, "As it is written.") { (machine, call) throws(Interruption) in
+        Method("toString", [], .computes, "The pattern and flags as a literal.") {
+            (machine, call) throws(Interruption) in
             .string(try machine.text(of: call.receiver, at: call.span))
         },
     ])

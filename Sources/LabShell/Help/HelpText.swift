@@ -44,7 +44,7 @@ enum HelpText {
         else { return nil }
         let prefix = table.name == "global" ? "" : owner + "."
         var text = "\(prefix)\(method.signature)\n  \(method.summary)"
-        if !method.example.isEmpty { text += "\n  As in \(method.example)" }
+        if !method.example.isEmpty { text += "\n  For example: \(method.example)" }
         for parameter in method.parameters {
             guard let options = parameter.options else { continue }
             text += "\n\n" + options.listed.map { "  \($0.name): \($0.text)" }.joined(separator: "\n")

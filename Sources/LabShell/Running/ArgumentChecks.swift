@@ -22,7 +22,7 @@ extension Machine {
                 ShellError(
                     "",
                     "\(method.name) takes \(parameter.kind.rawValue) as \(parameter.name), given \(describe(value)).",
-                    at: call.span, remedy: method.example.isEmpty ? "" : "As in \(method.example)."))
+                    at: call.span, remedy: method.example.isEmpty ? "" : "For example: \(method.example)."))
         }
     }
 

@@ -20,7 +20,7 @@ extension Machine {
         let error = shellError(interruption)
         guard isAtStepLimit, rules.undoesAtStepLimit, !isCheck, !StopRequest.isMade else { return error }
         var limit = stepLimitError(at: error.span)
-        limit.remedy = "The input is undone. " + limit.remedy
+        limit.remedy = "The input was undone. " + limit.remedy
         limit.undoesInput = true
         return limit
     }

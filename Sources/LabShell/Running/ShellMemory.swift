@@ -24,7 +24,7 @@ extension Machine {
         guard free > 0 else {
             var error = ShellError.limit(
                 "The shell's values take \(used >> 20) MB, which exceeds the sandbox's memory limit.", at: span,
-                remedy: "The input is undone. Keep fewer or smaller values.")
+                remedy: "The input was undone. Keep fewer or smaller values.")
             error.undoesInput = true
             throw .error(error)
         }

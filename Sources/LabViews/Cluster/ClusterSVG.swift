@@ -82,8 +82,8 @@ private struct Sheet: SVGRows {
     }
 
     private func activity(of shard: ClusterPicture.Shard) -> [String] {
-        if picture.moves.contains(where: { $0.from == shard.name }) { return ["gives a range"] }
-        return picture.moves.contains { $0.to == shard.name } ? ["takes a range"] : []
+        if picture.moves.contains(where: { $0.from == shard.name }) { return ["sending a range"] }
+        return picture.moves.contains { $0.to == shard.name } ? ["receiving a range"] : []
     }
 
     /// The key range from left to right. A chunk is as wide as its share of the documents, but at least its

@@ -134,7 +134,7 @@ private final class Reader {
                     pool.text("pool"), .up,
                     [
                         "reads: \(preference)",
-                        "at largest \(Figure.compact(pool.number("maxPoolSize"))) connections each",
+                        "at most \(Figure.compact(pool.number("maxPoolSize"))) connections each",
                     ])
             })
     }

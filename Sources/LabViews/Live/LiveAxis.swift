@@ -42,7 +42,7 @@ package struct LiveAxis {
     private var legend: Markup? {
         let blocksWrites = timeline.lanes.contains { $0.bars.contains { $0.phases.contains(where: \.isCritical) } }
         guard blocksWrites else { return nil }
-        return Legend.markup([("move", "a range is copied"), ("critical", "writes to it are blocked")])
+        return Legend.markup([("move", "a range is being copied"), ("critical", "writes to it are blocked")])
     }
 
     private func lane(_ lane: TimelinePicture.Lane) -> Markup {

@@ -48,7 +48,8 @@ extension Lexer {
         }
         guard digits > 0 else {
             throw SyntaxDiagnostic(
-                SourceSpan(start: start, end: position), "Digits are missing after the base.", remedy: "As in 0xff.")
+                SourceSpan(start: start, end: position), "Digits are missing after the base prefix.",
+                remedy: "For example: 0xff.")
         }
         return Double(value)
     }
@@ -78,13 +79,13 @@ extension Lexer {
             }
             guard let next = byte(), next.isDigit else {
                 throw SyntaxDiagnostic(
-                    SourceSpan(start: start, end: position), "The exponent has no digits.", remedy: "As in 1e6.")
+                    SourceSpan(start: start, end: position), "The exponent has no digits.", remedy: "For example: 1e6.")
             }
             try takeDigits(into: &digits)
         }
         guard let value = Double(String(decoding: digits, as: UTF8.self)) else {
             throw SyntaxDiagnostic(
-                SourceSpan(start: start, end: position), "This is not a number.", remedy: "As in 1.5.")
+                SourceSpan(start: start, end: position), "This is not a number.", remedy: "For example: 1.5.")
         }
         return value
     }
@@ -96,7 +97,7 @@ extension Lexer {
                 guard last.isDigit, let next = byte(1), next.isDigit else {
                     throw SyntaxDiagnostic(
                         SourceSpan(start: position, end: position + 1), "_ is only allowed between two digits.",
-                        remedy: "As in 100_000.")
+                        remedy: "For example: 100_000.")
                 }
             } else {
                 digits.append(current)

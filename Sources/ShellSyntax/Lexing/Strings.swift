@@ -127,6 +127,6 @@ extension Lexer {
     private func badEscape(_ start: Int) -> SyntaxDiagnostic {
         SyntaxDiagnostic(
             SourceSpan(start: start, end: min(start + 2, bytes.count)), "Invalid escape sequence.",
-            remedy: "As in \\x41, \\u0041 or \\u{1F600}.")
+            remedy: "For example: \\x41, \\u0041 or \\u{1F600}.")
     }
 }

@@ -59,7 +59,8 @@ extension Parser {
                 }
                 if parser.at(.in) || parser.token.kind == .identifier("of") {
                     throw SyntaxDiagnostic(
-                        expression.span, "A variable must be declared here.", remedy: "As in for (const x of list).")
+                        expression.span, "A variable must be declared here.",
+                        remedy: "For example: for (const x of list).")
                 }
                 setup = Statement(kind: .expression(expression), span: expression.span)
             }
@@ -118,7 +119,9 @@ extension Parser {
         case .continue: kind = .continue
         case .return: kind = .return(ends ? nil : try wholeExpression())
         default:
-            if ends { throw SyntaxDiagnostic(span, "throw needs a value.", remedy: "As in throw Error(\"why\").") }
+            if ends {
+                throw SyntaxDiagnostic(span, "throw needs a value.", remedy: "For example: throw Error(\"why\").")
+            }
             kind = .throw(try wholeExpression())
         }
         try endStatement()
@@ -151,7 +154,7 @@ extension Parser {
         }
         guard clause != nil || finally != nil else {
             throw SyntaxDiagnostic(
-                span, "try needs a catch or a finally.", remedy: "As in try { ... } catch (e) { ... }.")
+                span, "try needs a catch or a finally.", remedy: "For example: try { ... } catch (e) { ... }.")
         }
         return .try(body, catch: clause, finally: finally)
     }

@@ -52,7 +52,7 @@ extension Parser {
         try advance()
         guard case .identifier(let name) = token.kind else {
             throw SyntaxDiagnostic(
-                token.span, "The function's name is missing.", remedy: "As in function twice(x) { ... }.")
+                token.span, "The function's name is missing.", remedy: "For example: function twice(x) { ... }.")
         }
         try checkBindable(name, token.span)
         try declare(name, token.span, as: .let)

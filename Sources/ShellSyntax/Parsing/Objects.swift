@@ -36,7 +36,7 @@ extension Parser {
         if at(.leftParen) { return .keyed(key, try method(key, from: span.start)) }
         guard let name = shorthand else {
             throw SyntaxDiagnostic(
-                token.span, ": is missing after the field name: found \(found).", remedy: "As in { a: 1 }.")
+                token.span, ": is missing after the field name: found \(found).", remedy: "For example: { a: 1 }.")
         }
         guard at(.assign) else {
             if at(.dot) {
@@ -48,7 +48,7 @@ extension Parser {
             return .shorthand(name, span, defaultValue: nil)
         }
         let open = SyntaxDiagnostic(
-            token.span, "Use a colon before a field's value.", remedy: "As in { \(name): 1 }.")
+            token.span, "Use a colon before a field's value.", remedy: "For example: { \(name): 1 }.")
         try advance()
         let value = try value()
         openDefault = openDefault ?? open

@@ -110,7 +110,7 @@ extension Parser {
             return (keyword.rawValue, span)
         default:
             throw SyntaxDiagnostic(
-                span, "A name is missing after the dot: found \(found).", remedy: "As in db.orders.")
+                span, "A name is missing after the dot: found \(found).", remedy: "For example: db.orders.")
         }
     }
 
@@ -153,13 +153,13 @@ extension Parser {
         try advance()
         let calleeStart = token.span
         guard case .identifier(let name) = token.kind else {
-            throw SyntaxDiagnostic(calleeStart, "new needs a constructor.", remedy: "As in new Date().")
+            throw SyntaxDiagnostic(calleeStart, "new needs a constructor.", remedy: "For example: new Date().")
         }
         try advance()
         let callee = try node(.identifier(name), from: calleeStart.start)
         let arguments = at(.leftParen) ? try arguments() : []
         if arguments.isEmpty, previousEnd == calleeStart.end, at(.dot) || at(.leftBracket) || at(.optionalDot) {
-            throw SyntaxDiagnostic(calleeStart, "() is missing after \(name).", remedy: "As in new \(name)().")
+            throw SyntaxDiagnostic(calleeStart, "() is missing after \(name).", remedy: "For example: new \(name)().")
         }
         return try node(.new(callee, arguments), from: start, over: arguments.map(\.expression))
     }

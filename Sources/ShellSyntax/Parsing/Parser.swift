@@ -134,7 +134,8 @@ package struct Parser {
 
     func tooDeep(_ span: SourceSpan) -> SyntaxDiagnostic {
         SyntaxDiagnostic(
-            span, "This is nested more than \(Self.depthLimit) levels deep.", remedy: "Split it with const.")
+            span, "This is nested more than \(Self.depthLimit) levels deep.", remedy: "Move parts of it into variables."
+        )
     }
 }
 

@@ -13,7 +13,7 @@ extension Parser {
             openDefault = outer
             return try pattern(from: cover)
         default:
-            throw SyntaxDiagnostic(span, "A name is missing: found \(found).", remedy: "As in const n = 1.")
+            throw SyntaxDiagnostic(span, "A name is missing: found \(found).", remedy: "For example: const n = 1.")
         }
     }
 
@@ -76,6 +76,6 @@ extension Parser {
 
     private func restNotLast(_ span: SourceSpan) -> SyntaxDiagnostic {
         SyntaxDiagnostic(
-            span, "A rest element must come last and name a variable.", remedy: "As in [first, ...others].")
+            span, "A rest element must come last and name a variable.", remedy: "For example: [first, ...others].")
     }
 }

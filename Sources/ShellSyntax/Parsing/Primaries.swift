@@ -87,7 +87,7 @@ extension Parser {
     private func unexpectedAfterParameters() -> SyntaxDiagnostic {
         // Not at the end, as the arrow can't stand on the next line either.
         let span = token.kind == .end ? SourceSpan(start: previousEnd - 1, end: previousEnd) : token.span
-        return SyntaxDiagnostic(span, "=> is missing after the parameters.", remedy: "As in () => 1.")
+        return SyntaxDiagnostic(span, "=> is missing after the parameters.", remedy: "For example: () => 1.")
     }
 
     private mutating func template() throws(SyntaxDiagnostic) -> Expression {
@@ -101,7 +101,7 @@ extension Parser {
             values.append(try bracketed { (parser) throws(SyntaxDiagnostic) in try parser.wholeExpression() })
             guard at(.rightBrace) else {
                 throw SyntaxDiagnostic(
-                    token.span, "} is missing in a template: found \(found).", remedy: "As in `${name}`.")
+                    token.span, "} is missing in a template: found \(found).", remedy: "For example: `${name}`.")
             }
             token = try lexer.resumeTemplate(at: token.span.end)
         }

@@ -118,9 +118,9 @@ extension Parser {
     ) throws(SyntaxDiagnostic) {
         if case .name = pattern {
             if kind != .const { return }
-            throw SyntaxDiagnostic(span, "A const needs a value.", remedy: "As in const n = 1.")
+            throw SyntaxDiagnostic(span, "A const needs a value.", remedy: "For example: const n = 1.")
         }
-        throw SyntaxDiagnostic(span, "A pattern needs a value.", remedy: "As in const { a } = { a: 1 }.")
+        throw SyntaxDiagnostic(span, "A pattern needs a value.", remedy: "For example: const { a } = { a: 1 }.")
     }
 
     /// `use NAME` and `show WHAT`, which no JavaScript statement begins with.

@@ -32,7 +32,7 @@ extension Parser {
             guard at(.case) else {
                 throw SyntaxDiagnostic(
                     token.span, "Expected case or default: found \(found).",
-                    remedy: "As in case 1: print(\"one\"); break.")
+                    remedy: "For example: case 1: print(\"one\"); break.")
             }
             try advance()
             test = try wholeExpression()

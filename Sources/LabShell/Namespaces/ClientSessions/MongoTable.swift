@@ -29,7 +29,7 @@ let connectionTable = MemberTable(
     "Mongo", "A separate connection",
     constructor: Method(
         "Mongo", [.string("host")], .reads,
-        "A connection to a node: a shard's primary, a member, a router. A connection string's options apply to all that it sends.",
+        "A connection to a node: a shard's primary, a member, a router. A connection string's options apply to every command sent on it.",
         example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo"
     ) {
         (machine, call) throws(Interruption) in

@@ -71,7 +71,7 @@ extension Machine {
         guard let crash, saga.steps[index].name == crash else { return }
         throw .error(
             ShellError(
-                "SagaCrash", "The orchestrator died after step \(crash), before it logged that.", at: call.span,
+                "SagaCrash", "The orchestrator died after step \(crash), before logging it.", at: call.span,
                 remedy: "saga.resume(id) continues from the log."))
     }
 
@@ -92,14 +92,14 @@ extension Machine {
 
     mutating func newSaga(_ given: BSONDocument, _ call: Call) throws(Interruption) -> Saga {
         for key in given.keys where !["_id", "steps", "crashAfter"].contains(key) {
-            throw sagaError("A saga has no \(key).", "It takes _id, steps and crashAfter.", call)
+            throw sagaError("A saga has no \(key).", "Valid fields: _id, steps, crashAfter.", call)
         }
         guard let id = given["_id"] else {
-            throw sagaError("A saga needs an _id.", "As in { _id: \"order-1\" }.", call)
+            throw sagaError("A saga needs an _id.", "For example: { _id: \"order-1\" }.", call)
         }
         guard let values = given["steps"]?.array, !values.isEmpty, values.count <= 100 else {
             throw sagaError(
-                "A saga needs from 1 to 100 steps.", "As in { steps: [{ name, action, compensation }] }.", call)
+                "A saga needs from 1 to 100 steps.", "For example: { steps: [{ name, action, compensation }] }.", call)
         }
         var steps: [Saga.Step] = []
         for value in values { steps.append(try newStep(value, after: steps, call)) }
@@ -113,16 +113,16 @@ extension Machine {
             !action.isEmpty
         else {
             throw sagaError(
-                "A step needs a name and an action.", "As in { name: \"pay\", action: { update: ... } }.", call)
+                "A step needs a name and an action.", "For example: { name: \"pay\", action: { update: ... } }.", call)
         }
         for key in given.keys where !["name", "database", "action", "compensation"].contains(key) {
-            throw sagaError("A step has no \(key).", "It takes name, database, action and compensation.", call)
+            throw sagaError("A step has no \(key).", "Valid fields: name, database, action, compensation.", call)
         }
         guard !earlier.contains(where: { $0.name == name }) else {
             throw sagaError("Two steps are named \(name).", "Give each step a unique name.", call)
         }
         if let other = given["compensation"], other.document?.isEmpty ?? true {
-            throw sagaError("The compensation of \(name) is not a command.", "As in { update: ... }.", call)
+            throw sagaError("The compensation of \(name) is not a command.", "For example: { update: ... }.", call)
         }
         return Saga.Step(
             name: name, database: given["database"]?.string ?? state.client.database, action: action,
@@ -162,7 +162,7 @@ let sagaTable = namespace(
             (machine, call) throws(Interruption) in
             let id = try machine.bson(of: call[0], at: call.span)
             guard let saga = try machine.loggedSaga(id, call) else {
-                throw machine.sagaError("No saga with this _id exists.", "saga.log() shows all.", call)
+                throw machine.sagaError("No saga with this _id exists.", "saga.log() lists all sagas.", call)
             }
             guard !saga.isOver else {
                 throw machine.sagaError("This saga is \(saga.state).", "There is nothing left to do.", call)

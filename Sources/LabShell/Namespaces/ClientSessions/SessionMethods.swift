@@ -212,9 +212,10 @@ let startSession = Method(
 enum SessionOptions {
     static let concerns: [MethodOption] = [
         MethodOption("readConcern", .other("a document with a level"), "Which data a transaction reads."),
-        MethodOption("writeConcern", .other("a document with w"), "Which members must have a commit."),
+        MethodOption("writeConcern", .other("a document with w"), "Which members must acknowledge a commit."),
         MethodOption(
-            "readPreference", .other("a document with a mode"), "Which member is read; in a transaction the primary."),
+            "readPreference", .other("a document with a mode"),
+            "Which member to read from; in a transaction, the primary."),
     ]
     static let transaction: [MethodOption] =
         concerns + [MethodOption("maxCommitTimeMS", .integer(0...(.max)), "How long a commit may take.")]
@@ -222,8 +223,8 @@ enum SessionOptions {
         concerns + [
             MethodOption(
                 "causalConsistency", .flag, "Whether reads follow the session's own operations.", default: "true"),
-            MethodOption("snapshot", .flag, "Whether all reads show the data of the first one.", default: "false"),
-            MethodOption("retryWrites", .flag, "Whether a failed write is sent again.", default: "true"),
+            MethodOption("snapshot", .flag, "Whether all reads use the same snapshot.", default: "false"),
+            MethodOption("retryWrites", .flag, "Whether a failed write is retried.", default: "true"),
             MethodOption(
                 "defaultTransactionOptions", .document(transaction),
                 "The same for transactions only. mongosh ignores it."),

@@ -19,7 +19,7 @@ private func collectionCommand(
 /// Checks and changes of a collection as a whole.
 let collectionMaintenance: [Method] = [
     Method(
-        "validate", [.any("options").optional], .reads, "Checks documents and indexes: true for a full check.",
+        "validate", [.any("options").optional], .reads, "Checks documents and indexes; pass true for a full check.",
         example: "db.orders.validate()"
     ) {
         (machine, call) throws(Interruption) in

@@ -3,15 +3,15 @@ import ShellSyntax
 /// The options of a collection's methods.
 enum CollectionOptions {
     private static let time = MethodOption(
-        "maxTimeMS", .integer(0...2_147_483_647), "After how many milliseconds the server gives up.")
+        "maxTimeMS", .integer(0...2_147_483_647), "The time limit on the server, in milliseconds.")
     private static let comment = MethodOption("comment", .other("any value"), "A comment for logs.")
     private static let collation = MethodOption(
         "collation", .other("a document with a locale"), "How strings are compared.")
     private static let hint = MethodOption("hint", .other("an index's name or key"), "The index to use.")
     private static let sort = MethodOption("sort", .other("a document"), "The order, as in { qty: -1 }.")
     private static let variables = MethodOption("let", .other("a document"), "Variables for expressions.")
-    private static let limit = MethodOption("limit", .integer(0...(.max)), "How many documents at most.")
-    private static let skip = MethodOption("skip", .integer(0...(.max)), "How many documents to leave out first.")
+    private static let limit = MethodOption("limit", .integer(0...(.max)), "The maximum number of documents.")
+    private static let skip = MethodOption("skip", .integer(0...(.max)), "The number of documents to skip.")
     private static let projection = MethodOption("projection", .other("a document"), "The fields to return.")
     private static let batchSize = MethodOption("batchSize", .integer(0...(.max)), "Documents per batch.")
     private static let diskUse = MethodOption("allowDiskUse", .flag, "Whether large sorts may use the disk.")
@@ -24,12 +24,12 @@ enum CollectionOptions {
     private static let ordered = MethodOption(
         "ordered", .flag, "Whether to stop at the first error.", default: "true")
     private static let writeConcern = MethodOption(
-        "writeConcern", .other("a document with w, j and wtimeout"), "Which members must have the write.")
+        "writeConcern", .other("a document with w, j and wtimeout"), "Which members must acknowledge the write.")
 
     private static let reading: [MethodOption] = [
         time, comment,
         MethodOption("readConcern", .other("a document with a level"), "Which data is read."),
-        MethodOption("readPreference", .other("a mode, or a document with one"), "Which member is read."),
+        MethodOption("readPreference", .other("a mode, or a document with one"), "Which member to read from."),
     ]
     private static let writing = [time, comment, writeConcern]
 
@@ -80,8 +80,8 @@ enum CollectionOptions {
     static let createIndexes: [MethodOption] =
         writing + [
             collation,
-            MethodOption("name", .text, "The index's name.", default: "made of its fields"),
-            MethodOption("unique", .flag, "Whether two documents may not have the same key.", default: "false"),
+            MethodOption("name", .text, "The index's name.", default: "derived from its fields"),
+            MethodOption("unique", .flag, "Whether to reject duplicate keys.", default: "false"),
             MethodOption("sparse", .flag, "Whether to leave out documents without the fields.", default: "false"),
             MethodOption("hidden", .flag, "Whether queries ignore the index.", default: "false"),
             MethodOption("partialFilterExpression", .other("a document"), "Which documents to index."),

@@ -48,7 +48,8 @@ extension Machine {
     fileprivate mutating func newDocument(_ value: Value, _ call: Call) throws(Interruption) -> BSONDocument {
         guard isDocument(value) else {
             throw .error(
-                ShellError("", "\(describe(value)) is not a document.", at: call.span, remedy: "As in { name: \"a\" }.")
+                ShellError(
+                    "", "\(describe(value)) is not a document.", at: call.span, remedy: "For example: { name: \"a\" }.")
             )
         }
         return withID(try bsonDocument(value, at: call.span))
@@ -99,7 +100,7 @@ func checkUpdate(_ change: BSONValue, isReplacement: Bool, at span: SourceSpan) 
         throw .error(
             ShellError(
                 "MongoInvalidArgumentError", "Update document requires atomic operators.", at: span,
-                remedy: "As in { $set: { a: 1 } }."))
+                remedy: "For example: { $set: { a: 1 } }."))
     }
 }
 

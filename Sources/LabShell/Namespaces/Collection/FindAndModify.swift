@@ -55,7 +55,7 @@ private func modifying(_ name: String, _ summary: String, _ change: Change) -> M
 let collectionModifications: [Method] = [
     modifying(
         "findOneAndUpdate",
-        "Updates a document and returns the old version, or with returnDocument: \"after\" the new one.",
+        "Updates a document and returns the old version, or the new one with returnDocument: \"after\".",
         .update),
     modifying("findOneAndReplace", "Replaces a document and returns the old one.", .replace),
     modifying("findOneAndDelete", "Deletes a document and returns it.", .remove),

@@ -15,7 +15,7 @@ let oldWrites: [Method] = [
     },
     Method(
         "update", [.document("filter"), .of(.documentOrArray, "update"), .document("options").optional], .writes,
-        "Updates the first document that matches, or with multi: true all (deprecated: updateOne, updateMany)."
+        "Updates the first document that matches, or all of them with multi: true (deprecated: updateOne, updateMany)."
     ) {
         (machine, call) throws(Interruption) in
         try machine.warn(call, "update", "updateOne, updateMany, or bulkWrite")
@@ -25,7 +25,7 @@ let oldWrites: [Method] = [
     },
     Method(
         "remove", [.document("filter"), .any("justOne").optional], .writes,
-        "Deletes all documents that match, or with justOne the first (deprecated: deleteOne, deleteMany)."
+        "Deletes all documents that match, or only the first with justOne (deprecated: deleteOne, deleteMany)."
     ) {
         (machine, call) throws(Interruption) in
         try machine.warn(call, "remove", "deleteOne, deleteMany, findOneAndDelete, or bulkWrite")

@@ -204,7 +204,8 @@ extension Machine {
         var body = try bsonDocument(given, at: call.span)
         guard !body.isEmpty else {
             throw .error(
-                ShellError("", "A command needs a name.", at: call.span, remedy: "As in db.runCommand({ ping: 1 })."))
+                ShellError(
+                    "", "A command needs a name.", at: call.span, remedy: "For example: db.runCommand({ ping: 1 })."))
         }
         for (name, value) in readFields(try options(call[1], at: call.span)) { body[name] = value }
         return value(of: .document(try command(body, on: database, at: call.span)))

@@ -11,8 +11,8 @@ enum DatabaseOptions {
     ]
     static let createCollection: [MethodOption] = [
         MethodOption("capped", .flag, "Whether the oldest documents make room for new ones."),
-        MethodOption("size", .integer(0...(.max)), "The bytes of a capped collection."),
-        MethodOption("max", .integer(0...(.max)), "The documents of a capped collection."),
+        MethodOption("size", .integer(0...(.max)), "The maximum size of a capped collection, in bytes."),
+        MethodOption("max", .integer(0...(.max)), "The maximum number of documents in a capped collection."),
         MethodOption("viewOn", .text, "The collection that a view shows."),
         MethodOption("pipeline", .other("an array of stages"), "The stages of a view."),
         MethodOption("collation", .other("a document with a locale"), "How strings are compared."),
@@ -30,6 +30,7 @@ enum DatabaseOptions {
         MethodOption("indexOptionDefaults", .other("a document"), "Options of the collection's indexes."),
         MethodOption("storageEngine", .other("a document"), "Settings of the storage engine."),
         MethodOption("comment", .other("any value"), "A comment for logs."),
-        MethodOption("writeConcern", .other("a document with w, j and wtimeout"), "Which members must have it."),
+        MethodOption(
+            "writeConcern", .other("a document with w, j and wtimeout"), "Which members must acknowledge the write."),
     ]
 }

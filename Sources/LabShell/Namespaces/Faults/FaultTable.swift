@@ -12,13 +12,13 @@ let faultTable = namespace(
     [
         fault(
             "kill", [.string("node"), .span("span").optional],
-            "Kills a process as SIGKILL does. If a span is given, it restarts afterwards.",
+            "Kills a process as SIGKILL does. If a duration is given, it restarts afterwards.",
             example: "faults.kill(\"shard-01\")"),
         fault(
             "restart", [.string("node")], "Starts a process that is down.", example: "faults.restart(\"shard-01-a\")"),
         fault(
             "pause", [.string("node"), .span("span").optional],
-            "Pauses a process as SIGSTOP does; if a span is given, it continues afterwards.",
+            "Pauses a process as SIGSTOP does; if a duration is given, it resumes afterwards.",
             example: "faults.pause(\"shard-01-a\", \"30s\")"),
         fault(
             "slowDisk", [.string("node"), .number("factor"), .span("span").optional],
@@ -33,7 +33,7 @@ let faultTable = namespace(
             example: "faults.clockSkew(\"shard-01-a\", \"5s\", \"10m\")"),
         fault(
             "packetLoss", [.any("nodes"), .any("others"), .number("rate"), .span("span").optional],
-            "Loses a share of the messages between two nodes or groups, in both directions.",
+            "Drops a fraction of the messages between two nodes or groups, in both directions.",
             example: "faults.packetLoss(\"shard-01-a\", \"shard-01-b\", 0.5, \"2m\")"),
         fault(
             "partition", [.any("nodes"), .any("others"), .span("span").optional],
@@ -41,7 +41,7 @@ let faultTable = namespace(
             example: "faults.partition([\"shard-01-a\"], [\"shard-01-b\", \"shard-01-c\"], \"1m\")"),
         fault(
             "oneWayPartition", [.any("from"), .any("to"), .span("span").optional],
-            "Loses all messages from one group to the other.",
+            "Drops all messages from one group to the other.",
             example: "faults.oneWayPartition(\"shard-01-a\", \"shard-01-b\", \"1m\")"),
         fault(
             "isolate", [.string("node"), .span("span").optional], "Separates a node from all others.",

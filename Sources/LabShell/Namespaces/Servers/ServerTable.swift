@@ -24,7 +24,7 @@ let serverTable = namespace(
                 "servers.start(\"cfg-1\", \"mongod --configsvr --replSet cfg --port 27019 --bind_ip_all --keyFile /etc/mongo.key\")"
         ),
         server(
-            "stop", [.string("process")], .writes, "Ends a process as SIGTERM does; its data are kept.",
+            "stop", [.string("process")], .writes, "Ends a process as SIGTERM does; its data is kept.",
             example: "servers.stop(\"cfg-1:27019\")"),
         server(
             "list", [], .reads, "All processes: host, port, role, set, state, the member's state, shard, auth.",

@@ -40,7 +40,7 @@ extension Machine {
                     isRefused ? "MongoNetworkError" : "MongoServerSelectionError",
                     (isRefused ? "connect ECONNREFUSED " : "connection timed out: ") + host + ".", at: span,
                     remedy: isBuiltManually
-                        ? "servers.list() shows what runs, servers.log(process) what it waits for."
+                        ? "servers.list() shows what is running, and servers.log(process) shows what a process is waiting for."
                         : "The node may be down or unreachable. See faults.list()."))
         }
         return node == .router(0) && !isBuiltManually ? Connection() : Connection(node: host)
@@ -76,7 +76,7 @@ struct Address {
 let connecting: [Method] = [
     Method(
         "connect", [.string("address")], .reads,
-        "A database on a new connection to a member or a router. `db = connect(...)` makes it the shell's own.",
+        "A database on a new connection to a member or a router. `db = connect(...)` makes it the current database.",
         example: "connect(\"shard-01-b.shardlab.test:27018/admin\").hello()", result: "database"
     ) {
         (machine, call) throws(Interruption) in

@@ -28,7 +28,7 @@ extension Machine {
 
 private let printing: [Method] = [
     Method(
-        "print", [.rest("values")], .computes, "Prints values in one line.",
+        "print", [.rest("values")], .computes, "Prints values on one line.",
         example: "print(\"shards:\", cluster.shards().length)"
     ) {
         (machine, call) throws(Interruption) in try machine.printLine(call)
@@ -99,7 +99,7 @@ let globalFunctions = MemberTable(
 let consoleTable = MemberTable(
     "console", "Console output, as in a browser",
     ["log", "info", "warn", "error"].map { name in
-        Method(name, [.rest("values")], .computes, "Prints values in one line.", example: "console.\(name)(1)") {
+        Method(name, [.rest("values")], .computes, "Prints values on one line.", example: "console.\(name)(1)") {
             (machine, call) throws(Interruption) in try machine.printLine(call)
         }
     })

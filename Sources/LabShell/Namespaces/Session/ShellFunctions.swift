@@ -22,7 +22,7 @@ let shellFunctions: [Method] = [
             throw .error(
                 ShellError(
                     "", "\(machine.describe(call[0])) is not a valid number of milliseconds.", at: call.span,
-                    remedy: "As in sleep(500)."))
+                    remedy: "For example: sleep(500)."))
         }
         try machine.pass(span, call)
         return .undefined

@@ -10,7 +10,7 @@ extension Machine {
             guard Namespace.isDatabaseName(name) else {
                 throw .error(
                     ShellError(
-                        "", "\(name) can't be a database's name.", at: span, remedy: "Use letters, digits, - and _."))
+                        "", "\(name) is not a valid database name.", at: span, remedy: "Use letters, digits, - and _."))
             }
             let wasThere = name == state.client.database
             state.client.database = name

@@ -8,7 +8,7 @@ private func checking(
 ) -> Method {
     Method(
         "checkMetadataConsistency", [.document("options").optional], .reads,
-        "What is inconsistent in the sharding metadata of \(of).", example: example, result: "cursor"
+        "Inconsistencies in the sharding metadata of \(of).", example: example, result: "cursor"
     ) {
         (machine, call) throws(Interruption) in
         let (target, database) = place(machine, call)

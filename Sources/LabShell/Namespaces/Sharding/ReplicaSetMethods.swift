@@ -173,5 +173,5 @@ private let reading: [Method] = [
 ]
 
 let replicaSetTable = namespace(
-    "rs", "The replica set of the connection, as in mongosh: `db = connect(\"shard-01-a\")` goes to a member",
+    "rs", "The replica set of the connection, as in mongosh: `db = connect(\"shard-01-a\")` connects to a member",
     reading + changing)

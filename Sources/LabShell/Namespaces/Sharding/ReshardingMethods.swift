@@ -4,7 +4,7 @@ import ShellSyntax
 private let reshardCollectionMethod = Method(
     "reshardCollection",
     [.string("namespace"), .document("key"), .any("unique").optional, .document("options").optional], .writes,
-    "Changes the shard key of a collection; returns when it is done. `meanwhile` looks at the cluster until then.",
+    "Changes the shard key of a collection; returns when it is done. Use `meanwhile` to monitor its progress.",
     example: "sh.reshardCollection(\"shop.orders\", { region: 1 })"
 ) { (machine, call) throws(Interruption) in
     var body: BSONDocument = [
@@ -23,7 +23,7 @@ private let reshardCollectionMethod = Method(
 private let shardAndDistributeMethod = Method(
     "shardAndDistributeCollection",
     [.string("namespace"), .document("key"), .any("unique").optional, .document("options").optional], .writes,
-    "Shards a collection and spreads its documents over the shards at once, by a resharding.",
+    "Shards a collection and spreads its documents over the shards immediately, by resharding it.",
     example: "sh.shardAndDistributeCollection(\"shop.orders\", { customer: 1 })"
 ) { (machine, call) throws(Interruption) in
     let name = BSONValue.string(machine.string(call[0]))
@@ -50,10 +50,11 @@ let reshardingMethods: [Method] = [
     reshardCollectionMethod,
     sending(
         "abortReshardCollection", "abortReshardCollection", [.string("namespace")], fields: [],
-        "Aborts a resharding.", example: "sh.abortReshardCollection(\"shop.orders\")"),
+        "Aborts a resharding operation.", example: "sh.abortReshardCollection(\"shop.orders\")"),
     sending(
         "commitReshardCollection", "commitReshardCollection", [.string("namespace")], fields: [],
-        "Commits a resharding without waiting any longer.", example: "sh.commitReshardCollection(\"shop.orders\")"),
+        "Commits a resharding operation without waiting any longer.",
+        example: "sh.commitReshardCollection(\"shop.orders\")"),
     sending(
         "moveCollection", "moveCollection", [.string("namespace"), .string("shard")], fields: ["toShard"],
         "Moves an unsharded collection to a shard.", example: "sh.moveCollection(\"shop.staff\", \"shard-02\")"),
@@ -66,5 +67,5 @@ let reshardingMethods: [Method] = [
         example: "sh.unshardCollection(\"shop.orders\", \"shard-01\")"),
     sending(
         "abortUnshardCollection", "abortUnshardCollection", [.string("namespace")], fields: [],
-        "Aborts an unsharding.", example: "sh.abortUnshardCollection(\"shop.orders\")"),
+        "Aborts an unshardCollection operation.", example: "sh.abortUnshardCollection(\"shop.orders\")"),
 ]

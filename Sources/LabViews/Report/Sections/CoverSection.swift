@@ -30,7 +30,7 @@ enum CoverSection {
     private static func verification(_ verification: EvidenceReport.Verification) -> Markup {
         let verdict = ReportTables.verdict(
             verification.refusal == nil, yes: "shardlab verify accepts this submission.",
-            no: "shardlab verify rejects this submission.")
+            no: "shardlab verify refuses this submission.")
         return "<p class=\"state\">\(verdict)\(verification.refusal.map { " \($0)" })</p>"
     }
 
