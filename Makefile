@@ -16,7 +16,7 @@ demo: build
 		.build/release/shardlab run scale-out/$$lab --mode demo --plain --data-dir "$$data" || failed=1; \
 	done; exit $$failed
 
-# The program and the tests share one build. Debug information would take a sixth of its time.
+# The program and the tests share one build. Debug information would account for a sixth of the build time.
 # With jemalloc and huge pages the compiler is a tenth faster.
 ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALLOC_CONF=thp:always
 BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none \
@@ -33,7 +33,7 @@ build: setup
 package: build
 	@.ci/package/debian $(PROGRAM) .
 
-# Where make install copies to; DESTDIR stands before it and is empty except for packagers.
+# The installation prefix. DESTDIR is prepended to it, and is only set by packagers.
 PREFIX ?= /usr/local
 INSTALLED := bin/shardlab share/doc/shardlab share/man/man1/shardlab.1.gz \
 	share/bash-completion/completions/shardlab share/zsh/site-functions/_shardlab \
@@ -58,7 +58,7 @@ test test-all: lint build-tests
 	@.ci/setup test
 	@.ci/test $(if $(filter test-all,$@),--all) $(SUITES)
 
-# Write what the tests compare with again: the shell's reference, diagnostics, outputs, transcripts and pictures.
+# Regenerate the files that the tests compare against: the shell's reference, diagnostics, outputs, transcripts and pictures.
 record: setup
 	SHARDLAB_WRITE_DOCS=1 SHARDLAB_RECORD=1 swift test \
 		--filter 'ReferenceTests|SpecificationTests|ScriptTests|TranscriptTests|WrongAnswerTests|LabViewsTests|CarriedLabsTests'

@@ -2,7 +2,7 @@
 
 import PackageDescription
 
-/// Every target of ours: Swift 6 mode, explicit imports.
+/// Settings for all of our targets: Swift 6 mode, explicit imports.
 let settings: [SwiftSetting] = [
     .swiftLanguageMode(.v6),
     .enableUpcomingFeature("InternalImportsByDefault"),
@@ -24,7 +24,7 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], reading: [String
 }
 
 /// Links Swift's libraries into the program, so that it runs without Swift. `--static-swift-stdlib` would also change
-/// how modules are compiled, and the tests could not share them. Foundation's parts have to be named.
+/// how modules are compiled, and the tests could not share them. Foundation's libraries must be listed.
 let staticSwiftLibraries = LinkerSetting.unsafeFlags(
     [
         "-static-stdlib", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims", "-l_FoundationCollections",
@@ -94,7 +94,8 @@ let package = Package(
         module("LabServer", ["LabHosting", "LabTerminal", "Authoring", "CPages"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
-            name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", "CBuildInfo", arguments], swiftSettings: settings,
+            name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", "CBuildInfo", arguments],
+            swiftSettings: settings,
             linkerSettings: [staticSwiftLibraries]),
 
         tests("ArchitectureTests", []),
