@@ -20,7 +20,7 @@ extension LabsFolder {
         guard courseNames().contains(name), let bytes = bytes(file) else { return nil }
         let parsed = parseCourse(bytes: bytes, path: path(file))
         guard let course = parsed.course, !parsed.diagnostics.contains(where: { $0.severity == .error }) else {
-            let first = parsed.diagnostics.first.map { "\($0.rendered) " } ?? ""
+            let first = parsed.diagnostics.first { $0.severity == .error }.map { "\($0.rendered) " } ?? ""
             throw LibraryError("\(first)Run shardlab lint \(path(file)).")
         }
         return course
