@@ -8,7 +8,7 @@ extension CommandLineTests {
             "A wrong call ends with 2 and one line on standard error",
             arguments: [
                 (["--bad"], "shardlab: Unknown option '--bad'. See: shardlab --help\n"),
-                (["test", "--seeds", "0"], "shardlab: --seeds must be from 1 to 10000. See: shardlab test --help\n"),
+                (["test", "--seeds", "0"], "shardlab: --seeds must be between 1 and 10000. See: shardlab test --help\n"),
                 (
                     ["frob"],
                     "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, shell, new, preview, lint, test, progress, submit, verify, class, report, learners, bench, version.\n"
@@ -75,7 +75,7 @@ extension CommandLineTests {
             #expect(try shardlab("lint").status == 0)
             #expect(try shardlab("show", "sample/shop").output.hasSuffix("Start with: shardlab run sample/shop\n"))
             let test = try shardlab("test", "--seeds", "2", "--junit", "report.xml")
-            #expect(test.output.hasSuffix(" at 2 seeds hold.\n"))
+            #expect(test.output.hasSuffix(" tests passed with 2 seeds.\n"))
             #expect(test.status == 0)
             #expect(try shardlab.read("report.xml").contains("<testsuite name=\"sample/shop\""))
         }
@@ -97,7 +97,7 @@ extension CommandLineTests {
             #expect(test.status == 1)
             #expect(
                 test.output.contains(
-                    "wrong answer \"two items\" (learner-1): It fails at no check, and says \"An item\"."))
+                    "wrong answer \"two items\" (learner-1): It should fail \"An item\", but fails no check."))
         }
 
         @Test("A reader that has gone away is told on standard error")
