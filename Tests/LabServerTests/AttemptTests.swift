@@ -82,7 +82,7 @@ struct AttemptTests {
         let id = try site.host.store.summaries()[0].attempt.id
         let second = try await site.post(Self.shop, ["do": "again", "n": first.version])
         #expect(second.status == 200)
-        #expect(!second.body.contains("first attempt'") && !second.body.contains("let a"))
+        #expect(!second.body.contains("let a"))
         #expect(try await site.post(Self.shop, ["do": "again", "n": first.version]).status == 409)
         #expect(try site.host.store.summaries().count == 2)
         #expect(try overview(site).continuation == nil)
@@ -96,6 +96,25 @@ struct AttemptTests {
 
         #expect(try await site.post(Self.shop, ["do": "again"]).status == 200)
         #expect(try site.host.store.summaries().count == 3)
+    }
+
+    @Test("Work of an earlier version that now gives other results is replayed once the learner agrees")
+    func replay() async throws {
+        let site = try Site()
+        defer { site.remove() }
+        let texts = try LabSearchPath(from: site.folder).texts(of: "sample/shop")
+        let lab = try #require(texts.edition).lab
+        var header = JournalHeader(
+            lab, enhancements: [], identity: SessionIdentity(lab: lab.id, learner: "Ann"), mode: .lab)
+        header.behaviour -= 1
+        let passed = Record(step: 1, points: 4, passed: 1, now: 0, state: Hex64(0), verdicts: nil, refused: nil)
+        try site.host.store.append(
+            JournalLine(n: 1, at: 0, clock: 0, input: .check, record: passed), after: nil,
+            to: site.host.store.begin(header, texts: texts, clock: 0))
+        #expect(try await site.get(Self.shop).body.contains(#"value="replay""#))
+        let page = try await site.post(Self.shop, ["do": "replay"])
+        #expect(page.status == 200)
+        #expect(page.version == "2")
     }
 
     @Test("Another learner's attempt cannot be resumed")

@@ -50,24 +50,29 @@ extension HostedAttempt {
         case .library(let labs):
             guard key.start == nil else { throw .notFound("Only shardlab preview can start a lab at a later step.") }
             let lab = try labs.lab(key.lab)
-            let identity = try HostingError.wrapping { () throws(ProgressError) in
-                try host.store.identity(opening: key.identity, mode: key.mode, again: isStartingOver && key.isStored)
-            }
+            let identity = try identity(isStartingOver: isStartingOver && key.isStored)
             guard key.isStored else { return (try openUnstored(lab.edition, identity, isStartingOver), nil) }
             return try openStored(lab, identity, replaying: opening == .replaying)
         }
     }
 
     private func makeCurrent(_ id: Int64) throws(HostingError) {
-        guard key.isStored, let earlier = try storedAttempts().first(where: { $0.attempt.id == id }) else {
+        guard key.isStored, let earlier = try attempts(like: identity()).first(where: { $0.attempt.id == id }) else {
             throw .notFound("You have no such attempt at this lab.")
         }
         try HostingError.wrapping { () throws(ProgressError) in try host.store.resume(earlier.attempt) }
     }
 
-    private func storedAttempts() throws(HostingError) -> [AttemptSummary] {
+    /// Its course and practice seed may differ from the key's.
+    private func identity(isStartingOver: Bool = false) throws(HostingError) -> SessionIdentity {
         try HostingError.wrapping { () throws(ProgressError) in
-            try host.store.attempts(like: key.identity, mode: key.mode)
+            try host.store.identity(opening: key.identity, mode: key.mode, again: isStartingOver)
+        }
+    }
+
+    private func attempts(like identity: SessionIdentity) throws(HostingError) -> [AttemptSummary] {
+        try HostingError.wrapping { () throws(ProgressError) in
+            try host.store.attempts(like: identity, mode: key.mode)
         }
     }
 
@@ -86,7 +91,7 @@ extension HostedAttempt {
         }
         var live = LiveAttempt(attempt.session, exchanges: exchanges)
         live.notices = attempt.notices
-        live.otherAttempts = try storedAttempts().enumerated().map { index, summary in
+        live.otherAttempts = try attempts(like: identity).enumerated().map { index, summary in
             OtherAttempt(
                 id: summary.attempt.id, number: index + 1, passedSteps: summary.last?.record.passed ?? 0,
                 points: summary.last?.record.points ?? 0)
