@@ -10,7 +10,7 @@ struct KeyReaderTests {
         let pipe = Pipe()
         try pipe.fileHandleForWriting.write(contentsOf: Data(text.utf8))
         try pipe.fileHandleForWriting.close()
-        let bytes = ArrivingBytes(pipe.fileHandleForReading.fileDescriptor)
+        let bytes = InputBuffer(pipe.fileHandleForReading.fileDescriptor)
         var reader = KeyReader(bytes)
         var events: [KeyReader.Event] = []
         while case let event = reader.next(bytes.next), event != .end { events.append(event) }

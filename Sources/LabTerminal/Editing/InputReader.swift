@@ -3,7 +3,7 @@ import ShellSyntax
 import SystemIO
 
 /// The result of reading an input of one or more lines.
-enum WholeInput: Equatable {
+enum CompleteInput: Equatable {
     /// `isAsTyped` is false if a copied prompt was taken off, so that columns differ from those on the screen.
     case text(String, isAsTyped: Bool)
     /// Control-C: what was typed is dropped.
@@ -24,7 +24,7 @@ struct InputReader {
 
     /// The next whole input, without a prompt that was copied along. At the end of the source, an unfinished input is
     /// returned as it is.
-    func next(prompt: String, isVariable: (String) -> Bool) throws -> WholeInput {
+    func next(prompt: String, isVariable: (String) -> Bool) throws -> CompleteInput {
         var input = TypedInput()
         while true {
             switch try source.next(prompt: input.isEmpty ? prompt : Self.continuation(under: prompt)) {
@@ -38,7 +38,9 @@ struct InputReader {
                 {
                     continue
                 }
-                if !input.text.allSatisfy(\.isWhitespace), !Self.runsShown(input.text) { source.remember(input.text) }
+                if !input.text.allSatisfy(\.isWhitespace), !Self.runsShown(input.text) {
+                    source.addToHistory(input.text)
+                }
                 return .text(input.text, isAsTyped: !input.hadPrompt)
             }
         }
@@ -50,7 +52,7 @@ struct InputReader {
     }
 
     /// Adds an input to the history.
-    func remember(_ input: String) { source.remember(input) }
+    func addToHistory(_ input: String) { source.addToHistory(input) }
 
     /// Tells a learner who wants to leave an open input how; true if the line is not part of the input.
     private func handlesExitAttempt(_ line: String, in input: TypedInput) throws -> Bool {

@@ -12,12 +12,12 @@ struct KeyReader {
     private static let escapeTimeoutMs: Int32 = 100
     private static let tab: UInt8 = 0x09
 
-    let bytes: ArrivingBytes
+    let bytes: InputBuffer
     private var isPasting = false
     /// The character of an Alt combination, whose escape byte has been returned.
     private var pending: UInt8?
 
-    init(_ bytes: ArrivingBytes) {
+    init(_ bytes: InputBuffer) {
         self.bytes = bytes
     }
 
@@ -28,7 +28,7 @@ struct KeyReader {
     }
 
     /// `read` waits for the next byte of `bytes`.
-    mutating func next(_ read: () -> ArrivingBytes.Reading) -> Event {
+    mutating func next(_ read: () -> InputBuffer.Reading) -> Event {
         var stop: Event?
         func nextByte() -> UInt8? {
             guard stop == nil else { return nil }
@@ -55,7 +55,8 @@ struct KeyReader {
     /// Terminals without bracketed paste give themselves away by speed: more text follows at once.
     private var isTabPasted: Bool {
         isPasting
-            || bytes.hasByte(withinMs: UpcomingLine.pasteGapMs) && bytes.arrived(within: 0).contains { $0 != Self.tab }
+            || bytes.hasByte(withinMs: UpcomingLine.pasteGapMs)
+                && bytes.available(withinMs: 0).contains { $0 != Self.tab }
     }
 
     private mutating func event(for key: Key) -> Event? {

@@ -16,7 +16,7 @@ final class LineEditor: LineSource {
     private let recallList: OpaquePointer
     /// Nil if typed lines are not saved.
     private let history: CommandHistory?
-    private var keys = KeyReader(ArrivingBytes(STDIN_FILENO))
+    private var keys = KeyReader(InputBuffer(STDIN_FILENO))
     private var pendingEdit: LineEdit?
     private var prompt = strdup("")
     private var promptWidth = 0
@@ -94,10 +94,10 @@ final class LineEditor: LineSource {
         return .text(text)
     }
 
-    func upcoming() -> UpcomingLine { UpcomingLine(keys.bytes.arrived(within: UpcomingLine.pasteGapMs)) }
+    func upcoming() -> UpcomingLine { UpcomingLine(keys.bytes.available(withinMs: UpcomingLine.pasteGapMs)) }
 
     /// An input of several lines is one entry with its line ends, so that it can be recalled as a whole.
-    func remember(_ input: String) {
+    func addToHistory(_ input: String) {
         _ = shardlab_history_add(recallList, input)
         history?.append(input)
     }
@@ -153,7 +153,7 @@ extension LineEditor {
         return 1
     }
 
-    private func nextByte(of bytes: ArrivingBytes) -> ArrivingBytes.Reading {
+    private func nextByte(of bytes: InputBuffer) -> InputBuffer.Reading {
         while true {
             let reading = bytes.next()
             guard reading == .interrupted, let signals, !signals.wasInterrupted else { return reading }

@@ -14,6 +14,6 @@ protocol LineSource: AnyObject {
     func next(prompt: String) throws -> InputLine
     /// What is there already behind the last line; for typed lines a paste, as typing takes longer.
     func upcoming() -> UpcomingLine
-    /// Keeps a finished input for later runs.
-    func remember(_ input: String)
+    /// Adds a complete input to the history.
+    func addToHistory(_ input: String)
 }

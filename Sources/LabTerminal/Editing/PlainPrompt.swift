@@ -3,7 +3,7 @@ import SystemIO
 
 /// Reads lines without editing or cursor movement, for screen readers and terminals that libedit does not support.
 final class PlainPrompt: LineSource {
-    private let bytes = ArrivingBytes(STDIN_FILENO)
+    private let bytes = InputBuffer(STDIN_FILENO)
 
     var isTyped: Bool { true }
 
@@ -24,7 +24,7 @@ final class PlainPrompt: LineSource {
         return .text(String(decoding: line, as: UTF8.self))
     }
 
-    func upcoming() -> UpcomingLine { UpcomingLine(bytes.arrived(within: UpcomingLine.pasteGapMs)) }
+    func upcoming() -> UpcomingLine { UpcomingLine(bytes.available(withinMs: UpcomingLine.pasteGapMs)) }
 
-    func remember(_ input: String) {}
+    func addToHistory(_ input: String) {}
 }

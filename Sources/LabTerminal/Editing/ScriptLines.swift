@@ -5,7 +5,7 @@ import SystemIO
 final class ScriptLines: LineSource {
     private enum Source {
         case text([String], next: Int)
-        case arriving(ArrivingBytes, name: String)
+        case arriving(InputBuffer, name: String)
     }
 
     private var source: Source
@@ -23,7 +23,7 @@ final class ScriptLines: LineSource {
 
     /// Standard input, a line at a time.
     init() {
-        source = .arriving(ArrivingBytes(STDIN_FILENO), name: "Standard input")
+        source = .arriving(InputBuffer(STDIN_FILENO), name: "Standard input")
     }
 
     /// `-` is standard input. A pipe, such as `<(...)`, is read as it arrives.
@@ -37,7 +37,7 @@ final class ScriptLines: LineSource {
             if file >= 0 { close(file) }
             throw TerminalError("Cannot read \(path). Pass the path of a script, or - for standard input.")
         }
-        let bytes = ArrivingBytes(file)
+        let bytes = InputBuffer(file)
         guard facts.kind == .file else {
             self.init()
             source = .arriving(bytes, name: path)
@@ -75,9 +75,9 @@ final class ScriptLines: LineSource {
     func upcoming() -> UpcomingLine {
         switch source {
         case .text(let lines, let next): UpcomingLine(lines[next...])
-        case .arriving(let bytes, _): UpcomingLine(bytes.arrived(within: 0))
+        case .arriving(let bytes, _): UpcomingLine(bytes.available(withinMs: 0))
         }
     }
 
-    func remember(_ input: String) {}
+    func addToHistory(_ input: String) {}
 }

@@ -14,7 +14,7 @@ struct ReachedStep {
             step.checks.map(\.title) + step.goals.map(\.title) + step.quizzes.map(\.ask) + step.fills.map(\.file)
         let page = StepPage(
             plan: session.plan, step: step, surface: surface, entered: isPast ? entered : session.state.entered,
-            held: isPast ? Set(titles) : HeldParts.titles(in: session), isPast: isPast)
+            held: isPast ? Set(titles) : CompletedParts.titles(in: session), isPast: isPast)
         guard session.hasPassed(step: step.number), let words = step.passed else { return page.lines() }
         return page.lines() + [""] + ProseView(surface: surface, substitute: session.plan.replaced).lines(words)
     }

@@ -43,7 +43,7 @@ struct RunLoop {
         self.showsProgress = showsProgress
         self.candidates = candidates
         self.notice = notice
-        held = HeldParts.titles(in: persisted.session)
+        held = CompletedParts.titles(in: persisted.session)
     }
 
     /// Runs until the learner leaves or the script ends.
@@ -67,7 +67,7 @@ struct RunLoop {
         }
     }
 
-    private func next(from reader: InputReader, prompt: String) throws -> WholeInput {
+    private func next(from reader: InputReader, prompt: String) throws -> CompleteInput {
         let variables = persisted.session.state.shell.variableNames
         return try reader.next(prompt: prompt, isVariable: variables.contains)
     }
@@ -159,10 +159,10 @@ struct RunLoop {
         try display.show(effects, in: persisted.session, promptWidth: promptWidth)
         if case .runShown = input {
             let command = effects.lazy.compactMap { if case .echo(let text) = $0 { text } else { nil } }.first
-            reader.remember(command ?? input.line())
+            reader.addToHistory(command ?? input.line())
         }
         for effect in effects {
-            if case .verdicts(let verdicts) = effect { held = HeldParts.titles(of: verdicts) }
+            if case .verdicts(let verdicts) = effect { held = CompletedParts.titles(of: verdicts) }
         }
         if persisted.session.stepNumber != step {
             held = []

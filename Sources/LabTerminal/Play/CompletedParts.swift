@@ -1,7 +1,7 @@
 import LabEngine
 
 /// Which parts of the current step held at its last check.
-enum HeldParts {
+enum CompletedParts {
     static func titles(of verdicts: [Verdict]) -> Set<String> {
         Set(verdicts.filter(\.holds).map(\.title))
     }

@@ -1,7 +1,7 @@
 import Foundation
 
 /// The bytes of a descriptor: read as they are needed, and what has arrived can be looked at before.
-final class ArrivingBytes {
+final class InputBuffer {
     enum Reading: Equatable {
         case byte(UInt8)
         /// A signal ended the read.
@@ -13,7 +13,7 @@ final class ArrivingBytes {
     private var bytes: [UInt8] = []
     private var position = 0
 
-    private static let pieceBytes = 65_536
+    private static let chunkBytes = 65_536
 
     init(_ descriptor: Int32) {
         self.descriptor = descriptor
@@ -44,10 +44,10 @@ final class ArrivingBytes {
     }
 
     /// What has arrived and has not been read, after at most `ms` milliseconds.
-    func arrived(within ms: Int32) -> ArraySlice<UInt8> {
+    func available(withinMs ms: Int32) -> ArraySlice<UInt8> {
         var source = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
         while poll(&source, 1, ms) > 0, source.revents & Int16(POLLIN) != 0 {
-            guard bytes.count - position < Self.pieceBytes, fill() > 0 else { break }
+            guard bytes.count - position < Self.chunkBytes, fill() > 0 else { break }
         }
         return bytes[position...]
     }
@@ -57,7 +57,7 @@ final class ArrivingBytes {
 
     /// Reads what there is, or waits for something; returns the count, 0 at the end and a negative number after an error.
     private func fill() -> Int {
-        var piece = [UInt8](repeating: 0, count: Self.pieceBytes)
+        var piece = [UInt8](repeating: 0, count: Self.chunkBytes)
         let count = read(descriptor, &piece, piece.count)
         if count > 0 {
             bytes.removeFirst(position)
@@ -68,7 +68,7 @@ final class ArrivingBytes {
     }
 }
 
-extension ArrivingBytes {
+extension InputBuffer {
     /// Waits for a whole line, without its end; nil at the end of the input. `signal` is called when a signal ended the
     /// wait, and says whether to continue it.
     func line(signal: () throws -> Bool = { true }) throws -> [UInt8]? {
