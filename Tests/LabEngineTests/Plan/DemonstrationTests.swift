@@ -31,13 +31,14 @@ struct DemonstrationTests {
             points: 0
             ```
             """
-        let outputs = try [Mode.lab, .lab, .demo].map { mode in
+        let hashes = try [Mode.lab, .lab, .demo].map { mode in
             let identity = SessionIdentity(lab: "sample/sample", learner: "ann")
             var session = try Session(Sample.lab(text), identity: identity, mode: mode)
-            return session.type(.command("Math.random()"))
+            session.type(Shop.items)
+            return session.state.stateHash()
         }
-        #expect(outputs[0] == outputs[1])
-        #expect(outputs[0] != outputs[2])
+        #expect(hashes[0] == hashes[1])
+        #expect(hashes[0] != hashes[2])
     }
 
     @Test("Only demo mode demonstrates, and the harder modes hide the solved sandbox", arguments: Mode.allCases)
