@@ -31,11 +31,6 @@ extension ProgressStore {
             .filter { $0.attempt.header.series == series }.sorted { $0.attempt.id < $1.attempt.id }
     }
 
-    /// The attempt that opening the lab continues; nil if there is none yet.
-    package func currentAttempt(like identity: SessionIdentity, mode: Mode) throws(ProgressError) -> SavedAttempt? {
-        try attempts(like: identity, mode: mode).current(preferring: identity.course)?.attempt
-    }
-
     /// Makes an earlier attempt the current one again.
     package func resume(_ attempt: SavedAttempt) throws(ProgressError) {
         try write { db in

@@ -1,4 +1,5 @@
 import LabEngine
+import Wording
 
 /// Offers to replay an attempt that was recorded under another behaviour of the engine.
 package struct ReplayOffer: Sendable, Hashable, CustomStringConvertible {
@@ -19,16 +20,12 @@ package struct ReplayOffer: Sendable, Hashable, CustomStringConvertible {
     }
 
     package var description: String {
-        "Your work on \(lab) was recorded by \(Release.name(withBehaviour: recorded)), and some rules are different in \(Release.version). Your \(Self.counted(inputs, "input")) can be replayed under the current rules. \(kept)"
+        "Your work on \(lab) was recorded by \(Release.name(withBehaviour: recorded)), and some rules are different in \(Release.version). Your \(counted(inputs, "input")) can be replayed under the current rules. \(kept)"
     }
 
     private var kept: String {
         passed == 0
-            ? "No step has passed yet; this step's points will be recalculated."
-            : "\(Self.counted(passed, "step")) passed \(passed == 1 ? "stays" : "stay") passed with \(passed == 1 ? "its" : "their") points."
-    }
-
-    private static func counted(_ count: Int, _ noun: String) -> String {
-        count == 1 ? "1 \(noun)" : "\(count) \(noun)s"
+            ? "No step has passed yet; the points for the current step will be recalculated."
+            : "You keep your \(counted(passed, "passed step")) and \(inflected("its", for: passed, plural: "their")) points."
     }
 }

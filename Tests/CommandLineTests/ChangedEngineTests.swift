@@ -120,7 +120,7 @@ extension CommandLineTests {
             let output = running.wait().output
             running.closeInput()
             #expect(output.components(separatedBy: "Replay it and continue? [y/n]").count == 3)
-            #expect(output.contains("1 step passed stays passed with its points."))
+            #expect(output.contains("You keep your 1 passed step and its points."))
             #expect(output.contains("Done: 4 of 4 points.") == (answer == "y"))
             #expect(output.contains("Nothing was changed. Run the same command to be asked again.") == (answer == "n"))
             let next = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: ":quit\n")

@@ -5,6 +5,7 @@ import LabTerminal
 import LabViews
 import Progress
 import SystemIO
+import Wording
 
 /// Lists, exports and deletes what is stored about learners.
 struct Learners: ParsableCommand {
@@ -26,8 +27,7 @@ struct ListLearners: ParsableCommand {
         let learners = try Problem.wrapping { () throws(ProgressError) in try store.learners() }
         if json { return try Console.print(try JSONText.pretty(learners)) }
         for learner in learners {
-            let attempts = learner.attempts == 1 ? "1 attempt" : "\(learner.attempts) attempts"
-            try Console.print(TerminalText.cleanLine("\(learner.id)  \(attempts)"))
+            try Console.print(TerminalText.cleanLine("\(learner.id)  \(counted(learner.attempts, "attempt"))"))
         }
     }
 }

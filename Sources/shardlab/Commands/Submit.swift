@@ -1,5 +1,4 @@
 import ArgumentParser
-import Foundation
 import Grading
 import LabEngine
 import LabFormat
@@ -48,7 +47,7 @@ struct Submit: ParsableCommand {
         let name = try name(in: store)
         let work = try LearnerWork(
             of: name, store: store, library: .current, course: course, mode: mode,
-            unnamed: claim ? .claim(clock: Int64(Date().timeIntervalSince1970)) : .ifAlone)
+            unnamed: claim ? .claim(clock: PersistedSession.now()) : .ifAlone)
         let target = SubmissionTarget(output: output, isForCourse: lab == nil)
         for lab in try lab.map({ [$0] }) ?? work.courseLabs() {
             let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
