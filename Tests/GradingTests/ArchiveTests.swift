@@ -1,5 +1,6 @@
 import Foundation
 import Grading
+import LabEngine
 import Testing
 
 @Suite("Archives are read as tar and unzip read them")

@@ -6,7 +6,8 @@ import Testing
 @Suite("The best result before the deadline counts, over all attempts")
 struct DeadlineTests {
     private let room: Classroom
-    private let (wednesday, due) = (Classroom.monday + 2 * 86_400, "2026-09-29 12:00Z")
+    private let wednesday = Classroom.monday + 2 * 86_400
+    private let due = "2026-09-29 12:00Z"
 
     init() throws { room = try Classroom() }
 

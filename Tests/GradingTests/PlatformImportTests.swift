@@ -56,6 +56,15 @@ struct PlatformImportTests {
         #expect(try grades(table(canvas(possible: "\"1,000.00\",0.00"))).suffix(2) == [["1000", ""], ["", "2"]])
     }
 
+    @Test(
+        "The maximum survives a spreadsheet's no-break spaces and wide characters; one that is not a number is an error"
+    )
+    func unusualMaximum() throws {
+        let export = canvas("t/base （11）,t/more (12)", possible: "１００,10").replacing("Points ", with: "Points\u{A0}")
+        #expect(try grades(table(export)).suffix(2) == [["100", ""], ["", "6.67"]])
+        #expect(failure { try table(canvas(possible: "#VALUE!,10")) }.contains("is not a number: #VALUE!"))
+    }
+
     @Test("Moodle exports no maximum: each lab's is named, and an option sets another")
     func maximum() throws {
         let export = moodle("Assignment: t/base (Real),Assignment: t/more (Real)", bo: "-,-", al: "-,-")

@@ -50,8 +50,8 @@ extension ClassList {
     private func candidates(for name: String) -> [Int] {
         let readings: [(String) -> Substring?] = [
             { $0[...] }, { Self.stem($0)[...] },
-            { Self.stem($0).split(maxSplits: 1, whereSeparator: Self.isColon).last },
-            { Self.stem($0).split(whereSeparator: Self.isColon).last },
+            { Self.stem($0).split(separator: ":", maxSplits: 1).last },
+            { Self.stem($0).split(separator: ":").last },
         ]
         let columns = gradeColumns
         for reading in readings {
@@ -61,11 +61,13 @@ extension ClassList {
         return []
     }
 
-    private static func stem(_ title: String) -> String { title.replacing(/\s*\([^()]*\)$/, with: "") }
-
-    private static func isColon(_ character: Character) -> Bool { character == ":" || character == "：" }
+    private static func stem(_ title: String) -> String {
+        title.precomposedStringWithCompatibilityMapping.replacing(/\s*\([^()]*\)$/, with: "")
+    }
 
     private static func key(_ text: Substring) -> String {
-        text.split(whereSeparator: \.isWhitespace).joined(separator: " ").lowercased()
+        String(text).precomposedStringWithCompatibilityMapping.split(whereSeparator: \.isWhitespace).joined(
+            separator: " "
+        ).lowercased()
     }
 }

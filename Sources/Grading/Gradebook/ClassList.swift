@@ -82,7 +82,9 @@ package struct ClassList {
             }
             (platform, identity) = (.moodle, (columns.names + columns.identifiers).sorted())
         }
-        let isPossible = { (row: [String]) in columns.isCanvas && row[identity[0]].hasPrefix("Points Possible") }
+        let isPossible = { (row: [String]) in
+            columns.isCanvas && row[identity[0]].precomposedStringWithCompatibilityMapping.hasPrefix("Points Possible")
+        }
         header = columns.isCanvas ? columns.canvas.map(\.title) : identity.map { table[0][$0] }
         identityColumns = identity
         possible = rows.first(where: isPossible)

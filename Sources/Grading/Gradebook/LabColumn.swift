@@ -40,8 +40,13 @@ struct LabColumn {
         if let chosen = options.maxPoints(of: lab.id) {
             (maximum, possible) = (chosen, Points.text(chosen, decimalComma: decimalComma))
         } else {
+            guard old.isEmpty || Points.value(old) != nil else {
+                throw GradingError(
+                    "The class list's Points Possible for \"\(title)\" is not a number: \(old). Export the gradebook again, or use --max-points."
+                )
+            }
             maximum = Points.value(old).flatMap { $0 > 0 ? $0 : nil }
-            possible = Points.value(old) == nil ? "\(lab.of)" : old
+            possible = old.isEmpty ? "\(lab.of)" : old
         }
     }
 

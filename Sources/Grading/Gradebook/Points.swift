@@ -4,7 +4,7 @@ import Foundation
 enum Points {
     /// Reads `7.5`, `7,50`, `1,000.00` and `1.000,00`; nil for anything else.
     static func value(_ cell: String) -> Double? {
-        var text = cell.filter { !$0.isWhitespace }
+        var text = cell.precomposedStringWithCompatibilityMapping.filter { !$0.isWhitespace }
         guard text.wholeMatch(of: #/-?[0-9]*([.,][0-9]+)*/#) != nil else { return nil }
         text =
             hasDecimalComma(text)
