@@ -20,7 +20,9 @@ func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target 
 
 /// `reading` names the folders of fixtures, which tests read from the source tree.
 func tests(_ name: String, _ dependencies: [Target.Dependency], reading: [String] = []) -> Target {
-    .testTarget(name: name, dependencies: dependencies, exclude: reading, swiftSettings: settings)
+    // Optimising the tests themselves would take longer than running them.
+    .testTarget(
+        name: name, dependencies: dependencies, exclude: reading, swiftSettings: settings + [.unsafeFlags(["-Onone"])])
 }
 
 /// Links Swift's libraries into the program, so that it runs without Swift. `--static-swift-stdlib` would also change
@@ -129,9 +131,4 @@ let package = Package(
 // `swift test` builds all test targets, whatever the filter. SHARDLAB_TESTS=BSONTests,HashingTests builds only these.
 if let chosen = Context.environment["SHARDLAB_TESTS"]?.split(separator: ",").map(String.init), !chosen.isEmpty {
     package.targets.removeAll { $0.isTest && !chosen.contains($0.name) }
-}
-if let store = Context.environment["SHARDLAB_INDEX"] {
-    for target in package.targets where target.isTest {
-        target.swiftSettings?.append(.unsafeFlags(["-index-store-path", store]))
-    }
 }
