@@ -22,7 +22,8 @@ extension Platform {
         MachineSize.options + [
             count,
             MethodOption(
-                "as", .choice(["machine", "service", "cache", "postgres"]), "What a machine of this size is.",
+                "as", .choice(["machine", "service", "cache", "postgres"]),
+                "The kind of resource to price at this size.",
                 default: "\"machine\""),
         ]
 
@@ -46,13 +47,15 @@ extension MachineSize {
 extension BuyVersusRent {
     static let options =
         [MethodOption("count", .integer(1...100_000), "How many machines.", default: "1")] + MachineSize.options + [
-            MethodOption("years", .number(0.1...50), "For how many years they are needed.", default: "3"),
+            MethodOption("years", .number(0.1...50), "How many years they are needed for.", default: "3"),
             MethodOption("use", .number(0.001...1), "The share of hours in which rented machines run.", default: "1"),
             MethodOption("purchase", .number(1...1e9), "Purchase price of one machine, in dollars."),
             MethodOption("lifetimeYears", .number(0.5...20), "Years until a purchased machine is replaced."),
             MethodOption("watts", .number(1...100_000), "Power consumption of a purchased machine."),
             MethodOption(
                 "machinesPerAdministrator", .number(1...100_000), "How many purchased machines one administrator runs."),
-            MethodOption("discount", .number(0...0.95), "The share of the rent that a commitment saves.", default: "0"),
+            MethodOption(
+                "discount", .number(0...0.95), "The discount for a commitment, as a share of the rental price.",
+                default: "0"),
         ]
 }

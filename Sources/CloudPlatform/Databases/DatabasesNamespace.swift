@@ -37,7 +37,7 @@ extension Platform {
         ) { (platform, index, call) throws(CommandError) in try platform.scaleDatabase(index, call) },
         .writes(
             "hosts", [.options(DatabaseRegistry.hostOptions, "capacity").optional],
-            "Sets or shows what the hosts have for all members together.", "{ cpus: 8, memoryGB: 16 }"
+            "Sets or shows the hosts' total capacity for all members.", "{ cpus: 8, memoryGB: 16 }"
         ) { (platform, call, _) throws(CommandError) in try platform.databaseHosts(call) },
         .writes(
             "write", [database, .string("key"), .string("value"), member.optional],
@@ -58,7 +58,7 @@ extension Platform {
         .reads("list", [], "Lists all databases.") { (platform, _, _) throws(CommandError) in
             .array(platform.databases.all.map { .document(platform.databaseStatus($0)) })
         },
-        .reads("status", [database], "Shows members, load, and what became of the writes.", #""orders""#) {
+        .reads("status", [database], "Shows members, load, and the outcome of the writes.", #""orders""#) {
             (platform, call, _) throws(CommandError) in
             let index = try platform.databaseIndex(call)
             platform.publishDatabaseEvents(index)
@@ -79,7 +79,7 @@ extension Platform {
             let member = try call.optionalString(2, "the member's name")
             return try platform.databases.all[index].read(key, member).map { .string($0) } ?? .null
         },
-        reading("writes", "Lists the writes of databases.write, and what became of each.") { (database, _) in
+        reading("writes", "Lists the writes of databases.write, and the outcome of each.") { (database, _) in
             .array(database.keyed.all.map { .document($0.document) })
         },
     ]
@@ -87,7 +87,7 @@ extension Platform {
     private static let breaking: [PlatformMethod] = [
         onMember(
             "kill", [.span("downtime").optional],
-            "Ends a member's process; after the downtime, if given, it starts again.", #""orders", "orders-1", "1m""#
+            "Kills a member's process; after the downtime, if given, it starts again.", #""orders", "orders-1", "1m""#
         ) { (platform, place, call) throws(CommandError) in try platform.killMember(place, call) },
         onMember("restart", [], "Starts a member's process.", #""orders", "orders-1""#) {
             (platform, place, _) throws(CommandError) in try platform.restartMember(place)
@@ -99,10 +99,10 @@ extension Platform {
         onMember("heal", [], "Reconnects a member that was cut off.", #""orders", "orders-1""#) {
             (platform, place, _) throws(CommandError) in try platform.healMember(place)
         },
-        onMember("drain", [], "Makes the balancer send a member no more reads.", #""orders", "orders-2""#) {
+        onMember("drain", [], "Stops the balancer from sending reads to a member.", #""orders", "orders-2""#) {
             (platform, place, _) throws(CommandError) in platform.databases[place].isDraining = true
         },
-        onMember("ready", [], "Makes the balancer send a drained member reads again.", #""orders", "orders-2""#) {
+        onMember("ready", [], "Lets the balancer send reads to a drained member again.", #""orders", "orders-2""#) {
             (platform, place, _) throws(CommandError) in platform.databases[place].isDraining = false
         },
         onMember(

@@ -84,7 +84,7 @@ extension ElasticLoad {
             [
                 base, peak, after,
                 MethodOption(
-                    "rise", .span(0 ... .max), "flashCrowd: how long it takes to the peak.", default: "\"1m\""),
+                    "rise", .span(0 ... .max), "flashCrowd: how long it takes to reach the peak.", default: "\"1m\""),
                 MethodOption(
                     "halfLife", .span(0 ... .max), "flashCrowd: time in which the crowd halves after the peak.",
                     default: "\"10m\""),

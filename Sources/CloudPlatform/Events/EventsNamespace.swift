@@ -6,7 +6,7 @@ import ShellSyntax
 extension Platform {
     /// `events.on` and `events.off` are the shell's own.
     package static let eventsNamespace = PlatformNamespace(
-        "events", "What happens to nodes and data, and functions that are called with it",
+        "events", "Events on nodes and data, and listeners for them",
         [
             .reads(
                 "list", [.string("event").optional, .window], "Lists the events so far, or those of one name.",

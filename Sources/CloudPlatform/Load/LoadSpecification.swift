@@ -68,9 +68,10 @@ extension LoadSpecification {
         MethodOption(
             "documentBytes", .integer(smallestDocument...16_000_000), "Size of a document in bytes.",
             default: String(smallestDocument)),
-        MethodOption("batches", .integer(1...100_000_000), "Stops after so many batches of all clients together."),
         MethodOption(
-            "writeConcern", .names("a write concern such as { w: 1 }"), "The cluster's default by default."),
+            "batches", .integer(1...100_000_000), "Stops after this many batches, counted across all clients."),
+        MethodOption(
+            "writeConcern", .names("a write concern such as { w: 1 }"), "Defaults to the cluster's write concern."),
     ]
 
     /// - Throws: BadValue (2), TypeMismatch (14) or InvalidNamespace (73), naming the option.

@@ -9,7 +9,7 @@ private let prefix = Parameter.string("prefix").optional
 
 extension Platform {
     package static let metricsNamespace = PlatformNamespace(
-        "metrics", "What the monitoring measured, sampled every 10 s",
+        "metrics", "Monitoring data, sampled every 10 s",
         [
             .reads("names", [prefix], "Lists the names of the series.") { (platform, call, _) throws(CommandError) in
                 .array(try platform.listed(call).map { .string($0.name) })

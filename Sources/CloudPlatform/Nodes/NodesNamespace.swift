@@ -42,14 +42,14 @@ extension Platform {
     private static let processes: [PlatformMethod] = [
         onProcess(
             "kill", [.span("downtime").optional],
-            "Ends a node's process; after the downtime, if given, it starts again.", #""n1", "1m""#
+            "Kills a node's process; after the downtime, if given, it starts again.", #""n1", "1m""#
         ) { (platform, index, span) throws(CommandError) in
             guard platform.nodes.nodes[index].process != .down else {
                 throw platform.refusal(ofNode: index, "is already down. nodes.restart starts it")
             }
             platform.kill(node: index, for: span)
         },
-        onProcess("restart", [], "Starts a node's process, or ends it and starts it again.", #""n1""#) {
+        onProcess("restart", [], "Starts a node's process, or restarts it if it is running.", #""n1""#) {
             (platform, index, _) throws(CommandError) in
             let node = platform.nodes.nodes[index]
             guard node.process != .starting else { throw platform.refusal(ofNode: index, "is starting") }
@@ -95,6 +95,6 @@ extension Node {
         MethodOption("cpus", .integer(1...128), "Its processors.", default: "2"),
         MethodOption("memoryGB", .integer(1...4_096), "Its memory, in GB.", default: "8"),
         MethodOption("diskGB", .integer(1...65_536), "Its disk, in GB.", default: "100"),
-        MethodOption("seeds", .texts, "Nodes through which it joins; all learn of it at once by default."),
+        MethodOption("seeds", .texts, "Nodes through which it joins; by default all nodes learn of it immediately."),
     ]
 }

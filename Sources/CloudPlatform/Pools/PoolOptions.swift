@@ -31,7 +31,7 @@ extension PoolSettings {
         time("socketTimeoutMS", "How long a request waits for an answer; 0 for no limit.", default: "0"),
         time("heartbeatFrequencyMS", "Time between two checks of a server.", from: 500, default: "10000"),
         time(
-            "localThresholdMS", "How much longer than to the nearest suitable member a round trip may be.",
+            "localThresholdMS", "How much a member's round-trip time may exceed that of the nearest suitable member.",
             default: "15"),
     ]
 

@@ -7,7 +7,7 @@ private let pool = Parameter.string("pool")
 
 extension Platform {
     package static let poolsNamespace = PlatformNamespace(
-        "pools", "Connection pools as an application's driver keeps them, and load on them", clients + runs)
+        "pools", "Connection pools of an application's driver, and load on them", clients + runs)
 
     private static let clients: [PlatformMethod] = [
         .writes(
@@ -25,7 +25,7 @@ extension Platform {
         },
         .reads(
             "admin", [.options([MethodOption("as", .text, "The user who asks.")]).optional],
-            "Shows what the application's /api/admin/pools answers a user: 200 and every pool for an admin, 403 for others.",
+            "Shows the response of the application's /api/admin/pools for a user: 200 and every pool for an admin, 403 for others.",
             #"{ as: "ops" }"#
         ) { (platform, call, cluster) throws(CommandError) in
             .document(platform.adminView(try call.options(0).string("as"), cluster: cluster))
@@ -50,7 +50,7 @@ extension Platform {
         },
         .reads(
             "figures", [.string("run"), .window],
-            "Shows what became of a run's requests: throughput, latencies, waits for a connection, errors, which member served in which state.",
+            "Shows the results of a run's requests: throughput, latencies, waits for a connection, errors, which member served in which state.",
             #""day", { last: "10s" }"#
         ) { (platform, call, _) throws(CommandError) in .document(try platform.runFigures(call)) },
         .reads(

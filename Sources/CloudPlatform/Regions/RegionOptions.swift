@@ -17,8 +17,8 @@ extension ProbeSpecification {
     static let options: [MethodOption] = [
         MethodOption("name", .text, "The probe's name."),
         MethodOption("from", .text, "The region where the client is."),
-        MethodOption("store", .text, "The store that it asks."),
-        MethodOption("collection", .text, "The collection that it asks, in place of a store."),
+        MethodOption("store", .text, "The store that it queries."),
+        MethodOption("collection", .text, "The collection that it queries, instead of a store."),
         MethodOption("reads", .number(0...1_000), "Reads per second, at least 0.001.", default: "0"),
         MethodOption("writes", .number(0...1_000), "Writes per second, at least 0.001.", default: "0"),
         MethodOption("keys", .integer(1...100), "How many keys they are spread over.", default: "10"),

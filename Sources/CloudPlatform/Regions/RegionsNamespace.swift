@@ -60,7 +60,7 @@ extension Platform {
             #""cart", "us-west1", "-2s""#
         ) { (platform, call, _) throws(CommandError) in try platform.skew(call) },
         .reads(
-            "history", [storeName, keyName.optional], "Lists all writes, and what became of each.", #""cart", "basket""#
+            "history", [storeName, keyName.optional], "Lists all writes, and the outcome of each.", #""cart", "basket""#
         ) { (platform, call, _) throws(CommandError) in try platform.history(call) },
         ofStore("lost", "Lists acknowledged writes that were dropped, and the writes that replaced them.") { _, store in
             .array(store.lost().map { .document($0) })

@@ -25,7 +25,7 @@ extension Platform {
             },
             reading(
                 "report",
-                "Shows a test's figures over the whole and after the ramp, by endpoint, and each target's verdict."
+                "Shows a test's figures overall and after the ramp, by endpoint, and each target's verdict."
             ) { .document($0.report(at: $1)) },
             reading("windows", "Lists a test's figures window by window.") { test, _ in
                 .array(test.windows.map { .document(test.document($0)) })
@@ -58,7 +58,8 @@ extension StressPlan {
     package static let options: [MethodOption] =
         [
             MethodOption("name", .text, "The test's name; stress-1, stress-2 and so on by default."),
-            MethodOption("ramp", .span(0 ... .hours(24)), "How long the load takes to its full size.", default: "0"),
+            MethodOption(
+                "ramp", .span(0 ... .hours(24)), "How long the load takes to reach its full size.", default: "0"),
             MethodOption("duration", .span(.seconds(1 as Int64) ... .hours(24)), "How long it runs, ramp included."),
             MethodOption(
                 "window", .span(.seconds(1 as Int64) ... .hours(24)),
@@ -76,11 +77,11 @@ extension StressPlan {
     private static let targets = StressTarget.Figure.allCases.map { figure in
         switch figure {
         case .throughput: MethodOption("throughput", .number(0...1e6), "Answered requests per second, at least.")
-        case .success: MethodOption("success", .number(0...100), "The share of answered requests to exceed.")
+        case .success: MethodOption("success", .number(0...100), "The success rate to exceed.")
         case .max: MethodOption("max", .span(1 ... .hours(1)), "The longest latency.")
         case .mean: MethodOption("mean", .span(1 ... .hours(1)), "The mean latency.")
         case .p50, .p90, .p95, .p99:
-            MethodOption(figure.rawValue, .span(1 ... .hours(1)), "The latency that so many percent stay below.")
+            MethodOption(figure.rawValue, .span(1 ... .hours(1)), "The latency target for this percentile.")
         }
     }
 }

@@ -50,7 +50,7 @@ extension TrafficWorld {
         for name in settings.routes.flatMap(\.services) + settings.backup { _ = try place(ofService: name) }
         for weight in settings.weights where !services.contains(where: { $0.settings.name == weight.name }) {
             guard servers.contains(where: { $0.name == weight.name && $0.state != .removed }) else {
-                throw .badValue("weights: there is no server and no service \"\(weight.name)\".")
+                throw .badValue("weights: there is no server or service \"\(weight.name)\".")
             }
         }
     }
@@ -193,7 +193,7 @@ extension TrafficWorld {
                 balancers.filter { !$0.isHidden }.map(\.settings.name) + globals.map(\.settings.name)
                 + services.map(\.settings.name)
             throw .badValue(
-                "There is no balancer and no service \"\(name)\". "
+                "There is no balancer or service \"\(name)\". "
                     + (names.isEmpty
                         ? "traffic.service(name, {...}) creates one." : "There are \(names.joined(separator: ", ")).")
             )

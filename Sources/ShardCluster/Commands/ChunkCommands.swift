@@ -29,7 +29,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "mergeAllChunksOnShard", scope: .adminOnRouter, requires: .onNamespace(["splitChunk"]),
-            traits: .changesCatalog, help: "merge what can be merged on a shard"
+            traits: .changesCatalog, help: "merge all mergeable chunks on a shard"
         ) {
             (cluster, request) throws(CommandError) in try cluster.mergeAllChunksOnShard(request)
         },

@@ -8,7 +8,7 @@ extension CommandTable {
         CommandDefinition(
             "replSetGetStatus", scope: .admin, requires: .onCluster(["replSetGetStatus"]),
             traits: [.refusesWriteConcern, .allowedBeforeFirstUser, .isAboutReplicaSet],
-            help: "the members as this one sees them"
+            help: "status of the members, as seen by this member"
         ) {
             (cluster, request) throws(CommandError) in
             _ = try CommandArguments(request, fields: ["initialSync"])

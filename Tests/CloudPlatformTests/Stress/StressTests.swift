@@ -145,7 +145,7 @@ import Testing
             (["to": "shop", "users": 5, "duration": "10s", "ramp": "10s"], "ramp must be shorter than duration"),
             (["to": "shop", "users": 5, "duration": "10s", "timeout": .null], "needs a timeout"),
             (["to": "shop", "users": 0, "duration": "10s"], "users must be from 1"),
-            (["to": "nowhere", "users": 5, "duration": "10s"], "There is no balancer and no service \"nowhere\"."),
+            (["to": "nowhere", "users": 5, "duration": "10s"], "There is no balancer or service \"nowhere\"."),
             (
                 ["to": "shop", "users": 5, "duration": "10s", "targets": ["p90": "9s", "p95": "1s"]],
                 "contradicts p95 < 1000 ms"

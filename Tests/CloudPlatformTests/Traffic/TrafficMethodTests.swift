@@ -76,7 +76,7 @@ import Testing
             ),
             (
                 "traffic.balancer", ["lb2", ["to": "web", "layer": 5]], 2,
-                "traffic.balancer: layer is 4 (connections) or 7"
+                "traffic.balancer: layer must be 4 (connections) or 7"
             ),
             (
                 "traffic.balancer", ["lb2", ["to": "web", "layer": 4, "affinity": true]], 2,
@@ -94,7 +94,7 @@ import Testing
             ("traffic.start", ["shop", ["to": "lb", "rate": -1]], 2, "traffic.start: rate must be from 0"),
             (
                 "traffic.start", ["shop", ["to": "nobody", "rate": 1]], 2,
-                "There is no balancer and no service \"nobody\". There are lb, web."
+                "There is no balancer or service \"nobody\". There are lb, web."
             ),
             (
                 "traffic.start", ["shop", ["to": "lb", "rate": 1, "timeout": "0s"]], 2,

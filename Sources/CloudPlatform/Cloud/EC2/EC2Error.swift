@@ -12,6 +12,6 @@ extension CommandError {
         CommandError(
             code: 255, codeName: "ConnectionTimedOut",
             message: "ssh: connect to host \(address) port 22: Connection timed out. "
-                + "Its security group must let your address in on port 22, and the instance must be running.")
+                + "Its security group must allow your address on port 22, and the instance must be running.")
     }
 }

@@ -28,7 +28,7 @@ extension Platform {
         },
         .writes(
             "revokeIngress", [group, .options(SecurityGroup.Rule.options, "rule")],
-            "Removes a rule that lets an address connect.", #""load-host", { port: 22, source: "0.0.0.0/0" }"#
+            "Removes an inbound rule.", #""load-host", { port: 22, source: "0.0.0.0/0" }"#
         ) { (platform, call, _) throws(CommandError) in
             let group = try call.string(0, "the security group's name or id")
             return .document(try platform.ec2.revoke(try SecurityGroup.Rule(try call.options(1)), in: group).document)

@@ -19,7 +19,7 @@ extension Platform {
             let home = cluster.home(of: name)
             guard cluster.isUnsharded(name), home == nil || home == shard else {
                 throw .badValue(
-                    "\(name.text) is sharded or lives on another shard than \(set). Remove replicaSet, so that \(client.name) connects to the routers."
+                    "\(name.text) is sharded or is on a different shard from \(set). Remove replicaSet, so that \(client.name) connects to the routers."
                 )
             }
             if home == nil, cluster.presentShards.count > 1 {

@@ -18,7 +18,7 @@ extension Platform {
     /// The same load once for each size of a pool, each time from the present state; nothing of it stays.
     func compare(_ options: Options, cluster: Cluster) throws(CommandError) -> BSONValue {
         guard let given = options.value("sizes")?.array, !given.isEmpty, given.count <= Self.sizeCount else {
-            throw .badValue("\(options.owner) needs sizes: a list of 1 to \(Self.sizeCount) sizes of the pool.")
+            throw .badValue("\(options.owner) needs sizes: a list of 1 to \(Self.sizeCount) pool sizes.")
         }
         var sizes: [Int64] = []
         for value in given {

@@ -32,7 +32,7 @@ extension Platform {
         .writes("scale", [name, .number("count")], "Sets the count of a MANUAL scaler.", #""web", 4"#) {
             (platform, call, _) throws(CommandError) in try platform.scaleManually(call)
         },
-        .writes("suspend", [name], "Makes a scaler continue to evaluate without acting.", #""web""#) {
+        .writes("suspend", [name], "Suspends a scaler's actions; it continues to evaluate.", #""web""#) {
             (platform, call, _) throws(CommandError) in try platform.suspendScaler(call, true)
         },
         .writes("resume", [name], "Lets a suspended scaler act again.", #""web""#) {

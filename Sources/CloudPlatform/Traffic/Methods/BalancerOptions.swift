@@ -23,7 +23,7 @@ extension BalancerSettings {
         }
         if let number = try options.integer("layer") {
             guard let known = Layer(rawValue: Int(number)) else {
-                throw .badValue("\(options.owner): layer is 4 (connections) or 7 (requests), not \(number).")
+                throw .badValue("\(options.owner): layer must be 4 (connections) or 7 (requests), not \(number).")
             }
             layer = known
         }

@@ -62,7 +62,7 @@ extension ClientSettings {
         users.ramp = try options.span("ramp", in: 0...(.hours(24))) ?? 0
         if let think = try options.string("think") {
             guard think == "fixed" || think == "exponential" else {
-                throw .badValue("\(options.owner): think is \"exponential\" or \"fixed\", not \"\(think)\".")
+                throw .badValue("\(options.owner): think must be \"exponential\" or \"fixed\", not \"\(think)\".")
             }
             users.isFixed = think == "fixed"
         }
@@ -130,7 +130,7 @@ extension RateSchedule {
         }
         if let arrivals = try options.string("arrivals") {
             guard arrivals == "poisson" || arrivals == "even" else {
-                throw .badValue("\(owner): arrivals is \"poisson\" or \"even\", not \"\(arrivals)\".")
+                throw .badValue("\(owner): arrivals must be \"poisson\" or \"even\", not \"\(arrivals)\".")
             }
             isEven = arrivals == "even"
         }
@@ -139,12 +139,13 @@ extension RateSchedule {
     private static func points(_ value: BSONValue?, _ owner: String) throws(CommandError) -> [Point] {
         guard let array = value?.array, (1...pointLimit).contains(array.count) else {
             throw .badValue(
-                "\(owner): rate is a number of requests per second, or points such as [{ at: \"0s\", rate: 100 }].")
+                "\(owner): rate must be a number of requests per second, or points such as [{ at: \"0s\", rate: 100 }]."
+            )
         }
         var points: [Point] = []
         for element in array {
             guard let document = element.document else {
-                throw .badValue("\(owner): each point of a rate is a document { at, rate }.")
+                throw .badValue("\(owner): each point of a rate must be a document { at, rate }.")
             }
             let options = Options(document, of: "\(owner) rate", point)
             try options.refuseUndeclared()
@@ -153,7 +154,7 @@ extension RateSchedule {
             }
             points.append(Point(at: try options.span("at") ?? 0, rate: rate))
         }
-        guard points[0].at == 0 else { throw .badValue("\(owner): the first point of a rate is at \"0s\".") }
+        guard points[0].at == 0 else { throw .badValue("\(owner): the first point of a rate must be at \"0s\".") }
         for (before, after) in zip(points, points.dropFirst()) where before.at >= after.at {
             throw .badValue("\(owner): the points of a rate must be in order of time.")
         }

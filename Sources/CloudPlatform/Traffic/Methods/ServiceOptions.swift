@@ -79,7 +79,7 @@ extension ServiceSettings {
         if let text = value.string {
             guard text == "memory" else {
                 throw .badValue(
-                    "traffic.service: sessions is \"memory\" or { store: \"a service's name\" }, not \"\(text)\".")
+                    "traffic.service: sessions must be \"memory\" or { store: \"a service's name\" }, not \"\(text)\".")
             }
             return .memory
         }

@@ -32,7 +32,8 @@ extension Platform {
             return .document(platform.traffic.report(balancer: platform.traffic.balancers.count - 1))
         },
         .writes(
-            "global", [name, .options(GlobalSettings.options)], "Creates a balancer over balancers, as DNS does it.",
+            "global", [name, .options(GlobalSettings.options)],
+            "Creates a DNS-style global balancer over other balancers.",
             #""world", { to: ["lb-eu", "lb-us"], policy: "latency" }"#
         ) { (platform, call, _) throws(CommandError) in
             try platform.traffic.addGlobal(try GlobalSettings(call))
@@ -84,7 +85,7 @@ extension Platform {
         },
         .writes(
             "kill", [server, .span("downtime").optional],
-            "Ends the process of a server or balancer; after the downtime, if given, a server starts again.",
+            "Kills the process of a server or balancer; after the downtime, if given, a server starts again.",
             #""web-1", "1m""#
         ) { (platform, call, _) throws(CommandError) in
             if let reply = try platform.switchBalancer(call, isDown: true) { return reply }
@@ -93,7 +94,8 @@ extension Platform {
             }
         },
         .writes(
-            "restart", [server], "Starts the process of a server or balancer; a running server ends first.", #""web-1""#
+            "restart", [server], "Starts the process of a server or balancer; a running server is stopped first.",
+            #""web-1""#
         ) { (platform, call, _) throws(CommandError) in
             if let reply = try platform.switchBalancer(call, isDown: false) { return reply }
             return try platform.steerServer(call) { (platform, server) throws(CommandError) in

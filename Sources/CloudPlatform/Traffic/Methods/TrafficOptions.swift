@@ -53,7 +53,7 @@ extension BalancerSettings {
         MethodOption(
             "weights", .names("a document of servers, each with a weight from 1 to 1000"), "weighted: the shares."),
         MethodOption(
-            "backup", services, "Services that stand by; when no other server is up, their first one gets all requests."
+            "backup", services, "Standby services; when no other server is up, their first server gets all requests."
         ),
         MethodOption("allBackups", .flag, "Whether the servers of backup share the requests.", default: "false"),
         MethodOption("check", .document(check), "Health checks; null for none."),
@@ -89,7 +89,7 @@ extension GlobalSettings {
         MethodOption("interval", spans, "Time between two checks.", default: "\"10s\""),
         MethodOption("rise", .integer(1...100), "Passed checks until a balancer is up.", default: "1"),
         MethodOption("fall", .integer(1...100), "Failed checks until a balancer is down.", default: "2"),
-        MethodOption("ttl", .span(0 ... .hours(24)), "How long clients keep an answer.", default: "0"),
+        MethodOption("ttl", .span(0 ... .hours(24)), "How long clients cache a DNS answer.", default: "0"),
     ]
 }
 
@@ -99,7 +99,7 @@ extension RateSchedule {
     ]
 
     static let arrivals = MethodOption(
-        "arrivals", .choice(["poisson", "even"]), "How requests follow each other.", default: "\"poisson\"")
+        "arrivals", .choice(["poisson", "even"]), "How arrivals are distributed over time.", default: "\"poisson\"")
 
     static let point = [
         MethodOption("at", .span(0 ... .hours(24 * 60)), "When, counted from the start."),
@@ -110,7 +110,7 @@ extension RateSchedule {
 extension ClientSettings {
     static let options = [target] + open + [ramp, population] + closed + requests + [duration, region]
 
-    static let target = MethodOption("to", .text, "The service or balancer that they ask.")
+    static let target = MethodOption("to", .text, "The service or balancer that they send requests to.")
     static let open = [
         MethodOption(
             "rate", .other("a number or an array of points", RateSchedule.point),
@@ -130,7 +130,7 @@ extension ClientSettings {
     ]
     static let requests = [
         MethodOption(
-            "endpoints", .names("a document of paths, each with its weight"), "The paths that they ask for.",
+            "endpoints", .names("a document of paths, each with its weight"), "The paths that they request.",
             default: "{ \"/\": 1 }"),
         MethodOption("headers", .names("a document of strings"), "Headers that every request carries."),
         MethodOption(
@@ -144,7 +144,7 @@ extension ClientSettings {
     ]
     private static let ramp = MethodOption(
         "ramp", .other("true or false with a rate, a span of time with users"),
-        "Whether the rate changes evenly from point to point, or how long it takes until all users are there.")
+        "Whether the rate changes evenly from point to point, or how long it takes until all users have started.")
     private static let duration = MethodOption(
         "duration", .span(.milliseconds(1) ... .hours(24 * 60)), "When they stop; never by default.")
     static let region = MethodOption("region", .text, "Their region, which adds latency to requests to other regions.")

@@ -55,7 +55,7 @@ struct FindQuery: Sendable {
     mutating func followScan(as order: BSONDocument?) throws(CommandError) {
         guard let order, sort?.isNatural == true else { return }
         guard hint == nil || isNatural else {
-            throw .badValue("Cannot use a $natural sort together with a hint at an index")
+            throw .badValue("Cannot use a $natural sort together with an index hint")
         }
         hint = .document(order)
     }
