@@ -7,7 +7,7 @@ enum PageFiles {
     struct File: Sendable {
         let type: String
         let bytes: [UInt8]
-        /// Changes with the contents, so that a browser can keep the file for ever.
+        /// Changes with the contents, so that a browser can cache the file indefinitely.
         let version: String
     }
 
