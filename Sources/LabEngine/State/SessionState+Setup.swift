@@ -41,7 +41,7 @@ extension SessionState {
     /// Set-up runs in a shell of its own, so that its variables are not the learner's.
     private mutating func setUp(_ blocks: [SetupBlock], of lab: String) throws(SessionError) {
         var shell = checker
-        try DocumentSharing.$intern.withValue({ DocumentPool.setup.intern($0) }) {
+        try DocumentSharing.$current.withValue(DocumentSharing { DocumentPool.setup.intern($0) }) {
             Result { () throws(SessionError) in
                 for block in blocks { try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab) }
             }
