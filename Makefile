@@ -19,15 +19,21 @@ demo: build
 # The program and the tests share one build. Debug information would account for a sixth of the build time.
 # With jemalloc and huge pages the compiler is a tenth faster.
 ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALLOC_CONF=thp:always
+FRONTEND := .build/toolchain/bin/swift-frontend
 BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none \
-	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/.ci/swift-frontend'
+	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/$(FRONTEND)'
 PROGRAM := .build/release/shardlab
-export SHARDLAB_COMMIT ?= $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
+export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 
 # BSON is built first because the longest chain of modules depends on it, and the package manager would begin with others.
-build: setup
+build: setup $(FRONTEND)
 	@[ -e .build/release/Modules/BSON.swiftmodule ] || $(BUILD) --target BSON
 	$(BUILD) --product shardlab
+
+# Swift looks for its libraries next to the frontend.
+$(FRONTEND): .ci/swift-frontend
+	@install -D $< $@
+	@ln -sfn "$$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/swift".*|\1|p')" $(@D)/../lib
 
 # Write a Debian package into this folder.
 package: build
