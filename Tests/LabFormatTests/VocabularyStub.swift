@@ -8,6 +8,8 @@ extension Vocabulary {
         }
         let any = 0...9
         let method = Member(arity: any)
+        let writeConcern = MethodOption("writeConcern", .other("a document"), "")
+        let insert = Member(arity: any, parameters: [.document("document"), .options([writeConcern])])
         return Vocabulary(
             types: [
                 "sh": table(["addShard": method, "shardCollection": method, "stopBalancer": method]),
@@ -18,7 +20,10 @@ extension Vocabulary {
                 "cluster": table(["shard": method, "shards": method, "migrations": method]),
                 "db": table(["getSiblingDB": Member(arity: 1...1, type: "db")], others: "collection"),
                 "collection": table(
-                    ["find": Member(arity: any, type: "cursor"), "findOne": method, "updateOne": method],
+                    [
+                        "find": Member(arity: any, type: "cursor"), "findOne": method, "updateOne": method,
+                        "insertOne": insert,
+                    ],
                     others: "collection"),
                 "cursor": table(["toArray": method]),
             ],

@@ -240,8 +240,8 @@ import Testing
         ).get()
         #expect(
             Shell.vocabulary.problems(in: program).map(\.text) == [
-                "There is no option replica here. Did you mean replicas?",
-                "There is no option cpus here. Did you mean cpu?",
+                "Unknown option replica. Did you mean replicas?",
+                "Unknown option cpus. Did you mean cpu?",
             ])
     }
 

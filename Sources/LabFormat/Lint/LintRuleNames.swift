@@ -27,6 +27,8 @@ extension Rule {
     ]
 
     static let shellSyntax = Rule("shell-syntax", at: "the token", "Commands, checks or expressions that do not parse.")
+    static let shellOption = Rule(
+        "shell-option", at: "the value", "An option that its method does not have.", severity: .warning)
     static let shellName = Rule(
         "shell-name", at: "the name", "A namespace, method or variable that the shell does not know.")
     static let checkEmpty = Rule("check-empty", at: "the opening fence", "A check that asserts nothing.")
@@ -36,7 +38,7 @@ extension Rule {
     static let plainAnswer = Rule(
         "plain-answer", at: "the expression", "An answer that looks like a date, range or list but is calculated.",
         severity: .warning)
-    static let shellRules = [shellSyntax, shellName, checkEmpty, checkConstant, plainAnswer]
+    static let shellRules = [shellSyntax, shellName, shellOption, checkEmpty, checkConstant, plainAnswer]
 
     static let variableUndeclared = Rule(
         "variable-undeclared", at: "the ${", "`${x}` refers to an undeclared variable.")

@@ -4,6 +4,8 @@ package struct SyntaxDiagnostic: Error, Sendable, Hashable {
     package var message: String
     /// Empty when the message already says what to do.
     package var remedy: String
+    /// The source is valid except for an option that its method does not declare.
+    package internal(set) var isUnknownOption = false
 
     package init(_ span: SourceSpan, _ message: String, remedy: String = "") {
         self.span = span

@@ -24,10 +24,11 @@ extension VocabularyReader {
     }
 
     private mutating func report(_ name: String, at span: SourceSpan, _ known: [String]) {
-        problems.append(
-            SyntaxDiagnostic(
-                span, "Unknown option \(name).",
-                remedy: nearest(name, in: known).map { "Did you mean \($0)?" }
-                    ?? "Valid options: \(known.joined(separator: ", "))."))
+        var problem = SyntaxDiagnostic(
+            span, "Unknown option \(name).",
+            remedy: nearest(name, in: known).map { "Did you mean \($0)?" }
+                ?? "Valid options: \(known.joined(separator: ", ")).")
+        problem.isUnknownOption = true
+        problems.append(problem)
     }
 }

@@ -76,7 +76,8 @@ private struct ShellReader {
         func report(_ rule: Rule, _ problem: SyntaxDiagnostic) {
             let remedy = PlainAnswer.looksLikeText(excerpt.text) ? plainRemedy : nil
             linted.findings.report(
-                rule, at: text.offset(at: problem.span.start), problem.message, remedy ?? problem.remedy)
+                problem.isUnknownOption ? .shellOption : rule, at: text.offset(at: problem.span.start), problem.message,
+                remedy ?? problem.remedy)
         }
         switch Parser.expression(text.text) {
         case .failure(let problem): report(.shellSyntax, problem)
@@ -156,6 +157,7 @@ private struct ShellReader {
     }
 
     private func report(_ rule: Rule, _ problem: SyntaxDiagnostic, _ text: MappedText) {
+        let rule = problem.isUnknownOption ? .shellOption : rule
         linted.findings.report(rule, at: text.offset(at: problem.span.start), problem.message, problem.remedy)
     }
 }
