@@ -115,6 +115,6 @@ import Testing
             Issue.record("accepted")
             return
         }
-        #expect(diagnostic.text == "This is longer than 64 KiB. Give it in parts.")
+        #expect(diagnostic.text == "This is longer than 64 KiB. Split it into smaller inputs.")
     }
 }
