@@ -32,7 +32,7 @@ extension CommandLineTests {
                 let script = "cluster.shards().length\n:check\n:undo\n"
                 let text = try shardlab("shell", "--shards", "3", input: script)
                 #expect(text.output.contains("0:00:00 test> cluster.shards().length\n3\n"))
-                #expect(text.output.contains("That belongs to a lab"))
+                #expect(text.output.contains("This command is only available in a lab."))
                 #expect(text.status == 2)
                 let json = try shardlab("shell", "--json", "--script", "-", input: "1 + 1\n")
                 #expect(json.output.contains("{\"text\":\"2\",\"type\":\"output\"}\n"))
@@ -47,7 +47,7 @@ extension CommandLineTests {
             try withShardlab { shardlab in
                 let script = ":wrong \"two items\"\n"
                 let run = try shardlab("run", "sample/shop", "--step", "1", "--learner", "ann", input: script)
-                #expect(run.output.contains("Nothing of this is kept or counts."))
+                #expect(run.output.contains("Nothing is saved or graded."))
                 #expect(run.output.contains("> db.items.insertMany([{ _id: 1 }, { _id: 2 }])"))
                 #expect(run.output.contains("[ ] An item"))
                 #expect(!run.output.contains("Submit it"))
@@ -56,11 +56,11 @@ extension CommandLineTests {
                     try shardlab("run", "sample/shop", "--step", "2").error
                         == "shardlab: There is no step 2: sample/shop has only 1 step.\n")
                 let graded = try shardlab("run", "sample/shop", input: script)
-                #expect(graded.output.contains("A wrong answer is played in practice only."))
+                #expect(graded.output.contains(":wrong is only available in practice."))
             }
         }
 
-        @Test("A demonstration shows a learner the values of the learner's own lab")
+        @Test("A demonstration does not show the values of the learner's graded lab")
         func demonstration() throws {
             try withShardlab { shardlab in
                 let varied = Shardlab.lab
@@ -73,8 +73,8 @@ extension CommandLineTests {
                     return try #require(run.wait().output.firstMatch(of: /costs (\d{4})/)).1
                 }
                 let own = try price("--learner", "ann")
-                #expect(try price("--learner", "ann", "--mode", "demo") == own)
-                #expect(try price("--learner", "bo", "--mode", "demo") != own)
+                #expect(try price("--learner", "ann", "--mode", "demo") != own)
+                #expect(try price("--learner", "ann") == own)
             }
         }
 
