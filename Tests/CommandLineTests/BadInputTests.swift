@@ -46,7 +46,7 @@ extension CommandLineTests {
             try process.run()
             process.waitUntilExit()
             #expect(try shardlab.read("status.txt") == "2\n")
-            #expect(try shardlab.read("error.txt").hasPrefix("shardlab: Standard output cannot be written:"))
+            #expect(try shardlab.read("error.txt").hasPrefix("shardlab: Cannot write to standard output:"))
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: ":check\n").status == 0)
         }
 
@@ -60,7 +60,7 @@ extension CommandLineTests {
                 to: shardlab.folder.appending(path: "labs/sample/bytes.md"))
             try FileManager.default.createDirectory(
                 at: shardlab.folder.appending(path: "labs/sample/folder.md"), withIntermediateDirectories: true)
-            for (name, reason) in [("large", "128 KiB"), ("bytes", "UTF-8"), ("folder", "cannot be read")] {
+            for (name, reason) in [("large", "128 KiB"), ("bytes", "UTF-8"), ("folder", "Cannot read")] {
                 let result = try shardlab("run", "sample/\(name)", "--script", "-")
                 #expect(result.status == 2)
                 #expect(result.output == "")

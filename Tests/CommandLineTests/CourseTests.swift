@@ -150,7 +150,7 @@ extension CommandLineTests {
             #expect(mode.error.contains("The course shops does not allow expert mode. Use --mode lab or demo."))
             let name = try shardlab("run", "sample/shop", "--course", "shop")
             #expect(name.error.contains("There is no course \"shop\". Did you mean shops?"))
-            #expect(try shardlab("run").error.contains("Name a lab, or a course with --course."))
+            #expect(try shardlab("run").error.contains("Specify a lab, or a course with --course."))
             let practice = try shardlab(
                 "run", "sample/second", "--course", "shops", "--seed", "5", input: Self.solved)
             #expect(practice.status == 0)

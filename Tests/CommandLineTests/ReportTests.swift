@@ -45,7 +45,7 @@ extension CommandLineTests {
                 (["-o", "plain"], "plain is not a folder. Choose a folder with -o."),
                 (
                     ["-o", "new", "--learner", "bob"],
-                    "bob has no work on sample/shop. Start with: shardlab run sample/shop --learner bob"
+                    "bob has no work on sample/shop. Some work was recorded without a name. If it is yours, run shardlab submit with --claim."
                 ),
             ]
             for (words, message) in calls {
@@ -150,9 +150,9 @@ extension CommandLineTests {
                 page.contains(
                     /The 95th percentile of batch execution times was [\d.]+ seconds in the ten minutes before/))
             let parts = [
-                "No insert failed.", "Batches that failed", "1 shard-c joined",
+                "No insert failed.", "Batches failed", "1 shard-c joined",
                 "Batch execution times</strong> (seconds)",
-                "no &lt;b&gt;client&lt;/b&gt; noticed", "0 of 1 goals are reached; not reached: An item.",
+                "no &lt;b&gt;client&lt;/b&gt; noticed", "0 of 1 goals were reached; not reached: An item.",
             ]
             for part in parts { #expect(page.contains(part), "\(part)") }
             #expect(!page.contains("batch_execution_times"))
