@@ -171,7 +171,7 @@ import Testing
 
     @Test func errorsNameWhatThereIs() throws {
         var world = try world("lastWriterWins")
-        #expect(world.error("regions.get", "t", "us-east1", "k")?.message == "There is no store \"t\". There are: s.")
+        #expect(world.error("regions.get", "t", "us-east1", "k")?.message == "There is no store \"t\". Available: s.")
         #expect(
             world.error("regions.get", "s", "us-east-1", "k")?.message
                 == "Store s has no leader in us-east-1. It has leaders in us-east1, us-west1, europe-west1.")
@@ -183,7 +183,7 @@ import Testing
         #expect(world.error("regions.store", ["name": "u", "regions": ["us-east1"], "policy": "counter"])?.code == 2)
         #expect(
             world.error("regions.store", ["name": "u", "regions": ["us-east1", "us-west1"], "policy": "first"])?.message
-                == "regions.store: there is no policy \"first\". It is one of "
+                == "regions.store: there is no policy \"first\". Expected one of: "
                 + "\"lastWriterWins\", \"versionVectors\", \"counter\", \"set\".")
         #expect(world.error("regions.skew", "s", "us-east1", "40h")?.code == 2)
     }

@@ -205,7 +205,7 @@ import Testing
                 ["name": "p", "from": "us-east1", "store": "s", "reads": 1, "readPreference": "nearest"])?.code == 2)
         try probe(&world, ["name": "p", "from": "us-east1", "reads": 1])
         #expect(world.error("regions.probe", ["name": "p", "from": "us-east1", "store": "s", "reads": 1])?.code == 20)
-        #expect(world.error("regions.figures", "q")?.message == "There is no probe \"q\". There are: p.")
+        #expect(world.error("regions.figures", "q")?.message == "There is no probe \"q\". Available: p.")
     }
 }
 

@@ -80,7 +80,7 @@ struct AlertRegistry: Sendable {
             let names = rules.map(\.rule.name).joined(separator: ", ")
             throw .badValue(
                 "There is no alert \"\(name)\". "
-                    + (names.isEmpty ? "alerts.add(rule) creates one." : "There are: \(names)."))
+                    + (names.isEmpty ? "alerts.add(rule) creates one." : "Available: \(names)."))
         }
         return index
     }

@@ -19,7 +19,7 @@ package struct DatabaseRegistry: Sendable {
             let names = all.map(\.name).joined(separator: ", ")
             throw .badValue(
                 "There is no database \"\(name)\". "
-                    + (names.isEmpty ? "databases.create(options) creates one." : "There are: \(names)."))
+                    + (names.isEmpty ? "databases.create(options) creates one." : "Available: \(names)."))
         }
         return index
     }

@@ -50,7 +50,7 @@ package struct NodeRegistry: Sendable {
             throw CommandError(
                 code: 74, codeName: "NodeNotFound",
                 message: "There is no node \"\(name)\". "
-                    + (names.isEmpty ? "nodes.add(name) creates one." : "There are: \(names)."))
+                    + (names.isEmpty ? "nodes.add(name) creates one." : "Available: \(names)."))
         }
         return index
     }

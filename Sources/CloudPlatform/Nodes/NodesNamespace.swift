@@ -80,7 +80,7 @@ extension Platform {
         .writes(name, [nodeName] + parameters, summary, example) { (platform, call, _) throws(CommandError) in
             let index = try platform.node(call)
             let span = try call.value(1).map { value throws(CommandError) in
-                try Span.parse(value, named: "\(call.method): the span")
+                try Span.parse(value, named: "\(call.method): the duration")
             }
             try change(&platform, index, span)
             return .document(platform.status(of: platform.nodes.nodes[index]))

@@ -36,7 +36,7 @@ extension Platform {
             let names = pools.runs.map(\.specification.name).joined(separator: ", ")
             throw .badValue(
                 "There is no run \"\(name)\". "
-                    + (names.isEmpty ? "pools.run({...}) starts one." : "There are: \(names)."))
+                    + (names.isEmpty ? "pools.run({...}) starts one." : "Available: \(names)."))
         }
         let window = try Window(arguments.value(1), now: now)
         return RunFigures(run, window: window, now: now).document(open: run.open, isRunning: now < run.ends)

@@ -32,7 +32,7 @@ package struct PoolRegistry: Sendable {
         let names = clients.filter { !$0.isClosed }.map(\.specification.name).joined(separator: ", ")
         throw .badValue(
             "There is no pool \"\(name)\". "
-                + (names.isEmpty ? "pools.create(name, {...}) creates one." : "There are: \(names)."))
+                + (names.isEmpty ? "pools.create(name, {...}) creates one." : "Available: \(names)."))
     }
 
     mutating func open(_ request: PooledRequest) -> Int {

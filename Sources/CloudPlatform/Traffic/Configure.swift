@@ -195,7 +195,7 @@ extension TrafficWorld {
             throw .badValue(
                 "There is no balancer or service \"\(name)\". "
                     + (names.isEmpty
-                        ? "traffic.service(name, {...}) creates one." : "There are \(names.joined(separator: ", ")).")
+                        ? "traffic.service(name, {...}) creates one." : "Available: \(names.joined(separator: ", ")).")
             )
         }
         var settings = BalancerSettings(name: name, services: [name])
@@ -258,7 +258,7 @@ extension TrafficWorld {
                 "There is no service \"\(name)\". "
                     + (services.isEmpty
                         ? "traffic.service(name, {...}) creates one."
-                        : "There are \(services.map(\.settings.name).joined(separator: ", "))."))
+                        : "Available: \(services.map(\.settings.name).joined(separator: ", "))."))
         }
         return index
     }

@@ -136,6 +136,6 @@ import Testing
         for (rule, message) in rules { world.refuses("alerts.add", [.document(rule)], 2, message) }
         world.refuses(
             "alerts.add", [["name": "lost", "metric": "node_cpu", "over": 1]], 20, "Alert lost already exists")
-        world.refuses("alerts.remove", ["found"], 2, "There is no alert \"found\". There are: lost.")
+        world.refuses("alerts.remove", ["found"], 2, "There is no alert \"found\". Available: lost.")
     }
 }

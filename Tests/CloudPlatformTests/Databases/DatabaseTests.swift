@@ -173,8 +173,8 @@ import Testing
         world.refuses("databases.scale", ["orders", 2], 20, "orders already has 2 replicas")
         world.refuses("databases.promote", ["orders", "orders-1"], 20, "orders-1 is the primary")
         world.refuses(
-            "databases.kill", ["orders", "x"], 2, "orders has no member \"x\". There are: orders-1, orders-2")
-        world.refuses("databases.status", ["x"], 2, "There is no database \"x\". There are: orders.")
+            "databases.kill", ["orders", "x"], 2, "orders has no member \"x\". Members: orders-1, orders-2")
+        world.refuses("databases.status", ["x"], 2, "There is no database \"x\". Available: orders.")
         world.refuses("databases.hosts", [["cpus": 1]], 20, "databases.hosts: the members use 3 cpus")
     }
 }

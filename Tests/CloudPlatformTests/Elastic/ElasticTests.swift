@@ -109,7 +109,10 @@ import Testing
                 ["load": ["shape": "daily", "low": 9, "high": 3]],
                 "elastic.start load: low is 9, which is greater than high."
             ),
-            (["load": ["shape": "ramp", "from": 1, "to": 2, "over": "0s"]], "elastic.start load: over must be longer"),
+            (
+                ["load": ["shape": "ramp", "from": 1, "to": 2, "over": "0s"]],
+                "elastic.start load: over must be greater than 0."
+            ),
             ([:], "elastic.start needs load"),
         ] as [(BSONDocument, String)])
     func refusals(options: BSONDocument, message: String) throws {

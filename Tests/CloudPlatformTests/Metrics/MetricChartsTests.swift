@@ -59,7 +59,7 @@ import Testing
             (["title": "a", "metric": "nodes_active"], "Chart \"a\": nodes_active has no sample yet"),
             (
                 ["title": "a", "metric": "traffic_p99", "label": "wed"],
-                "Chart \"a\": traffic_p99 has no series of \"wed\". Did you mean web? There are web, api."
+                "Chart \"a\": traffic_p99 has no series of \"wed\". Did you mean web? Available: web, api."
             ),
             (["title": "a", "metric": "traffic_p99", "last": "1x"], "last: \"1x\" is not a valid duration"),
             (

@@ -213,8 +213,8 @@ import Testing
                 ["n3", ["address": "10.0.9.9", "seeds": ["n3", "10.0.9.9:7000"]]], 20,
                 "n3 cannot be its own only seed. Add a node that is already a member."
             ),
-            (["n3", ["seeds": ["n7"]]], 74, "There is no node \"n7\". There are: n1, n2."),
-            (["n3", ["seeds": ["n7:0"]]], 74, "There is no node \"n7:0\". There are: n1, n2."),
+            (["n3", ["seeds": ["n7"]]], 74, "There is no node \"n7\". Available: n1, n2."),
+            (["n3", ["seeds": ["n7:0"]]], 74, "There is no node \"n7:0\". Available: n1, n2."),
             (
                 ["n3", ["seeds": [] as BSONValue]], 2,
                 "nodes.add: seeds must name at least one member, such as [\"n1\"]."

@@ -310,14 +310,14 @@ import Testing
             ),
             ("mongodb+srv://mongos/", "this simulator has no DNS for mongodb+srv://."),
         ] { refuse(["uri": .string(uri)], "Invalid connection string: " + message, 9) }
-        refuse(["uri": "mongodb://mongos/?maxPoolSize=5", "maxPoolSize": 6], "pools.create: maxPoolSize stands in")
+        refuse(["uri": "mongodb://mongos/?maxPoolSize=5", "maxPoolSize": 6], "pools.create: maxPoolSize is set both")
         refuse(["instances": 50, "maxPoolSize": 1_000], "pools.create: 50 instances with pools of 1000")
         world.refuses("pools.create", ["read", [:]], 20, "Pool read already exists.")
         func refuseRun(_ options: BSONDocument, _ message: String) {
             world.refuses("pools.run", [.document(options)], 2, message)
         }
         refuseRun(["clients": 5], "pools.run needs pool, or reads and writes")
-        refuseRun(["pool": "reed", "clients": 5], "There is no pool \"reed\". There are: read, write.")
+        refuseRun(["pool": "reed", "clients": 5], "There is no pool \"reed\". Available: read, write.")
         refuseRun(["pool": "read"], "pools.run needs either clients")
         refuseRun(["pool": "read", "clients": 5, "rate": 5], "pools.run needs either clients")
         refuseRun(

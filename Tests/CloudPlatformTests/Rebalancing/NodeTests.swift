@@ -123,12 +123,12 @@ import Testing
 
     @Test(
         arguments: [
-            ("nodes.status", ["n9"], 74, "There is no node \"n9\". There are: n1."),
+            ("nodes.status", ["n9"], 74, "There is no node \"n9\". Available: n1."),
             ("nodes.remove", ["n1"], 20, "n1 is the last node, so no other node could take its partitions."),
             ("nodes.add", ["n1"], 20, "Node n1 already exists. Choose another name."),
             ("nodes.resume", ["n1"], 20, "Node n1 is not paused."),
             ("nodes.add", ["n2", ["cpus": 0]], 2, "nodes.add: cpus must be from 1 to 128, not 0."),
-            ("nodes.kill", ["n1", "soon"], 2, "nodes.kill: the downtime: \"soon\" is not a valid duration."),
+            ("nodes.kill", ["n1", "soon"], 2, "nodes.kill: the duration: \"soon\" is not a valid duration."),
             (
                 "nodes.add", ["n2", ["address": "10.0.1.2"]], 20,
                 "A node is already listening on 10.0.1.2:7000. Choose another port."

@@ -223,7 +223,7 @@ import Testing
         arguments: [
             (
                 "rebalancer.configure", [["strategy": "RANDOM"]], 2,
-                "rebalancer.configure: there is no strategy \"RANDOM\". It is one of CONSISTENT_HASHING, ROUND_ROBIN, LOAD_BASED."
+                "rebalancer.configure: there is no strategy \"RANDOM\". Expected one of: CONSISTENT_HASHING, ROUND_ROBIN, LOAD_BASED."
             ),
             (
                 "rebalancer.configure", [["threshold": 0]], 2,
@@ -237,7 +237,7 @@ import Testing
                 "rebalancer.configure", [["partitions": 16]], 20,
                 "rebalancer.configure: the number of partitions cannot change once keys are stored"
             ),
-            ("rebalancer.plan", [["without": "n9"]], 74, "There is no node \"n9\". There are: n1, n2."),
+            ("rebalancer.plan", [["without": "n9"]], 74, "There is no node \"n9\". Available: n1, n2."),
             ("rebalancer.insert", [["bytes": 10]], 2, "rebalancer.insert needs keys, the number"),
             (
                 "rebalancer.insert", [["keys": 1_000_000, "bytes": 16_000_000]], 14_031,
@@ -246,7 +246,7 @@ import Testing
             ("rebalancer.locate", [true], 14, "rebalancer.locate takes a key's number or a partition key, not bool."),
             (
                 "rebalancer.compare", [["hashes": ["md5"]]], 2,
-                "rebalancer.compare: there is no hashing scheme \"md5\". It is one of ring, bounded, jump, rendezvous, modulo."
+                "rebalancer.compare: there is no hashing scheme \"md5\". Expected one of: ring, bounded, jump, rendezvous, modulo."
             ),
             ("rebalancer.compare", [["keys": 0]], 2, "rebalancer.compare: keys must be from 1 to 100000, not 0."),
             ("rebalancer.compare", [["nodes": 1, "leaves": 1]], 2, "rebalancer.compare: the only node cannot leave."),

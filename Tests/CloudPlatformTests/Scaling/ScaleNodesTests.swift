@@ -115,7 +115,7 @@ import Testing
         world.wait(.minutes(10))
         #expect(world.platform.nodes.nodes.count == 3)
         world.refuses("nodes.cancelRemoval", ["n3"], 20, "Node n3 is not being removed.")
-        world.refuses("rebalancer.stop", [], 20, "No rebalance is under way")
+        world.refuses("rebalancer.stop", [], 20, "No rebalance is in progress.")
         try world.call("rebalancer.run", ["force": true])
         world.wait(.seconds(5))
         try world.call("rebalancer.stop")
@@ -127,7 +127,7 @@ import Testing
             ("scaler.create", ["t", ["target": "pods", "policy": "MANUAL"]], 2, "There is no target \"pods\"."),
             ("scaler.create", ["t", ["target": "service/x", "policy": "MANUAL"]], 2, "There is no service \"x\""),
             ("scaler.create", ["t", ["target": "nodes", "policy": "HPA"]], 20, "nodes is already scaled by s"),
-            ("scaler.status", ["x"], 2, "There is no scaler \"x\". There are: s."),
+            ("scaler.status", ["x"], 2, "There is no scaler \"x\". Available: s."),
             ("scaler.scale", ["s", 3], 20, "s is AUTOMATIC: it would undo a manual change."),
             ("scaler.configure", ["s", ["min": 20]], 2, "scaler.configure: min is 20 and max is 10."),
             ("scaler.capacity", [["available": -1]], 2, "scaler.capacity: available must be from 0"),

@@ -65,11 +65,11 @@ import Testing
 
     @Test(
         arguments: [
-            ("traffic.service", ["web", ["time": "1s"]], 20, "There is a web already."),
+            ("traffic.service", ["web", ["time": "1s"]], 20, "The name web is already in use."),
             ("traffic.service", ["api", ["servers": 2]], 2, "traffic.service needs time"),
             ("traffic.service", ["api", ["time": "0s"]], 2, "traffic.service: time must be from"),
             ("traffic.service", ["api", ["time": "1s", "cores": 2]], 2, "traffic.service has no option \"cores\"."),
-            ("traffic.balancer", ["lb2", ["to": "db"]], 2, "There is no service \"db\". There are web."),
+            ("traffic.balancer", ["lb2", ["to": "db"]], 2, "There is no service \"db\". Available: web."),
             (
                 "traffic.balancer", ["lb2", ["to": "web", "algorithm": "fastest"]], 2,
                 "traffic.balancer: there is no algorithm \"fastest\"."
@@ -94,7 +94,7 @@ import Testing
             ("traffic.start", ["shop", ["to": "lb", "rate": -1]], 2, "traffic.start: rate must be from 0"),
             (
                 "traffic.start", ["shop", ["to": "nobody", "rate": 1]], 2,
-                "There is no balancer or service \"nobody\". There are lb, web."
+                "There is no balancer or service \"nobody\". Available: lb, web."
             ),
             (
                 "traffic.start", ["shop", ["to": "lb", "rate": 1, "timeout": "0s"]], 2,
@@ -109,7 +109,7 @@ import Testing
                 "traffic.start: the first point of a rate"
             ),
             ("traffic.figures", ["shop"], 2, "There are no clients \"shop\"."),
-            ("traffic.kill", ["web-9"], 2, "There is no server \"web-9\". There are web-1"),
+            ("traffic.kill", ["web-9"], 2, "There is no server \"web-9\". Available: web-1"),
             ("traffic.slow", ["web-1", 0], 2, "traffic.slow needs a factor"),
             ("traffic.scale", ["web", 65], 2, "traffic.scale: how many servers must be"),
         ] as [(String, [BSONValue], Int32, String)])

@@ -90,7 +90,7 @@ extension Platform {
             let names = regions.stores.map(\.name).joined(separator: ", ")
             throw .badValue(
                 "There is no store \"\(name)\". "
-                    + (names.isEmpty ? "regions.store({...}) creates one." : "There are: \(names)."))
+                    + (names.isEmpty ? "regions.store({...}) creates one." : "Available: \(names)."))
         }
         return index
     }

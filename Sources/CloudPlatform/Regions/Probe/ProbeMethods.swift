@@ -19,7 +19,7 @@ extension Platform {
             let names = regions.probes.map(\.specification.name).joined(separator: ", ")
             throw .badValue(
                 "There is no probe \"\(name)\". "
-                    + (names.isEmpty ? "regions.probe({...}) starts one." : "There are: \(names)."))
+                    + (names.isEmpty ? "regions.probe({...}) starts one." : "Available: \(names)."))
         }
         return probe
     }

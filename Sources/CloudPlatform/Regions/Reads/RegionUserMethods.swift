@@ -10,7 +10,7 @@ extension Platform {
             let names = regions.users.map(\.name).joined(separator: ", ")
             throw .badValue(
                 "There are no users \"\(wanted)\". "
-                    + (names.isEmpty ? "regions.users({...}) starts some." : "There are: \(names)."))
+                    + (names.isEmpty ? "regions.users({...}) starts some." : "Available: \(names)."))
         }
         let window = try Window(arguments.value(1), now: now)
         return .document(regionReport(users, window, quickMs: RegionUsers.quick, cluster: &cluster))

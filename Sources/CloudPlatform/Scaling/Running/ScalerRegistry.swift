@@ -20,7 +20,7 @@ package struct ScalerRegistry: Sendable {
             let names = scalers.map(\.name).joined(separator: ", ")
             throw .badValue(
                 "There is no scaler \"\(name)\". "
-                    + (names.isEmpty ? "scaler.create(name, {...}) creates one." : "There are: \(names)."))
+                    + (names.isEmpty ? "scaler.create(name, {...}) creates one." : "Available: \(names)."))
         }
         return index
     }
