@@ -79,6 +79,8 @@ extension Cluster {
         }
         let share = share(of: migration.range, in: entry, on: migration.from)
         if !migration.forceJumbo, let tooBig = chunkTooBig(share, migration.range, of: entry, on: migration.from) {
+            // Finding a split point takes as long as several events.
+            WorkMeter.spend(32)
             if case .balancer = migration.requester { splitOrMarkJumbo(migration.range, of: entry) }
             return fail(migration, tooBig)
         }
