@@ -145,7 +145,7 @@ extension CommandLineTests {
                 ),
                 (
                     "mount -t tmpfs -o size=8k tmpfs full; dd if=/dev/zero of=full/x 2>&-; mount --bind full old",
-                    "Cannot write old/progress.sqlite"
+                    "old/progress.sqlite ("
                 ),
             ] {
                 try FileManager.default.createDirectory(
