@@ -112,7 +112,7 @@ extension SandboxConfiguration {
                 throw .badValue("sandbox: shards have no \"\(key)\", only a name and a region.")
             }
             guard let name = shard["name"]?.string else {
-                throw .badValue("sandbox: each shard in a list needs a name, such as { name: frankfurt }.")
+                throw .badValue("sandbox: shards in a list must have names, such as { name: frankfurt }.")
             }
             names.append(.string(name))
             guard let region = shard["region"] else { continue }

@@ -57,11 +57,11 @@ import Testing
         (#"{"a" 1}"#, "expected a colon after the field name", 5),
         ("[1 2]", "a comma or a closing bracket is missing", 3),
         ("01", "a number begins with a zero", 2), ("1 1", "unexpected text after the value", 2),
-        (#""\ud800""#, "half of a surrogate pair is missing", 7), (#"{"$oid":"1"}"#, "the content of $oid is wrong", 0),
-        (#"{"$date":42}"#, "the content of $date is wrong", 0),
-        (#"{"$symbol":"s"}"#, "the content of $symbol is wrong", 0),
-        (#"{"$uuid":"73ff-d26444b-34c6-990e8e-7d1dfc035d4"}"#, "the content of $uuid is wrong", 0),
-        (#"{"$numberInt":"2147483648"}"#, "the content of $numberInt is wrong", 0), ("nul", "expected a value", 0),
+        (#""\ud800""#, "half of a surrogate pair is missing", 7), (#"{"$oid":"1"}"#, "invalid value for $oid", 0),
+        (#"{"$date":42}"#, "invalid value for $date", 0),
+        (#"{"$symbol":"s"}"#, "invalid value for $symbol", 0),
+        (#"{"$uuid":"73ff-d26444b-34c6-990e8e-7d1dfc035d4"}"#, "invalid value for $uuid", 0),
+        (#"{"$numberInt":"2147483648"}"#, "invalid value for $numberInt", 0), ("nul", "expected a value", 0),
         (#"{"a\u0000":1}"#, "a field name contains a null byte", 10),
     ])
     func wrongTextIsNamedWithItsPlace(text: String, message: String, position: Int) {

@@ -139,7 +139,7 @@ struct FaultMethodTests {
         ] as [(String, [BSONValue])] {
             let error = #expect(throws: CommandError.self) { try sandbox.call(method, values) }
             #expect(error?.codeName == "IllegalOperation")
-            #expect(error?.message.contains("cut off from each other already") == true)
+            #expect(error?.message.contains("are already partitioned") == true)
         }
         #expect(sandbox.cluster.network.faults == faults)
         _ = try sandbox.call("faults.isolate", ["shard-01-a", "1m"])
