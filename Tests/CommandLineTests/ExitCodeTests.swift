@@ -8,7 +8,10 @@ extension CommandLineTests {
             "A wrong call ends with 2 and one line on standard error",
             arguments: [
                 (["--bad"], "shardlab: Unknown option '--bad'. See: shardlab --help\n"),
-                (["test", "--seeds", "0"], "shardlab: --seeds must be between 1 and 10000. See: shardlab test --help\n"),
+                (
+                    ["test", "--seeds", "0"],
+                    "shardlab: --seeds must be between 1 and 10000. See: shardlab test --help\n"
+                ),
                 (
                     ["frob"],
                     "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, shell, new, preview, lint, test, progress, submit, verify, class, report, learners, bench, version.\n"
@@ -115,7 +118,7 @@ extension CommandLineTests {
             #expect(try shardlab.read("status.txt") == "2\n")
             #expect(
                 try shardlab.read("error.txt").hasPrefix(
-                    "shardlab: Standard output cannot be written: No space left on device."))
+                    "shardlab: Cannot write to standard output: No space left on device."))
         }
     }
 }

@@ -97,7 +97,7 @@ extension CommandLineTests {
                 )
                 let second = try shardlab("run", "sample/shop", input: ":next\n").output
                 #expect(second.contains("Resumed after step 1: 4 of 6 points. Type :next to continue.\n"))
-                #expect(second.contains("\n:next continues   :help\n"), "\(second)")
+                #expect(second.contains("\n:next to continue   :help\n"), "\(second)")
                 #expect(second.contains("Step 2 of 2: Is it full? (2 points, about 5 min)"))
             }
         }
@@ -122,7 +122,8 @@ extension CommandLineTests {
                 #expect(done.ranges(of: end).count == 1)
                 let again = try run(":text 1\n")
                 #expect(
-                    again.contains("with other values: shardlab run sample/shop --learner ann --again\n"), "\(again)")
+                    again.contains("with different values: shardlab run sample/shop --learner ann --again\n"),
+                    "\(again)")
                 #expect(again.contains(end))
                 let page = try #require(again.split(separator: "shop> :text 1\n").last)
                 #expect(page.hasPrefix("Step 1 of 2: Fill it (4 points, about 5 min)\n"), "\(page)")
@@ -151,7 +152,7 @@ extension CommandLineTests {
                 #expect(parts[1].contains("addShard("))
                 #expect(parts[2].contains("Terms that :help explains: Stock-out."))
                 #expect(parts[2].contains("--mode demo plays the lab for you"))
-                #expect(parts[3].contains("No help found for soup."))
+                #expect(parts[3].contains("There is no help on soup."))
                 #expect(parts[4].contains("A shop.\n") && parts[4].contains("Stock-out: "))
                 #expect(parts[5].contains("You have not reached step 2 yet. This is step 1."))
                 #expect(parts[6].contains("How much stock") && !parts[6].contains("right"), "\(parts[6])")
@@ -172,7 +173,7 @@ extension CommandLineTests {
                 let lists = shown.split(separator: "shop> :chart")
                 try #require(lists.count == 3)
                 #expect(lists[1].contains("\n  nodes_active\n") && !lists[1].contains("stress_p99"), "\(lists[1])")
-                #expect(lists[1].contains(":chart all lists all "))
+                #expect(lists[1].contains(":chart all to list all "))
                 #expect(lists[2].contains("\n  stress_p99\n"))
             }
         }

@@ -31,14 +31,14 @@ struct DemonstrationTests {
             points: 0
             ```
             """
-        let hashes = try [Mode.lab, .lab, .demo].map { mode in
+        let measure = #"load.start({ namespace: "shop.items", batch: 1000, batches: 5 }); wait("1m"); load.p95()"#
+        let latencies = try [Mode.lab, .lab, .demo].map { mode in
             let identity = SessionIdentity(lab: "sample/sample", learner: "ann")
             var session = try Session(Sample.lab(text), identity: identity, mode: mode)
-            session.type(Shop.items)
-            return session.state.stateHash()
+            return session.type(.command(measure))
         }
-        #expect(hashes[0] == hashes[1])
-        #expect(hashes[0] != hashes[2])
+        #expect(latencies[0] == latencies[1])
+        #expect(latencies[0] != latencies[2])
     }
 
     @Test("Only demo mode demonstrates, and the harder modes hide the solved sandbox", arguments: Mode.allCases)
