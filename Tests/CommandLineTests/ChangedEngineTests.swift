@@ -151,7 +151,7 @@ extension CommandLineTests {
                     result.error.hasPrefix(
                         "shardlab: Cannot replay your saved work: line 1, state: recorded 0000000000000007, replayed "
                     ))
-                #expect(result.error.contains("This is a fault of shardlab, or the progress file was changed"))
+                #expect(result.error.contains("Unless the progress file was edited, this is a bug in shardlab"))
             }
         }
     }
