@@ -90,17 +90,22 @@ const joinLines = (lines) => lines.filter(Boolean).join('\n')
 // MARK: Double clicks
 
 const doubleClickMs = 400
-let lastClick = { button: null, time: 0 }
+const doubleClickPixels = 12
+let lastClick = { button: null, time: 0, x: 0, y: 0, scrollY: 0 }
 
-// Ignores the second click, even if the response to the first has moved another button under the pointer. Touch screens do
-// not always count clicks in `detail`, hence the time.
+// Ignores the second click, even if the response to the first has moved another button under the pointer. On touch screens
+// `detail` is unreliable: it can miss a second tap, and it counts a quick tap on a neighbouring button.
 document.addEventListener('click', (event) => {
   const button = event.target.closest?.('button[name=do]')
   if (!button || event.detail === 0) return
-  const isRepeated = button === lastClick.button && event.timeStamp - lastClick.time < doubleClickMs
-  lastClick = { button, time: event.timeStamp }
+  const isSameSpot = Math.hypot(event.clientX - lastClick.x, event.clientY - lastClick.y) < doubleClickPixels
+    && scrollY === lastClick.scrollY
+  const isRepeated = button === lastClick.button
+    ? event.detail > 1 || event.timeStamp - lastClick.time < doubleClickMs
+    : event.detail > 1 && isSameSpot
+  lastClick = { button, time: event.timeStamp, x: event.clientX, y: event.clientY, scrollY }
   // Run empties the field, so a second click on it has nothing to repeat.
-  if ((event.detail > 1 || isRepeated) && !button.closest('.prompt')) event.preventDefault()
+  if (isRepeated && !button.closest('.prompt')) event.preventDefault()
 })
 
 // A key that is held down submits once.
@@ -140,6 +145,8 @@ function show(text) {
   }
   if (byId('film') && byId('film').dataset.version !== film) playIfVisible(picture)
   pollRunningInput()
+  // Only the learner's own scrolling separates two clicks on the same spot.
+  lastClick.scrollY = scrollY
   return true
 }
 
@@ -163,10 +170,10 @@ const clientAttributes = ['open', 'tabindex', 'aria-autocomplete', 'aria-control
 
 // Gives an element the attributes of another. A field keeps what was typed unless the server has a new value for it.
 function copyAttributes(old, fresh) {
-  for (const { name } of [...old.attributes]) {
+  for (const { name } of Array.from(old.attributes)) {
     if (!fresh.hasAttribute(name) && !clientAttributes.includes(name)) old.removeAttribute(name)
   }
-  for (const { name, value } of [...fresh.attributes]) {
+  for (const { name, value } of fresh.attributes) {
     if (old.getAttribute(name) === value) continue
     old.setAttribute(name, value)
     if (name === 'value') old.value = value
@@ -180,7 +187,7 @@ function morph(old, fresh) {
   const wanted = new Set([...fresh.children].map((child) => child.id).filter(Boolean))
   const known = new Map([...old.children].filter((child) => child.id).map((child) => [child.id, child]))
   let next = old.firstChild
-  for (const child of [...fresh.childNodes]) {
+  for (const child of Array.from(fresh.childNodes)) {
     while (next?.id && !wanted.has(next.id)) next = remove(next)
     const isSame = next && next.nodeName === child.nodeName && !next.id && !child.id
     const match = child.id ? known.get(child.id) : isSame ? next : null
