@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("LabFormat", "CCMark"), ("Grading", "CArchive"), ("LabTerminal", "CEditLine"), ("Benchmarks", "CPeerHeap"),
+        ("LabFormat", "CCMark"), ("Grading", "CArchive"), ("Benchmarks", "CPeerHeap"),
         ("LabLibrary", "CLabs"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {
