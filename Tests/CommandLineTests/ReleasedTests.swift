@@ -65,6 +65,26 @@ extension CommandLineTests {
             }
         }
 
+        @Test("A personal link and a cookie of 0.2.0 still sign their learner in")
+        func links() throws {
+            let shardlab = try shardlab("0.2.0")
+            defer { shardlab.remove() }
+            let running = try shardlab.start(["serve", "--port", "0", "--host", "127.0.0.1"])
+            defer {
+                running.terminate()
+                _ = running.wait()
+            }
+            let greeting = try #require(running.printed { $0.contains("Ctrl-C") })
+            var pages = try #require(PageReader(greeting: greeting))
+            let token = "4EJUH39k-VcJBo7gn93p4g"
+            let cookie = "shardlab-\(pages.port)=\(token)"
+            let link = try pages.get("/me/\(token)")
+            #expect(link.status == 303 && link.text.contains(cookie))
+            #expect(try !pages.get("/").text.contains("Zoë Müller"))
+            pages.cookie = cookie
+            #expect(try pages.get("/").text.contains("Zoë Müller"))
+        }
+
         @Test(
             "Each learner has the same steps passed and the same points, and continues where the attempt stood",
             arguments: versions + typed)
