@@ -15,7 +15,9 @@ struct ShellRulesTests {
 
     private func items(_ session: Session) -> String? {
         var session = session
-        guard case .output(let text, _)? = session.type(.command("db.items.countDocuments({ _id: 7 })")).first else { return nil }
+        guard case .output(let text, _)? = session.type(.command("db.items.countDocuments({ _id: 7 })")).first else {
+            return nil
+        }
         return text
     }
 
