@@ -24,6 +24,16 @@ class Terminal:
             command, input=typed, cwd=self.data.parent, capture_output=True, text=True, timeout=LIMIT_SECONDS)
         return [json.loads(line) for line in done.stdout.splitlines()]
 
+    def submit(self, course: str, learner: str) -> list[dict]:
+        """Submits the learner's work in a course; returns what `verify` says about it."""
+        def call(*arguments) -> str:
+            return subprocess.run(
+                [self.program, *arguments], cwd=self.data.parent, stdout=subprocess.PIPE, text=True, check=True,
+                timeout=LIMIT_SECONDS).stdout
+
+        call("submit", "--course", course, "--learner", learner, "--data-dir", self.data, "-o", "submitted/")
+        return json.loads(call("verify", "submitted", "--json"))
+
 
 class Server:
     """Runs between `with` and its end, on a free port of the loopback interface."""

@@ -6,7 +6,7 @@ from first_lab import PATH, Player
 LEARNER = "Ada Lovelace"
 
 
-@ability("finish a lab with the keyboard alone, on a wide dark screen")
+@ability("finish a lab with the keyboard alone, on a wide dark screen, and submit it for its course")
 def with_keyboard(world: World):
     with world.site() as site:
         person = world.person(site, color_scheme="dark")
@@ -26,6 +26,8 @@ def with_keyboard(world: World):
         Player(
             person, press=lambda button: person.key(button, "Enter"), fill=fill,
             tick=lambda box: person.key(box, "Space")).play()
+        points = [file["result"]["points"] for file in site.terminal.submit("scale-out", LEARNER)]
+        expect(points == [25], f"The course's submissions have {points} points.")
 
 
 @ability("finish a lab by touch alone, on a phone")
