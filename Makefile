@@ -20,14 +20,14 @@ demo: build
 # With jemalloc and huge pages the compiler is a tenth faster.
 ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALLOC_CONF=thp:always
 FRONTEND := .build/toolchain/bin/swift-frontend
-BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none \
+# With spare jobs, a module of the longest chain starts as soon as it can; .ci/swift-frontend gives it priority.
+JOBS := $(shell echo $$(($$(nproc) + 6)))
+BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none --jobs $(JOBS) \
 	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/$(FRONTEND)'
 PROGRAM := .build/release/shardlab
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 
-# BSON is built first because the longest chain of modules depends on it, and the package manager would begin with others.
 build: setup $(FRONTEND)
-	@[ -e .build/release/Modules/BSON.swiftmodule ] || $(BUILD) --target BSON
 	$(BUILD) --product shardlab
 
 # Swift looks for its libraries next to the frontend.
