@@ -25,6 +25,11 @@ struct ShardLab: ParsableCommand {
 
     private static func status(of arguments: [String]) -> ExitStatus {
         do {
+            // Parsing would first reflect over the options of every command.
+            if arguments == ["--version"] {
+                try Console.print(Release.version)
+                return .success
+            }
             try CommandNames.check(arguments)
             var command = try parseAsRoot(arguments)
             try command.run()
