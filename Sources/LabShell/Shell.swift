@@ -63,13 +63,14 @@ package struct Shell: Sendable {
     ///   - eachSecond: called after every virtual second of waiting.
     package mutating func run(
         _ source: String, on sandbox: inout Sandbox, start: Sandbox? = nil, limits: ShellLimits = .command,
-        eachSecond: ((borrowing Sandbox) -> Void)? = nil
+        spectator: Spectator? = nil, eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) -> ShellResult {
         switch Parser.parse(source) {
         case .failure(let diagnostic): return ShellResult(error: ShellError(diagnostic))
         case .success(let program):
             return evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {
                 (machine) throws(Interruption) in
+                machine.spectator = spectator
                 _ = try machine.run(program.statements)
                 let value = machine.completion
                 if let text = try machine.resultText(value) {

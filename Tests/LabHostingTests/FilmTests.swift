@@ -37,7 +37,8 @@ struct FilmTests {
                 guard let input = plain.input(for: move) else { continue }
                 _ = plain.handle(input)
                 let recorder = FilmRecorder(watched.state)
-                _ = watched.handle(input) { recorder.note($0) }
+                _ = watched.handle(
+                    input, spectator: Spectator(seesTime: true) { if $0 == .second { recorder.note($1) } })
                 hasFilm = recorder.film(of: 1, endingWith: watched.state) != nil || hasFilm
             }
             for input in [Input.check, .next] {

@@ -5,11 +5,11 @@ import Wording
 
 extension Session {
     /// Runs a line of the shell in the sandbox, monitoring the step's invariants every virtual second.
-    mutating func run(_ text: String, eachSecond: ((borrowing Sandbox) -> Void)? = nil) -> [Effect] {
+    mutating func run(_ text: String, spectator: Spectator? = nil) -> [Effect] {
         let before = state
         state.sandbox.setMemory(undo: Int64(undoHistory.bytes))
         state.shell.rules = rules.shell
-        let (effects, ran) = state.run(text, stepStart: stepStart, eachSecond: eachSecond)
+        let (effects, ran) = state.run(text, stepStart: stepStart, spectator: spectator)
         state.shell.rules = ShellRules()
         if effects.contains(where: \.undoesInput) {
             state = before
@@ -32,14 +32,14 @@ extension Session {
         return effects + broken(since: before)
     }
 
-    mutating func runShown(_ number: Int, eachSecond: ((borrowing Sandbox) -> Void)? = nil) -> [Effect] {
+    mutating func runShown(_ number: Int, spectator: Spectator? = nil) -> [Effect] {
         let commands = step.commands
         guard let command = commands[number: number] else { return [noSuch("command", number, of: commands.count)] }
         if let empty = command.blanks.first(where: { state.entered[$0] == nil }) {
             return [.refused("Blank \(empty) of this command is empty.", .fill(blank: empty))]
         }
         let text = command.text(entered: state.entered)
-        return [.echo(text)] + run(text, eachSecond: eachSecond)
+        return [.echo(text)] + run(text, spectator: spectator)
     }
 
     /// The invariants that broke since an earlier state.

@@ -1,5 +1,6 @@
 package import LabFormat
-package import LabSandbox
+import LabSandbox
+package import LabShell
 import SimKernel
 
 /// A learner's work on a lab, as a value: an input goes in, effects come out, and one line is appended to the journal.
@@ -88,23 +89,22 @@ package struct Session: Sendable {
 
     /// Handles an input: returns the effects for a front end to show, and appends the line that a replay must reproduce.
     ///
-    /// `clock` is the wall time in seconds since 1970; it is only recorded. `eachSecond` sees the sandbox after every
-    /// virtual second that a command waits, and changes nothing.
+    /// `clock` is the wall time in seconds since 1970; it is only recorded.
     package mutating func handle(
-        _ input: Input, clock: Int64? = nil, eachSecond: ((borrowing Sandbox) -> Void)? = nil
+        _ input: Input, clock: Int64? = nil, spectator: Spectator? = nil
     ) -> [Effect] {
         if let refusal = journal.refusal(of: input) { return [.refused(refusal)] }
         let arrival = state.now
-        let effects = perform(input, eachSecond: eachSecond)
+        let effects = perform(input, spectator: spectator)
         journal.append(input, at: arrival, clock: clock, record: record(of: effects))
         return effects
     }
 
     /// What each input does.
-    mutating func perform(_ input: Input, eachSecond: ((borrowing Sandbox) -> Void)? = nil) -> [Effect] {
+    mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
         switch input {
-        case .command(let text): run(text, eachSecond: eachSecond)
-        case .runShown(let number): runShown(number, eachSecond: eachSecond)
+        case .command(let text): run(text, spectator: spectator)
+        case .runShown(let number): runShown(number, spectator: spectator)
         case .check: check()
         case .next: enterNext()
         case .hint: hint()

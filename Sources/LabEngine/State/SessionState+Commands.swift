@@ -12,12 +12,12 @@ extension SessionState {
     /// `ran` is false if the line does not parse, so that nothing has changed. After an effect that `undoesInput`, the
     /// caller must restore the earlier state.
     mutating func run(
-        _ text: String, stepStart: SessionState, eachSecond: ((borrowing Sandbox) -> Void)? = nil
+        _ text: String, stepStart: SessionState, spectator: Spectator? = nil
     ) -> (effects: [Effect], ran: Bool) {
         if case .failure(let diagnostic) = Parser.parse(text) {
             return ([Self.effect(of: ShellError(diagnostic), in: text)], false)
         }
-        let result = monitored(text, stepStart: stepStart, eachSecond: eachSecond)
+        let result = monitored(text, stepStart: stepStart, spectator: spectator)
         if result.error?.undoesInput != true { evaluateInvariants(stepStart: stepStart) }
         var effects: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text, brief: result.brief)]
         if let error = result.error { effects.append(Self.effect(of: error, in: text)) }
@@ -37,15 +37,15 @@ extension SessionState {
     }
 
     private mutating func monitored(
-        _ text: String, stepStart: SessionState, eachSecond: ((borrowing Sandbox) -> Void)?
+        _ text: String, stepStart: SessionState, spectator: Spectator?
     ) -> ShellResult {
         guard !invariants.isIdle else {
-            return shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, eachSecond: eachSecond)
+            return shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, spectator: spectator)
         }
         var invariants = invariants
         let checker = checker
-        let result = shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox) { sandbox in
-            eachSecond?(sandbox)
+        let result = shellBox.value.run(text, on: &sandboxBox.value, start: stepStart.sandbox, spectator: spectator) {
+            sandbox in
             let evaluator = CheckEvaluator(shell: checker, sandbox: copy sandbox, start: stepStart.sandbox)
             invariants.evaluate(evaluator.reasons)
         }

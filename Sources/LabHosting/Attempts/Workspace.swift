@@ -1,4 +1,5 @@
 package import LabEngine
+import LabShell
 
 /// A session with its recent shell history and animation: the learner's own, or a copy to try things on.
 ///
@@ -22,7 +23,8 @@ package final class Workspace: Sendable {
     func handling(_ typed: TypedInput, clock: Int64?) throws(HostingError) -> Workspace {
         var next = session
         let recorder = FilmRecorder(session.state)
-        let effects = next.handle(typed.input, clock: clock) { recorder.note($0) }
+        let spectator = Spectator(seesTime: true) { if $0 == .second { recorder.note($1) } }
+        let effects = next.handle(typed.input, clock: clock, spectator: spectator)
         let number = next.journal.lines.count
         guard number > session.journal.lines.count else {
             let texts = effects.compactMap { if case .refused(let refusal) = $0 { refusal.message } else { nil } }

@@ -56,6 +56,9 @@ struct Machine {
     /// Session and node of the method that is running.
     var connection: Connection
     let eachSecond: ((borrowing Sandbox) -> Void)?
+    var spectator: Spectator?
+    /// How the spectator is told about a second of the current sandbox; nil on a copy that it does not see.
+    var spectatedSecond: Spectator.Moment? = .second
 
     init(
         state: consuming ShellState, world: SandboxPointer, startSnapshot: Sandbox?, limits: ShellLimits, isCheck: Bool,

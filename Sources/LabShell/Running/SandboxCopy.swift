@@ -3,15 +3,20 @@ import LabSandbox
 extension Machine {
     /// Runs `body` on a copy of a sandbox, which is then discarded. Variables, outputs and drawn ids stay.
     mutating func onCopy(
-        of other: Sandbox, _ body: (inout Machine) throws(Interruption) -> Value
+        of other: Sandbox, isFork: Bool = false, _ body: (inout Machine) throws(Interruption) -> Value
     ) throws(Interruption) -> Value {
         var copy = other
         let (world, isOnCopy, waiting, client) = (world, isOnCopy, waiting, state.client)
         let cursors = state.heap.rememberCursors()
+        let spectatedSecond = spectatedSecond
+        let spectator = isFork && !isOnCopy ? spectator : nil
+        self.spectatedSecond = spectator == nil ? nil : .forkSecond
+        spectator?.see(.forkBegan, copy)
         self.isOnCopy = true
         self.waiting = WaitRecord()
         defer {
             (self.world, self.isOnCopy, self.waiting) = (world, isOnCopy, waiting)
+            self.spectatedSecond = spectatedSecond
             state.client = client.restored(after: state.client)
             state.heap.restoreCursors(outer: cursors)
         }
@@ -23,6 +28,7 @@ extension Machine {
                 return .failure(error)
             }
         }
+        spectator?.see(.forkEnded, copy)
         return try result.get()
     }
 }

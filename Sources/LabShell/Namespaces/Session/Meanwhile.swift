@@ -40,7 +40,11 @@ extension Machine {
     /// Sends a command; a monitor is called until the reply is there.
     mutating func run(_ command: BSONDocument, on database: String) -> BSONDocument {
         let (world, node) = (world, connection.node)
-        guard let monitor, !isOnCopy else { return world.run(command, database: database, on: node) }
+        guard let monitor, !isOnCopy else {
+            guard let report = reportSecond else { return world.run(command, database: database, on: node) }
+            let second: Micros = .seconds(1 as Int64)
+            return world.run(command, database: database, on: node, every: second, from: world.now + second, report)
+        }
         return world.run(command, database: database, on: node, every: monitor.every, from: monitor.next) { sandbox in
             self.look(at: copy sandbox)
         }

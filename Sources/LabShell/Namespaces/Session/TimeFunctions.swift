@@ -31,9 +31,11 @@ extension Machine {
 
     private func waitUnmonitored(_ span: Micros, at place: SourceSpan) throws(Interruption) {
         do throws(CommandError) {
-            if let eachSecond, !isOnCopy {
+            let (eachSecond, report) = (isOnCopy ? nil : eachSecond, reportSecond)
+            if eachSecond != nil || report != nil {
                 try world.wait(span) { sandbox in
-                    eachSecond(sandbox)
+                    eachSecond?(sandbox)
+                    report?(sandbox)
                     return true
                 }
             } else {
@@ -101,7 +103,7 @@ private let forkMethod = Method(
     "The result of a function on a copy of the cluster, which is then discarded.",
     example: "fork(() => { sh.addShard(\"x\"); wait(\"1h\"); return cluster.shards() })"
 ) { (machine, call) throws(Interruption) in
-    try machine.onCopy(of: machine.world.copy) { (machine) throws(Interruption) in
+    try machine.onCopy(of: machine.world.copy, isFork: true) { (machine) throws(Interruption) in
         try machine.call(call[0], [], at: call.span)
     }
 }
