@@ -1,0 +1,155 @@
+import LabViews
+
+/// Collects the SVG elements of a scene.
+///
+/// An element with a `key` keeps its id from frame to frame, and the playback animates its position and size. A key
+/// only has to be unique within the enclosing group.
+package final class Canvas {
+    /// The area for the scene. The headlines are to the right of it.
+    package static let bounds = Rect(0, 0, 720, 300)
+
+    private(set) var markup: Markup = ""
+    private(set) var parts: [Part] = []
+    private(set) var texts: [DrawnText] = []
+
+    private let options: RenderOptions
+    private var ids: ElementIDs
+    private var isInsidePart = false
+
+    init(_ options: RenderOptions) {
+        self.options = options
+        ids = ElementIDs(prefix: options.idPrefix)
+    }
+
+    /// The step's goal for one of the scene's measures.
+    package func goal(for measure: String) -> SceneGoal? { options.goals.first { $0.measure == measure } }
+
+    // MARK: Groups
+
+    package func group(_ key: String, _ body: () -> Void) {
+        markup += "<g id=\"\(ids.push(key))\">"
+        body()
+        ids.pop()
+        markup += "</g>"
+    }
+
+    /// A group that opens a menu of commands. Parts cannot be nested; an inner one becomes a plain group.
+    package func part(
+        _ key: String, name: String? = nil, label: String, ink: Ink? = nil, commands: [SceneCommand], _ body: () -> Void
+    ) {
+        let id = ids.push(key)
+        let offered = isInsidePart ? [] : commands.filter(options.offers)
+        parts.append(Part(id: id, name: name ?? key, label: label, ink: ink, commands: offered))
+        let isLink = options.isInteractive && !offered.isEmpty
+        markup +=
+            isLink ? "<a id=\"\(id)\" class=\"part\" href=\"#menu-\(id)\" aria-label=\"\(label)\">" : "<g id=\"\(id)\">"
+        let wasInsidePart = isInsidePart
+        isInsidePart = true
+        body()
+        isInsidePart = wasInsidePart
+        ids.pop()
+        markup += isLink ? "</a>" : "</g>"
+    }
+
+    // MARK: Shapes
+
+    package func rect(_ rect: Rect, _ fill: Fill, _ ink: Ink, radius: Double = 4, key: String? = nil) {
+        let geometry: Markup = """
+            x="\(px: rect.x)" y="\(px: rect.y)" width="\(px: rect.width)" height="\(px: rect.height)" rx="\(px: radius)"
+            """
+        shape("rect", geometry, fill, ink, key)
+    }
+
+    package func circle(_ centre: Point, radius: Double, _ fill: Fill, _ ink: Ink, key: String? = nil) {
+        shape("circle", "cx=\"\(px: centre.x)\" cy=\"\(px: centre.y)\" r=\"\(px: radius)\"", fill, ink, key)
+    }
+
+    package func fill(_ path: Path, _ fill: Fill, _ ink: Ink, key: String? = nil) {
+        if !path.data.isEmpty { shape("path", "d=\"\(path.data)\"", fill, ink, key) }
+    }
+
+    private func shape(_ name: Markup, _ geometry: Markup, _ fill: Fill, _ ink: Ink, _ key: String?) {
+        let style = fill == .hatched ? Fill.solid : fill
+        markup += "<\(name)\(id(key)) class=\"\(style.rawValue) \(ink.className)\" \(geometry)/>"
+        guard fill == .hatched else { return }
+        markup += "<\(name)\(id(key)) fill=\"url(#\(options.idPrefix)-hatch)\" \(geometry)/>"
+    }
+
+    package func stroke(_ path: Path, _ ink: Ink, _ stroke: Stroke = .solid, width: Double = 1.5, key: String? = nil) {
+        guard !path.data.isEmpty else { return }
+        markup += """
+            <path\(id(key)) class="\(stroke.rawValue) \(ink.className)" stroke-width="\(px: width)" d="\(path.data)"/>
+            """
+    }
+
+    /// Diagonal stripes on top of a thick stroke.
+    package func hatch(_ path: Path, width: Double, key: String? = nil) {
+        guard !path.data.isEmpty else { return }
+        markup += """
+            <path\(id(key)) fill="none" stroke="url(#\(options.idPrefix)-hatch)" stroke-width="\(px: width)"
+              d="\(path.data)"/>
+            """
+    }
+
+    /// Evenly spaced dots that travel along a path during a playback. The spacing should reflect a real rate.
+    package func flow(_ path: Path, _ ink: Ink = .accent, spacing: Double, size: Double = 7, key: String? = nil) {
+        // The animation repeats after 240 units, so the spacing must divide that.
+        let gap = [12, 16, 20, 24, 30, 40, 48, 60, 80, 120].first { Double($0) >= spacing } ?? 240
+        markup += """
+            <path\(id(key)) class="flow \(ink.className)" stroke-width="\(px: size)" stroke-dasharray="0 \(gap)"
+              d="\(path.data)"/>
+            """
+    }
+
+    // MARK: Text
+
+    /// One line, centred vertically on `point` and shortened to `maxWidth`. Returns its box.
+    @discardableResult
+    package func text(
+        _ text: String, at point: Point, _ style: TextStyle = .body, _ ink: Ink? = nil, anchor: Anchor = .start,
+        maxWidth: Double, key: String? = nil
+    ) -> Rect {
+        let shown = style.fitting(TerminalText.cleanLine(text), in: maxWidth)
+        let box = Self.box(of: shown, at: point, style, anchor: anchor)
+        guard !shown.isEmpty else { return box }
+        texts.append(DrawnText(text: shown, box: box))
+        guard options.showsText else { return box }
+        let ink = ink ?? (style == .small ? .dim : .text)
+        markup += """
+            <text\(id(key)) class="\(style.rawValue) \(ink.className) \(anchor.rawValue)" x="\(px: point.x)"
+              y="\(px: point.y + style.size * 0.35)">\(shown)</text>
+            """
+        return box
+    }
+
+    /// Draws an optional label, unless it would overlap earlier text or leave the scene.
+    @discardableResult
+    package func textIfFree(
+        _ text: String, at point: Point, _ style: TextStyle = .body, _ ink: Ink? = nil, anchor: Anchor = .start,
+        key: String? = nil
+    ) -> Bool {
+        let box = Self.box(of: TerminalText.cleanLine(text), at: point, style, anchor: anchor)
+        guard Self.bounds.contains(box), !texts.contains(where: { $0.box.intersects(box.inset(-4, 0)) }) else {
+            return false
+        }
+        self.text(text, at: point, style, ink, anchor: anchor, maxWidth: .infinity, key: key)
+        return true
+    }
+
+    private static func box(of text: String, at point: Point, _ style: TextStyle, anchor: Anchor) -> Rect {
+        let width = style.width(of: text)
+        let left = anchor == .start ? point.x : anchor == .middle ? point.x - width / 2 : point.x - width
+        return Rect(left, point.y - style.height / 2, width, style.height)
+    }
+
+    private func id(_ key: String?) -> Markup {
+        guard let key else { return "" }
+        return " id=\"\(ids.make(key))\""
+    }
+}
+
+/// A text in a scene, and the box that it occupies at most.
+package struct DrawnText: Sendable, Hashable {
+    package let text: String
+    package let box: Rect
+}

@@ -1,0 +1,68 @@
+/// A colour, by its meaning.
+package enum Ink: Sendable, Hashable {
+    /// The colour of a shard, a node or a term, by its position in creation order. It is never red.
+    case owner(Int)
+    /// Requests, and the goal.
+    case accent
+    case good, warning
+    /// Red is reserved for failures.
+    case failure
+    case text, dim
+    /// Borders and idle connections.
+    case rule
+    /// The background; also for text on a solid shape.
+    case card
+
+    private static let owners = ["k1", "k2", "k3", "k4", "k5", "k6"]
+
+    package var className: String {
+        switch self {
+        case .owner(let index): Self.owners[Int(index.magnitude % UInt(Self.owners.count))]
+        case .accent: "k-accent"
+        case .good: "k-good"
+        case .warning: "k-warn"
+        case .failure: "k-bad"
+        case .text: "k-ink"
+        case .dim: "k-dim"
+        case .rule: "k-rule"
+        case .card: "k-card"
+        }
+    }
+}
+
+package enum Fill: String, Sendable {
+    case solid
+    /// A light fill with a border.
+    case tinted
+    /// A light fill without a border.
+    case wash
+    /// Translucent, for an area on top of other shapes.
+    case shade
+    /// A border around the background colour.
+    case outline
+    /// A dashed border without a fill: not built yet, not confirmed yet, or the goal.
+    case dashed
+    /// Starting, or about to move.
+    case hatched
+}
+
+package enum Stroke: String, Sendable {
+    case solid = "stroke"
+    case dashed = "stroke broken"
+}
+
+package enum TextStyle: String, Sendable {
+    case body, bold, small, big
+
+    var size: Double {
+        switch self {
+        case .body, .bold: 13
+        case .small: 12
+        case .big: 26
+        }
+    }
+}
+
+package enum Anchor: String, Sendable {
+    case start, middle, end
+}

@@ -1,0 +1,22 @@
+/// The subjects that a step is about.
+package struct Focus: Sendable, Hashable {
+    /// Empty if the step is about everything.
+    package let names: [String]
+
+    package static let everything = Focus([])
+
+    package init(_ names: [String]) { self.names = names }
+
+    /// The items in focus, in their own order; all of them if none is in focus.
+    package func select<Item>(_ items: [Item], name: (Item) -> String) -> [Item] {
+        let wanted = Set(names)
+        let selected = items.filter { wanted.contains(name($0)) }
+        return selected.isEmpty ? items : selected
+    }
+
+    /// The names in focus that do not exist yet. Scenes draw them as dashed outlines.
+    package func missing(from existing: some Sequence<String>) -> [String] {
+        let existing = Set(existing)
+        return names.filter { !existing.contains($0) }
+    }
+}

@@ -1,0 +1,44 @@
+package import LabSandbox
+
+/// A typed snapshot of one aspect of a sandbox, and how to show it.
+///
+/// The page, the playback, the catalogue's thumbnails, the evidence page and the terminal all use the same snapshot.
+/// A snapshot is taken for each input, and for up to a few thousand points in time during a playback.
+package protocol Scene: Sendable, Equatable {
+    /// The name in a lab's `scene:` key and in the `data-scene` attribute.
+    static var kind: String { get }
+    static var title: String { get }
+    /// Code that contains one of these texts, such as "traffic.", suggests this scene.
+    static var keywords: [String] { get }
+
+    /// The names that a step's `parts:` can select, oldest first. Empty if the sandbox has nothing for this scene.
+    static func subjects(in sandbox: Sandbox) -> [String]
+
+    init(_ sandbox: Sandbox, focus: Focus)
+
+    /// - Parameter target: The scene after the step's solution. What differs is drawn as a dashed outline.
+    func draw(on canvas: Canvas, target: Self?)
+
+    /// One sentence about the current state.
+    var caption: String { get }
+    /// Large figures beside the drawing. The step's goals come first, and at most three are shown in all.
+    var headlines: [Headline] { get }
+    /// The same information as the drawing, for screen readers and the terminal.
+    var tables: [SceneTable] { get }
+    /// The value that the time chart plots.
+    var level: Level? { get }
+
+    /// What happened since an earlier snapshot, the most important first. A playback slows down at each event.
+    func events(since earlier: Self) -> [SceneEvent]
+}
+
+extension Scene {
+    package var kind: String { Self.kind }
+    package var title: String { Self.title }
+
+    package func events(sinceAny earlier: any Scene) -> [SceneEvent] { (earlier as? Self).map(events) ?? [] }
+
+    package func isEqual(to other: any Scene) -> Bool { self == other as? Self }
+
+    func draw(on canvas: Canvas, anyTarget: (any Scene)?) { draw(on: canvas, target: anyTarget as? Self) }
+}

@@ -1,0 +1,89 @@
+package import LabViews
+
+/// A large figure beside the drawing: "212" over "requests failed".
+package struct Headline: Sendable, Hashable {
+    package var figure: String
+    package var label: String
+    package var isFailure: Bool
+    /// A goal with the same measure replaces this headline.
+    package var measure: String?
+
+    package init(_ figure: String, _ label: String, isFailure: Bool = false, measure: String? = nil) {
+        self.figure = figure
+        self.label = label
+        self.isFailure = isFailure
+        self.measure = measure
+    }
+}
+
+/// One point of the time chart.
+package struct Level: Sendable, Hashable {
+    package var title: String
+    package var value: Double
+    package var unit: String
+    /// The chart has a red band wherever this is true.
+    package var isFailing: Bool
+    /// The limit of a goal with the same measure is drawn as a dashed line.
+    package var measure: String?
+
+    package init(_ title: String, _ value: Double, unit: String = "", isFailing: Bool = false, measure: String? = nil) {
+        self.title = title
+        self.value = value
+        self.unit = unit
+        self.isFailing = isFailing
+        self.measure = measure
+    }
+}
+
+/// Something that happened, as one sentence that also gives the reason.
+package struct SceneEvent: Sendable, Hashable {
+    package var sentence: String
+    package var isFailure: Bool
+
+    package init(_ sentence: String, isFailure: Bool = false) {
+        self.sentence = sentence
+        self.isFailure = isFailure
+    }
+}
+
+package struct SceneTable: Sendable, Hashable {
+    package let title: String
+    package let table: TextTable
+
+    package static let maxRows = 64
+
+    /// A column is right-aligned if each of its cells starts with a digit.
+    package init(_ title: String, columns: [String], rows: [[String]]) {
+        let shown = rows.prefix(Self.maxRows)
+        var table = TextTable(
+            columns.enumerated().map { index, name in
+                let isNumeric = shown.allSatisfy { $0.dropFirst(index).first?.first?.isNumber ?? true }
+                return TextTable.Column(name, isNumeric: index > 0 && isNumeric, isWhole: index == 0)
+            })
+        for row in shown { table.append(row) }
+        self.title = rows.count > shown.count ? "\(title) (first \(shown.count) of \(rows.count))" : title
+        self.table = table
+    }
+}
+
+/// A task's quantity with its limit.
+package struct SceneGoal: Sendable, Hashable {
+    /// The current value with its unit, such as "13 %"; nil if there is none yet.
+    package var figure: String?
+    package var label: String
+    /// Such as "at least 25 %".
+    package var limitText: String
+    package var limit: Double
+    package var isMet: Bool
+    /// The measure of the scene on which the limit is drawn.
+    package var measure: String?
+
+    package init(figure: String?, label: String, limitText: String, limit: Double, isMet: Bool, measure: String?) {
+        self.figure = figure
+        self.label = label
+        self.limitText = limitText
+        self.limit = limit
+        self.isMet = isMet
+        self.measure = measure
+    }
+}

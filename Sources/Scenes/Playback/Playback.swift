@@ -1,0 +1,24 @@
+/// How a scene changed while virtual time passed.
+package struct Playback: Sendable {
+    package struct Frame: Sendable {
+        /// Virtual seconds.
+        package let time: Double
+        package let scene: any Scene
+        package let goals: [SceneGoal]
+        /// What has just happened; nil for a frame between events.
+        package let event: SceneEvent?
+    }
+
+    package struct Sample: Sendable {
+        package let time: Double
+        package let level: Level
+    }
+
+    /// In order of time, and never empty.
+    package let frames: [Frame]
+    /// For the time chart; taken more often than frames.
+    package let samples: [Sample]
+
+    package var start: Double { frames[0].time }
+    package var end: Double { frames[frames.count - 1].time }
+}

@@ -1,0 +1,90 @@
+package import LabSandbox
+import SimKernel
+
+/// Takes snapshots while time passes. It keeps a frame at regular intervals, and one for each event.
+package final class PlaybackRecorder {
+    package static let maxFrames = regularFrames + maxEvents + 2
+
+    private static let maxSamples = 1_200.0
+    private static let regularFrames = 48
+    private static let maxEvents = 40
+
+    private let kind: any Scene.Type
+    private let focus: Focus
+    private let goals: (Sandbox) -> [SceneGoal]
+    private let sampleInterval: Double
+    private let frameInterval: Double
+
+    private var frames: [Playback.Frame] = []
+    private var samples: [Playback.Sample] = []
+    private var previous: (any Scene)?
+    private var nextSample = 0.0
+    private var nextFrame = 0.0
+
+    /// - Parameter span: How many virtual seconds will pass.
+    package init(_ kind: any Scene.Type, focus: Focus, span: Double, goals: @escaping (Sandbox) -> [SceneGoal]) {
+        self.kind = kind
+        self.focus = focus
+        self.goals = goals
+        sampleInterval = (span / Self.maxSamples).rounded(.up)
+        frameInterval = span / Double(Self.regularFrames)
+    }
+
+    package func note(_ sandbox: borrowing Sandbox) {
+        if sandbox.now.inSeconds >= nextSample { record(copy sandbox, isLast: false) }
+    }
+
+    package func finish(_ sandbox: Sandbox) -> Playback {
+        record(sandbox, isLast: true)
+        return Playback(frames: Self.limitingEvents(frames), samples: samples)
+    }
+
+    private func record(_ sandbox: Sandbox, isLast: Bool) {
+        let time = sandbox.now.inSeconds
+        let scene = kind.init(sandbox, focus: focus)
+        let event = previous.flatMap { Self.summary(of: scene.events(sinceAny: $0)) }
+        previous = scene
+        nextSample = time.rounded(.down) + sampleInterval
+        if let level = scene.level, level.value.isFinite { samples.append(Playback.Sample(time: time, level: level)) }
+        let isDue = time >= nextFrame || isLast
+        guard isDue || event != nil else { return }
+        if isDue { nextFrame = time + frameInterval }
+        // Evaluating goals runs the step's checks, so a flood of events reuses the last result.
+        let current = isDue || frames.count < Self.maxFrames ? goals(sandbox) : frames[frames.count - 1].goals
+        if isLast, frames.count > 1, event == nil, let last = frames.last, last.time == time, last.event == nil {
+            frames.removeLast()
+        }
+        frames.append(Playback.Frame(time: time, scene: scene, goals: current, event: event))
+    }
+
+    /// At most two sentences of events that happened together.
+    private static func summary(of events: [SceneEvent]) -> SceneEvent? {
+        guard var summary = events.first else { return nil }
+        if events.count > 1, summary.sentence.count + events[1].sentence.count < 150 {
+            summary.sentence += " " + events[1].sentence
+            summary.isFailure = summary.isFailure || events[1].isFailure
+        }
+        return summary
+    }
+
+    /// Of too many events, keeps an even selection of the failures and of the others. Then fills up with other frames.
+    private static func limitingEvents(_ frames: [Playback.Frame]) -> [Playback.Frame] {
+        guard frames.count > maxFrames else { return frames }
+        let failures = frames.indices.filter { frames[$0].event?.isFailure == true }.evenSample(maxEvents / 2)
+        let others = frames.indices.filter { frames[$0].event?.isFailure == false }
+        let events = Set(failures + others.evenSample(maxEvents - failures.count))
+        return events.union(Array(frames.indices).evenSample(regularFrames)).sorted().map { index in
+            let frame = frames[index]
+            return events.contains(index)
+                ? frame : Playback.Frame(time: frame.time, scene: frame.scene, goals: frame.goals, event: nil)
+        }
+    }
+}
+
+extension Array {
+    /// At most `limit` elements at equal distances, including the first and the last.
+    package func evenSample(_ limit: Int) -> [Element] {
+        guard count > limit, limit > 1 else { return Array(prefix(limit)) }
+        return (0..<limit).map { self[$0 * (count - 1) / (limit - 1)] }
+    }
+}

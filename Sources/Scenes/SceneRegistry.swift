@@ -1,0 +1,31 @@
+package import LabSandbox
+
+package enum SceneRegistry {
+    /// If several scenes fit a step equally well, the first one is shown.
+    package static let all: [any Scene.Type] = [
+        // transactions
+
+        // regions
+
+        // pools
+
+        // scalers
+
+        // ring
+
+        // balancers
+
+        // shards
+
+        // replicas
+
+        // cloud
+    ]
+
+    package static func scene(named kind: String) -> (any Scene.Type)? { all.first { $0.kind == kind } }
+
+    /// The scenes that have something to show.
+    package static func available(in sandbox: Sandbox) -> [any Scene.Type] {
+        all.filter { !$0.subjects(in: sandbox).isEmpty }
+    }
+}
