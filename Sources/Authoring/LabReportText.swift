@@ -40,7 +40,7 @@ package enum LabReportText {
         case .wrong: return "\(call), then :wrong \"\(result.subject)\""
         case .untouched: return "\(call), then :check"
         case .solution: return "\(call), then :solution run"
-        case .blanks, .output: return call
+        case .blanks, .output, .leak, .scene: return call
         case .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
         }
     }

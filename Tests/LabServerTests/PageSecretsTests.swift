@@ -112,7 +112,7 @@ struct PageSecretsTests {
         step.nodes.flatMap { node -> [String] in
             switch node {
             case .prose(let prose): [prose.markdown]
-            case .given(let text): [text]
+            case .given(let text, _): [text]
             case .shell(let shell): shell.commands.map { $0.text(entered: [:]) }
             default: []
             }

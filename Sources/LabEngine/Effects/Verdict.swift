@@ -22,6 +22,8 @@ package struct Verdict: Sendable, Hashable {
     package var of: Int
     /// Why it does not hold, one entry per false assertion; empty when it holds.
     package var reasons: [Reason]
+    /// Nil unless the check declares one and its limit has a value.
+    package var quantity: Quantity?
 
     package var holds: Bool { state == .holds }
 

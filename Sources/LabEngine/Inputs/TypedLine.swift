@@ -15,10 +15,11 @@ package enum TypedLine: Sendable, Hashable {
 
     /// Words that a front end answers; `:wrong` is another one, for authors.
     package static let viewWords = [
-        "text", "status", "chart", "topology", "replication", "timeline", "explain", "svg", "help", "quit",
+        "text", "status", "scene", "chart", "topology", "replication", "timeline", "explain", "svg", "submit", "help",
+        "quit",
     ]
     /// Those of them that take no argument.
-    private static let wordsWithoutArguments = ["status", "topology", "replication", "quit"]
+    private static let wordsWithoutArguments = ["status", "topology", "replication", "submit", "quit"]
     /// Words that are inputs of the session.
     package static let inputWords = ["check", "next", "hint", "solution", "fill", "reveal", "answer", "undo"]
 

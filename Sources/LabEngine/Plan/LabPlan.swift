@@ -32,8 +32,7 @@ package struct LabPlan: Sendable {
         var steps: [StepPlan] = []
         for step in played {
             var planner = StepPlanner(
-                lab: lab.id, step: step, number: steps.count + 1, mode: mode, words: words,
-                optionSeed: optionSeed)
+                lab: lab, step: step, number: steps.count + 1, mode: mode, words: words, optionSeed: optionSeed)
             steps.append(try planner.plan())
         }
         let named = Set(played.compactMap { $0.enhancement?.name })

@@ -11,7 +11,8 @@ package enum PlannedNode: Sendable {
     case code(CodeBlock)
     case shell(ShellPlan)
     /// Functions and data that learners can use; they are there when the step begins.
-    case given(String)
+    /// With a `summary`, front ends show that sentence and fold the source away.
+    case given(String, summary: String?)
     case fill(FillPlan)
     case quiz(QuizPlan)
     case check(CheckPlan)

@@ -18,7 +18,9 @@ package struct CheckPlan: Sendable {
     package let title: String
     package let points: Int
     package let script: CheckScript
-    let line: Int
+    package let line: Int
+    var quantity: QuantityPlan?
+    var source = ""
 
     /// The points of each assertion of a `check each`.
     var shares: [Int] { PointShares.even(points, over: script.assertions.count) }

@@ -13,7 +13,17 @@ package struct StepPlan: Sendable {
     /// The id of the enhancement that the step names.
     package let enhancement: String?
     /// The heading's line in the lab.
-    let line: Int
+    package let line: Int
+    /// The scene that the step or its lab names.
+    package let scene: String?
+    /// The subjects that the scene shows; empty if the step names none.
+    package let parts: [String]
+    /// Whether learners can have the solution's scene outlined in their own.
+    package let showsGoal: Bool
+    /// The source of the step's set-up, commands, solutions and checks.
+    package let code: String
+    /// See `Session.hiddenMethods`.
+    let hiddenMethods: [String]
     let setup: [SetupBlock]
     /// What the learner's shell gets when the step begins.
     let given: [SetupBlock]

@@ -6,6 +6,8 @@ import ShellSyntax
 struct StepPlanner {
     let lab: String
     let step: Step
+    /// The lab's default.
+    let scene: String?
     let number: Int
     let mode: Mode
     let words: Substitution
@@ -16,8 +18,9 @@ struct StepPlanner {
     private var quizzes = 0
     private var fills = 0
 
-    init(lab: String, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?) {
-        self.lab = lab
+    init(lab: Lab, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?) {
+        self.lab = lab.id
+        scene = lab.scene?.name
         self.step = step
         self.number = number
         self.mode = mode
@@ -29,13 +32,24 @@ struct StepPlanner {
         var nodes: [PlannedNode] = []
         for node in step.nodes { nodes.append(try planned(node)) }
         let solutions = try solutions()
+        let shownWords = shownWords(of: solutions.first)
         return StepPlan(
             id: step.id, title: step.title, number: number, minutes: step.minutes, points: step.points,
-            enhancement: step.enhancement?.name, line: step.line,
+            enhancement: step.enhancement?.name, line: step.line, scene: step.scene?.name ?? scene,
+            parts: step.parts.map { words.text($0.name) }, showsGoal: step.showsGoal, code: code,
+            hiddenMethods: HiddenMethods.find(in: solutions, shownIn: nodes, listed: shownWords),
             setup: step.setup.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
             given: step.given.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
-            words: shownWords(of: solutions.first), nodes: nodes, hints: step.hints.map { words.markdown($0.markdown) },
+            words: shownWords, nodes: nodes, hints: step.hints.map { words.markdown($0.markdown) },
             passed: step.passed.map { words.markdown($0.markdown) }, solutions: solutions, wrongs: try wrongs())
+    }
+
+    private var code: String {
+        var sources: [String] = (step.setup + step.given + step.shells).map(\.fragment.filled)
+        sources += step.solutions.map(\.source.text)
+        sources += step.checks.map(\.source.text)
+        sources += step.goals.map(\.value.text)
+        return sources.map(words.shell).joined(separator: "\n")
     }
 
     /// The harder modes leave finding them to the learner.
@@ -50,7 +64,7 @@ struct StepPlanner {
         case .code(let block): .code(block)
         case .view(let block): .picture(block)
         case .shell(let block): .shell(try shell(block))
-        case .given(let block): .given(words.shell(block.fragment.filled))
+        case .given(let block): .given(words.shell(block.fragment.filled), summary: block.summary.map(words.text))
         case .fill(let block): .fill(fill(block))
         case .quiz(let block): .quiz(quiz(block))
         case .check(let block): .check(try check(block))
@@ -91,10 +105,17 @@ struct StepPlanner {
 
     private func check(_ block: CheckBlock) throws(SessionError) -> CheckPlan {
         let source = words.shell(block.source.text)
-        return CheckPlan(
+        var check = CheckPlan(
             kind: block.kind, title: words.text(block.title), points: block.points,
             script: try parsed(block.line) { () throws(SyntaxDiagnostic) in try CheckScript.parse(source).get() },
             line: block.line)
+        check.source = source
+        if let quantity = block.quantity {
+            check.quantity = try parsed(quantity.line) { () throws(SyntaxDiagnostic) in
+                try QuantityPlan(quantity, words: words)
+            }
+        }
+        return check
     }
 
     private mutating func quiz(_ block: QuizBlock) -> QuizPlan {

@@ -1,4 +1,4 @@
-import LabFormat
+package import LabFormat
 
 /// Tests a lab: untouched steps fail, solutions pass, wrong answers fail at the named checks, and runs are repeatable.
 package struct LabTest: Sendable {
@@ -17,8 +17,8 @@ package struct LabTest: Sendable {
         package init() {}
     }
 
-    let source: LabEdition
-    let options: Options
+    package let source: LabEdition
+    package let options: Options
     /// Whether somebody still waits for the results; without it the test ends early, and they mean nothing.
     let isWanted: @Sendable () -> Bool
 
@@ -90,7 +90,7 @@ package struct LabTest: Sendable {
     }
 
     /// The graded mode with the fewest blanks.
-    private var primaryMode: Mode {
+    package var primaryMode: Mode {
         source.lab.modes.contains(.lab) ? .lab : source.lab.modes.first { $0.counts } ?? .lab
     }
 

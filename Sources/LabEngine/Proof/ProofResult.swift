@@ -1,3 +1,5 @@
+import LabFormat
+
 /// The result of one test of a lab.
 package struct ProofResult: Sendable, Hashable, Encodable {
     package enum Kind: String, Sendable, Encodable, CaseIterable {
@@ -21,6 +23,10 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case shownCommandsOnly = "asleep"
         /// Something fails if a command of a solution, or an assertion of a check, is removed.
         case mutant
+        /// Nothing that the learner sees for free answers an open question.
+        case leak
+        /// A step's scene, parts, goal and quantities show what they are meant to.
+        case scene
 
         /// As reports name it.
         package var name: String {
@@ -35,6 +41,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .repeats: "repeat"
             case .shownCommandsOnly: "learner's decision"
             case .mutant: "mutant"
+            case .leak: "leak"
+            case .scene: "scene"
             }
         }
     }
@@ -54,8 +62,20 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     package var line: Int
     /// Nil where it holds.
     package var failure: String?
+    /// A finding that does not fail the lab, because an earlier release accepted it.
+    package var warning: String?
 
     package var passed: Bool { failure == nil }
+}
+
+extension ProofResult {
+    /// A result on the current step of a session.
+    package init(_ kind: Kind, _ subject: String, in session: Session, line: Int, failure: String?) {
+        self.init(
+            kind: kind, lab: session.plan.lab.id, step: session.step.title, stepNumber: session.stepNumber,
+            subject: subject, learner: session.identity.learner, mode: session.plan.mode.rawValue, line: line,
+            failure: failure)
+    }
 }
 
 /// What the test of one lab showed.

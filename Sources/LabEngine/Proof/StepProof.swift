@@ -111,9 +111,7 @@ struct StepProof {
     }
 
     func result(_ kind: ProofResult.Kind, _ subject: String, line: Int, failure: String?) -> ProofResult {
-        ProofResult(
-            kind: kind, lab: entry.plan.lab.id, step: step.title, stepNumber: step.number, subject: subject,
-            learner: entry.identity.learner, mode: entry.plan.mode.rawValue, line: line, failure: failure)
+        ProofResult(kind, subject, in: entry, line: line, failure: failure)
     }
 
     /// The first command that failed, for the end of a message.

@@ -7,6 +7,7 @@ extension Session {
         gradePredictions()
         let verdicts = evaluateParts()
         let passes = verdicts.allSatisfy { $0.holds || $0.part == .goal }
+        if !passes { records[current].hasFailedCheck = true }
         let wasPassed = records[current].score.passed
         if !wasPassed || rules.countsImprovements {
             records[current].score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: passes)
@@ -69,18 +70,21 @@ extension Session {
         if check.kind == .keep {
             let reasons = state.invariants.reasons(of: check.title)
             let holds = reasons.isEmpty && !check.script.assertions.isEmpty
-            return Verdict(
+            var verdict = Verdict(
                 .keep, check.title, holds ? .holds : .fails, points: holds ? check.points : 0, of: check.points,
                 reasons: reasons)
+            verdict.quantity = state.evaluator(stepStart).quantity(of: check)
+            return verdict
         }
-        let outcome = state.evaluator(stepStart).outcome(of: check)
+        let outcome = state.evaluator(stepStart).outcome(of: check, measures: true)
         let holds = !outcome.holds.isEmpty && !outcome.holds.contains(false)
         var points = holds ? check.points : 0
         if check.kind == .each {
             points = zip(check.shares, outcome.holds).reduce(0) { $1.1 ? $0 + $1.0 : $0 }
         }
-        return Verdict(
-            .check, check.title, holds ? .holds : .fails, points: points, of: check.points,
-            reasons: outcome.reasons)
+        var verdict = Verdict(
+            .check, check.title, holds ? .holds : .fails, points: points, of: check.points, reasons: outcome.reasons)
+        verdict.quantity = outcome.quantity
+        return verdict
     }
 }

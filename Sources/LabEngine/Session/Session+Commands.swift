@@ -1,3 +1,4 @@
+import LabFormat
 import LabSandbox
 import LabShell
 import ShellSyntax
@@ -5,7 +6,9 @@ import Wording
 
 extension Session {
     /// Runs a line of the shell in the sandbox, monitoring the step's invariants every virtual second.
-    mutating func run(_ text: String, spectator: Spectator? = nil) -> [Effect] {
+    ///
+    /// `line` is the number of the shown command that was chosen; nil for a typed one.
+    mutating func run(_ text: String, line: Int? = nil, spectator: Spectator? = nil) -> [Effect] {
         let before = state
         state.sandbox.setMemory(undo: Int64(undoHistory.bytes))
         state.shell.rules = rules.shell
@@ -29,7 +32,15 @@ extension Session {
             rules.undoSkipsReads
             ? state.hasSomethingToUndo(since: before) : !hasFailed || !state.isUnchanged(since: before)
         if ran, isUndoable { undoHistory.remember(before, before: state, after: text) }
+        if ran, let line = line ?? shownLine(matching: text) { state.ranLines.insert(line) }
         return effects + broken(since: before)
+    }
+
+    /// The first shown command with this text that has not been run yet.
+    private func shownLine(matching text: String) -> Int? {
+        let typed = text.trimmed
+        return step.commands.first { !hasRun(line: $0.number) && $0.text(entered: state.entered).trimmed == typed }?
+            .number
     }
 
     mutating func runShown(_ number: Int, spectator: Spectator? = nil) -> [Effect] {
@@ -39,7 +50,7 @@ extension Session {
             return [.refused("Blank \(empty) of this command is empty.", .fill(blank: empty))]
         }
         let text = command.text(entered: state.entered)
-        return [.echo(text)] + run(text, spectator: spectator)
+        return [.echo(text)] + run(text, line: number, spectator: spectator)
     }
 
     /// The invariants that broke since an earlier state.

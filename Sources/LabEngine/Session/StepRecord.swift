@@ -2,6 +2,7 @@
 struct StepRecord: Sendable, Hashable {
     var score = StepScore()
     var hintsShown = 0
+    var hasFailedCheck = false
     /// Numbers of the blanks whose answer was shown.
     var revealed: Set<Int> = []
     var quizzes: [QuizRecord]

@@ -27,6 +27,7 @@ extension SessionState {
     mutating func prepare(_ step: StepPlan, of lab: String) throws(SessionError) {
         entered = [:]
         written = []
+        ranLines = []
         invariants = InvariantMonitor([])
         try setUp(step.setup, of: lab)
         for block in step.given {

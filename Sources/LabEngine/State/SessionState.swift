@@ -18,6 +18,8 @@ package struct SessionState: Sendable {
     package internal(set) var entered: [Int: String] = [:]
     /// Indices of the step's fill blocks whose file has been written.
     var written: Set<Int> = []
+    /// Numbers of the step's shown commands that have been run.
+    var ranLines: Set<Int> = []
     var invariants = InvariantMonitor([])
     /// The shell that runs checks; it has the lab's variables and database and what set-ups declare, but nothing of the
     /// learner's.

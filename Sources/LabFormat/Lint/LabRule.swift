@@ -16,6 +16,8 @@ struct LintedLab {
     let index: LibraryIndex?
     /// The keys that a sandbox takes; nil leaves them unchecked.
     let sandboxKeys: [String]?
+    /// The names of the scenes; nil leaves them unchecked.
+    var scenes: [String]?
 
     var source: LabSource { findings.source }
 }

@@ -52,6 +52,7 @@ extension Rule {
     static let unknownEnhancement = Rule("unknown-enhancement", at: "the id", "An enhancement that is not defined.")
     static let unknownLab = Rule(
         "unknown-lab", at: "the id", "A lab that is not in the folder, or comes too late in a course.")
+    static let unknownScene = Rule("unknown-scene", at: "the name", "A scene that the program does not have.")
 
-    static let libraryRules = [unknownEnhancement, unknownLab]
+    static let libraryRules = [unknownEnhancement, unknownLab, unknownScene]
 }

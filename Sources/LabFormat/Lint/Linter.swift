@@ -11,17 +11,23 @@ package struct Linter: Sendable {
     /// The keys that a sandbox takes; nil leaves those of `sandbox` unchecked.
     package var sandboxKeys: [String]?
 
-    package init(vocabulary: Vocabulary? = nil, index: LibraryIndex? = nil, sandboxKeys: [String]? = nil) {
+    /// The names of the scenes; nil leaves `scene` unchecked.
+    private let scenes: [String]?
+
+    package init(
+        vocabulary: Vocabulary? = nil, index: LibraryIndex? = nil, sandboxKeys: [String]? = nil, scenes: [String]? = nil
+    ) {
         self.vocabulary = vocabulary
         spelling = vocabulary.map(MemberSpelling.init)
         self.index = index
         self.sandboxKeys = sandboxKeys
+        self.scenes = scenes
     }
 
     private static let rules: [any LabRule.Type] = [
         StepPresence.self, StepIDs.self, StepNeeds.self, StepModes.self, StepTitles.self, MinutesSum.self,
         RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlankPlaces.self, Pictures.self,
-        ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SandboxKeys.self,
+        ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SandboxKeys.self, SceneNames.self,
     ]
 
     /// All diagnostics of a lab in file order, from parsing it and from the rules.
@@ -30,7 +36,7 @@ package struct Linter: Sendable {
         let findings = Findings(source: source)
         let linted = LintedLab(
             lab: lab, findings: findings, vocabulary: vocabulary, spelling: spelling, index: index,
-            sandboxKeys: sandboxKeys)
+            sandboxKeys: sandboxKeys, scenes: scenes)
         for rule in Self.rules { rule.check(linted) }
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()

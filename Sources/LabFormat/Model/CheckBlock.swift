@@ -18,6 +18,7 @@ package struct CheckBlock: Sendable, Hashable {
     /// The lines as written; variables are not replaced yet.
     package let source: Excerpt
     package let line: Int
+    package internal(set) var quantity: QuantityBlock?
 }
 
 /// A `goal` block (golf): the learner minimises or maximises a value.

@@ -2,11 +2,16 @@
 package struct Lab: Sendable, Hashable {
     /// Rises only when a lab written for the previous version needs changes.
     package static let formatVersion = 1
+    static let maxDescriptionLength = 90
 
     /// `topic/name`, from the file's path.
     package let id: String
     package let path: String
     package internal(set) var title: String = ""
+    /// One line for the catalogue.
+    package internal(set) var description: String?
+    /// The scene of the steps that name none.
+    package internal(set) var scene: LabReference?
     package internal(set) var difficulty: Difficulty = .beginner
     /// The learner's minutes; the steps' minutes add up to it.
     package internal(set) var minutes: Int = 0

@@ -6,6 +6,8 @@ package struct ShellBlock: Sendable, Hashable {
     package var output: OutputBlock?
     /// The line of the opening fence.
     package let line: Int
+    /// The title of a `shell given` block: the sentence behind which its source is folded.
+    package internal(set) var summary: String?
 }
 
 /// An author's `// mutant ok: reason`: why leaving a command out or changing it may go unnoticed. Learners never see it.

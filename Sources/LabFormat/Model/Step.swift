@@ -18,6 +18,11 @@ package struct Step: Sendable, Hashable {
     package var modes: [Mode] = []
     /// What learners are shown beside the text; nil for no more than the step's own commands.
     package var help: StepHelp?
+    package internal(set) var scene: LabReference?
+    /// The subjects that the scene shows; variables are not replaced yet.
+    package internal(set) var parts: [LabReference] = []
+    /// Whether learners can have the solution's scene outlined in their own.
+    package internal(set) var showsGoal = false
     /// Ids of the steps that must have passed.
     package var needs: [LabReference] = []
     /// Prose and visible blocks in file order.

@@ -8,6 +8,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     case wrong = "shell wrong"
     case output
     case check
+    case quantity
     case goal
     case quiz
     case fill
@@ -40,7 +41,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     var title: Presence {
         switch self {
         case .check, .goal, .wrong: .required
-        case .solution: .optional
+        case .solution, .given: .optional
         default: .none
         }
     }

@@ -2,7 +2,7 @@
 struct BlockReader {
     let findings: Findings
     /// Keys whose values are expressions of the shell.
-    private static let expressions: Set<String> = ["answer", "value", "rows"]
+    private static let expressions: Set<String> = ["answer", "value", "rows", "atLeast", "atMost"]
 
     /// A block's YAML; nil if the block cannot be parsed or is empty and must not be, which is reported.
     func fields(_ fence: Fence, of kind: BlockKind, keys: [String], mayBeEmpty: Bool = false) -> Fields? {

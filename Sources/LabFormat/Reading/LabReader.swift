@@ -20,7 +20,7 @@ struct LabReader {
 
     static let keys = [
         "title", "difficulty", "minutes", "tags", "capability", "source", "modes", "sandbox", "database", "variables",
-        "concepts", "prerequisites",
+        "concepts", "prerequisites", "description", "scene",
     ]
 
     private mutating func readFrontMatter() {
@@ -39,6 +39,8 @@ struct LabReader {
         if fields.required("modes", "Add `modes: [lab, demo, challenge]`, or a subset") != nil {
             lab.modes = fields.choices("modes", of: Mode.self) ?? []
         }
+        lab.description = fields.text("description").map(description)
+        lab.scene = fields.text("scene").map(document.reference)
         lab.tags = fields.texts("tags")?.map(\.text) ?? []
         lab.capability = fields.text("capability")?.text
         lab.source = fields.text("source")?.text
@@ -56,6 +58,16 @@ struct LabReader {
         if let entry = fields.entry("concepts") {
             lab.concepts = fields.records(entry, of: "a concept", keys: ["term", "means"])?.compactMap(concept) ?? []
         }
+    }
+
+    private func description(_ excerpt: Excerpt) -> String {
+        let text = excerpt.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        if text.count > Lab.maxDescriptionLength {
+            document.findings.report(
+                .value, at: excerpt.offset, "`description` has \(text.count) characters",
+                "Shorten it to \(Lab.maxDescriptionLength), so that it fits into the catalogue")
+        }
+        return text
     }
 
     private func concept(_ fields: Fields) -> Concept? {

@@ -80,7 +80,7 @@ extension InfoString {
 
     /// Whether the word only describes code in a known language, as in `json output`.
     fileprivate func isAnnotation(_ kind: BlockKind) -> Bool {
-        let words: [BlockKind] = [.output, .setup, .shell, .step, .table, .timeline, .topology, .chart]
+        let words: [BlockKind] = [.output, .setup, .shell, .step, .table, .timeline, .topology, .chart, .quantity]
         return Self.commonLanguages.contains(language.text) && words.contains(kind) && attributes.isEmpty
             && titles.isEmpty
     }

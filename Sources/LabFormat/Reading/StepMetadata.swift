@@ -1,4 +1,8 @@
 extension Step {
+    static let keys = [
+        "id", "minutes", "points", "enhancement", "modes", "needs", "help", "scene", "parts", "showGoal",
+    ]
+
     /// Takes over the keys of a `step` block.
     mutating func read(_ fields: Fields, _ findings: Findings) {
         func reference(_ excerpt: Excerpt) -> LabReference {
@@ -22,5 +26,8 @@ extension Step {
         modes = fields.choices("modes", of: Mode.self) ?? modes
         help = fields.choice("help", of: StepHelp.self)
         needs = fields.texts("needs")?.map(reference) ?? []
+        scene = fields.text("scene").map(reference)
+        parts = fields.texts("parts")?.map(reference) ?? []
+        showsGoal = fields.flag("showGoal") ?? false
     }
 }

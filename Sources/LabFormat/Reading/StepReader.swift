@@ -5,8 +5,8 @@ struct StepReader {
     private let blocks: BlockReader
     private var step: Step
     private var hasMetadata = false
-    /// Whether the block before was a `shell`, so that an `output` may follow.
-    private var afterShell = false
+    /// The block directly above, to which an `output` or a `quantity` belongs.
+    private var previous: BlockKind?
 
     private var findings: Findings { document.findings }
 
@@ -45,12 +45,12 @@ struct StepReader {
     private mutating func read(_ item: Item, isFirst: Bool) {
         switch item {
         case .prose(let prose):
-            afterShell = false
+            previous = nil
             step.nodes.append(.prose(prose))
         case .fence(let fence):
             if !fence.isClosed || fence.swallowedLine != nil { step.isIncomplete = true }
             guard let kind = BlockKind(fence.info) else {
-                afterShell = false
+                previous = nil
                 return step.nodes.append(.code(blocks.code(fence)))
             }
             let info = BlockInfo(fence, kind: kind, findings: findings)
@@ -59,12 +59,12 @@ struct StepReader {
             } else {
                 read(fence, info, isFirst: isFirst)
             }
-            afterShell = kind == .shell
+            previous = kind
         }
     }
 
     private mutating func readOutput(_ fence: Fence) {
-        guard afterShell, case .shell(var shell)? = step.nodes.last else {
+        guard previous == .shell, case .shell(var shell)? = step.nodes.last else {
             findings.report(
                 .outputPlace, at: fence.offset, "This `output` block does not follow a `shell` block",
                 "Move it directly after the commands that print it")
@@ -75,15 +75,28 @@ struct StepReader {
         step.nodes[step.nodes.count - 1] = .shell(shell)
     }
 
+    private mutating func readQuantity(_ fence: Fence) {
+        let quantity = blocks.quantity(fence)
+        guard previous == .check, case .check(var check)? = step.nodes.last else {
+            findings.report(
+                .blockPlace, at: fence.offset, "This `quantity` block does not follow a `check` block",
+                "Move it directly after its check, and use only one per check")
+            return
+        }
+        check.quantity = quantity
+        step.nodes[step.nodes.count - 1] = .check(check)
+    }
+
     private mutating func read(_ fence: Fence, _ info: BlockInfo, isFirst: Bool) {
         switch info.kind {
         case .step: readMetadata(fence, isFirst: isFirst)
         case .shell: step.nodes.append(.shell(blocks.shell(fence, .shell)))
         case .setup: step.setup.append(blocks.shell(fence, .setup))
-        case .given: readGiven(fence)
+        case .given: readGiven(fence, info)
         case .solution: step.solutions.append(blocks.solution(fence, info))
         case .wrong: step.wrongs.append(blocks.wrong(fence, info))
         case .check: step.nodes.append(.check(blocks.check(fence, info)))
+        case .quantity: readQuantity(fence)
         case .goal: append(blocks.goal(fence, info).map(LabNode.goal))
         case .quiz: append(blocks.quiz(fence, info).map(LabNode.quiz))
         case .fill: append(blocks.fill(fence, info).map(LabNode.fill))
@@ -103,8 +116,9 @@ struct StepReader {
     }
 
     /// Learners see what they are given, as code.
-    private mutating func readGiven(_ fence: Fence) {
-        let block = blocks.shell(fence, .given)
+    private mutating func readGiven(_ fence: Fence, _ info: BlockInfo) {
+        var block = blocks.shell(fence, .given)
+        block.summary = info.title?.text
         step.given.append(block)
         step.nodes.append(.given(block))
     }
@@ -131,10 +145,7 @@ struct StepReader {
                 .blockPlace, at: fence.offset, "This `step` block must come directly after its heading",
                 "Move it above the text and the other blocks")
         }
-        guard
-            let fields = blocks.fields(
-                fence, of: .step, keys: ["id", "minutes", "points", "enhancement", "modes", "needs", "help"])
-        else {
+        guard let fields = blocks.fields(fence, of: .step, keys: Step.keys) else {
             step.isIncomplete = true
             return
         }

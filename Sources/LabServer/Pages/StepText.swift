@@ -55,7 +55,7 @@ struct StepText {
         case .prose(let text): page.prose(text.markdown)
         case .code(let block): ProseMarkup.code(page.replaced(block.text))
         case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
-        case .given(let text): "<p class=\"dim\">Already defined in your shell:</p>\(ProseMarkup.code(text))"
+        case .given(let text, _): "<p class=\"dim\">Already defined in your shell:</p>\(ProseMarkup.code(text))"
         case .fill(let fill): StepCode(page: page, isCurrent: isCurrent).file(fill)
         case .quiz(let quiz): QuestionBox(page: page, isCurrent: isCurrent).markup(quiz)
         case .picture(let block): picture(block)

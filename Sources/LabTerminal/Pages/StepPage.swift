@@ -41,7 +41,7 @@ struct StepPage {
             switch node {
             case .prose(let text): prose.lines(text.markdown)
             case .shell(let shell): commands(shell.commands)
-            case .given(let text): [surface.paint("Already defined in your shell:", .dim)] + prose.code(text)
+            case .given(let text, _): [surface.paint("Already defined in your shell:", .dim)] + prose.code(text)
             case .code(let block): prose.code(block.text)
             case .quiz(let quiz): question(quiz)
             case .fill(let fill): file(fill)

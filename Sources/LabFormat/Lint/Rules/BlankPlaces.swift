@@ -17,8 +17,11 @@ enum BlankPlaces: LabRule {
             case .prose(let block): prose(block, linted)
             case .quiz(let block): report(in: linted.source.block(at: block.line), linted)
             case .view(let block): report(in: linted.source.block(at: block.line), linted)
-            case .check(let block): report(in: linted.source.line(block.line), linted)
-            case .shell, .given, .goal, .fill, .code: break
+            case .check(let block):
+                report(in: linted.source.line(block.line), linted)
+                if let quantity = block.quantity { report(in: linted.source.block(at: quantity.line), linted) }
+            case .given(let block): report(in: linted.source.line(block.line), linted)
+            case .shell, .goal, .fill, .code: break
             }
         }
     }

@@ -109,6 +109,8 @@ private struct ShellReader {
                 script: script, vocabulary: linted.vocabulary, declared: prepared.union(script.program.declaredNames),
                 truth: AssertionTruth { text.isVerbatim($0.start..<$0.end, in: linted.source) })
             for problem in assertions.problems { report(.checkConstant, problem, text) }
+            guard let quantity = block.quantity else { return }
+            for part in [quantity.value, quantity.limit] { expression(part, declared: assertions.declared) }
         }
     }
 

@@ -23,6 +23,8 @@ struct VariableUses {
     private mutating func read(_ step: Step) {
         plain(linted.source.line(step.line))
         nodes(step.nodes)
+        for line in Set(step.parts.map(\.position.line)).sorted() { plain(linted.source.line(line)) }
+        for block in step.given { plain(linted.source.line(block.line)) }
         for block in step.setup + step.given { shell(block.fragment) }
         for block in step.solutions { shell(block.fragment) }
         for block in step.wrongs {
@@ -43,6 +45,7 @@ struct VariableUses {
             case .check(let block):
                 plain(linted.source.line(block.line))
                 shell(MappedText(block.source, in: linted.source))
+                if let quantity = block.quantity { self.block(quantity.line) }
             case .goal(let block): self.block(block.line)
             case .quiz(let block): self.block(block.line)
             case .fill(let block): fill(block)

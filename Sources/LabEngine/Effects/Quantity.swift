@@ -1,0 +1,51 @@
+/// What a task measures, in the lab's own words and with its limit. It never affects the verdict.
+package struct Quantity: Sendable, Hashable {
+    /// Nil while the sandbox has no finite value.
+    package var value: Double?
+    package var unit: String
+    /// The words that follow the figure: "of the documents are on north".
+    package var label: String
+    package var limit: Double
+    package var isMinimum: Bool
+    /// The scene's measure on which the limit is drawn.
+    package var measure: String?
+
+    package init(value: Double?, unit: String, label: String, limit: Double, isMinimum: Bool, measure: String? = nil) {
+        self.value = value
+        self.unit = unit
+        self.label = label
+        self.limit = limit
+        self.isMinimum = isMinimum
+        self.measure = measure
+    }
+
+    package var isMet: Bool { value.map { isMinimum ? $0 >= limit : $0 <= limit } ?? false }
+
+    /// "13 %"
+    package var figure: String? { value.map(text) }
+
+    /// "at least 25 %"
+    package var limitText: String { (isMinimum ? "at least " : "at most ") + text(limit) }
+
+    /// "13 % of the documents are on north; at least 25 %"
+    package var sentence: String { (figure.map { "\($0) \(label)" } ?? "No value yet") + "; " + limitText }
+
+    /// How close the value is to its limit, from 0 to 1. It is 1 only if the limit is met.
+    package var progress: Double? {
+        guard let value else { return nil }
+        if isMet { return 1 }
+        guard value > 0, limit > 0 else { return 0 }
+        return isMinimum ? value / limit : limit / value
+    }
+
+    /// Adds decimals as long as a value that misses the limit would look equal to it.
+    private func text(_ number: Double) -> String {
+        var places = QuantityText.places(for: number)
+        while let value, !isMet, places < QuantityText.maxPlaces,
+            QuantityText.number(value, places: places) == QuantityText.number(limit, places: places)
+        {
+            places += 1
+        }
+        return QuantityText.joined(QuantityText.number(number, places: places), unit: unit)
+    }
+}

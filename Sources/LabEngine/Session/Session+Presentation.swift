@@ -1,0 +1,40 @@
+import LabFormat
+package import LabSandbox
+
+/// What front ends may show of the current step. None of it affects a verdict or the journal.
+extension Session {
+    /// The sandbox after the step's set-up.
+    package var stepStartSandbox: Sandbox { stepStart.sandbox }
+
+    /// The step's quantities in another sandbox, such as a frame of a playback. It runs each check that has one.
+    package func quantities(in sandbox: Sandbox) -> [Quantity] {
+        let evaluator = CheckEvaluator(shell: state.checker, sandbox: sandbox, start: stepStart.sandbox)
+        return step.checks.compactMap(evaluator.quantity)
+    }
+
+    /// Whether the learner has made a mistake in this step. Before that, the author's advice would give the solution away.
+    package var showsAdvice: Bool {
+        records[current].hasFailedCheck || state.invariants.broken.contains { $0 != nil }
+    }
+
+    /// The methods that change something, that the step's solutions use, and that the step does not show in this mode.
+    ///
+    /// They are written as in code: `sh.addShard`, or `.createIndex` for a method of a collection or a session. Nothing
+    /// is hidden once the step has passed or its solution has been shown.
+    package var hiddenMethods: [String] {
+        let score = records[current].score
+        return score.passed || score.solutionRevealed ? [] : step.hiddenMethods
+    }
+
+    /// Whether a shown command, counted from 1, has been run or typed in this step and not undone.
+    package func hasRun(line number: Int) -> Bool { state.ranLines.contains(number) }
+
+    /// The points by which a wrong answer would now reduce the value of a question, counted from 1.
+    package func costOfWrongAnswer(quiz number: Int) -> Int {
+        guard plan.mode.counts, let quiz = step.quizzes[number: number], !isAnswered(quiz: number) else { return 0 }
+        var record = records[current].quizzes[number - 1]
+        let value = record.value(of: quiz.points)
+        record.wrongTries += 1
+        return value - record.value(of: quiz.points)
+    }
+}

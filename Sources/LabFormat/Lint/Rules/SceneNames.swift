@@ -1,0 +1,16 @@
+import ShellSyntax
+import Wording
+
+/// `scene` names a scene that the program has.
+enum SceneNames: LabRule {
+    static func check(_ linted: LintedLab) {
+        guard let known = linted.scenes else { return }
+        let references = [linted.lab.scene] + linted.lab.steps.map(\.scene)
+        for case let reference? in references where !known.contains(reference.name) {
+            let remedy =
+                nearest(reference.name, in: known).map { "Did you mean `\($0)`?" }
+                ?? "Use \(listed(known.sorted().map { "`\($0)`" }, "or"))"
+            linted.findings.report(.unknownScene, at: reference.position, "Unknown scene `\(reference.name)`", remedy)
+        }
+    }
+}
