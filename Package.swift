@@ -87,6 +87,7 @@ let package = Package(
         module("LabViews", ["LabSandbox"]),
         module("Scenes", ["LabViews"]),
         module("LabEngine", ["LabFormat", "LabShell"]),
+        module("LabScenes", ["LabEngine", "Scenes"]),
         module("Progress", ["LabEngine", "CSQLite", grdb]),
         module("LabLibrary", ["Progress", "SystemIO", "CLabs"]),
         module("Authoring", ["LabLibrary", "LabViews"]),

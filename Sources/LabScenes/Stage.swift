@@ -1,0 +1,53 @@
+package import LabEngine
+import LabSandbox
+package import Scenes
+
+/// The scene of a session's current step, with the step's goals.
+package struct Stage: Sendable {
+    package let scene: any Scene
+    package let focus: Focus
+    package let goals: [SceneGoal]
+
+    private let hiddenMethods: [String]
+
+    /// - Parameter kind: A scene that the learner has chosen instead of the step's.
+    package init(_ session: Session, verdicts: [Verdict], kind: String? = nil) {
+        self.init(session, quantities: verdicts.compactMap(\.quantity), kind: kind)
+    }
+
+    package init(_ session: Session, quantities: [Quantity], kind: String? = nil) {
+        let own = SceneChoice.scene(of: session)
+        let type = kind.flatMap(SceneRegistry.scene) ?? own
+        let isStepScene = type.kind == own.kind
+        focus = isStepScene ? SceneChoice.focus(of: session, in: type) : .everything
+        scene = type.init(session.state.sandbox, focus: focus)
+        goals = isStepScene ? quantities.map(SceneGoal.init) : []
+        hiddenMethods = session.hiddenMethods
+    }
+
+    /// - Parameter solved: The state after the step's solution, to be outlined in the scene.
+    package func rendered(_ options: RenderOptions = RenderOptions(), solved: SessionState? = nil) -> RenderedScene {
+        var options = completing(options, goals: goals)
+        if let solved { options.target = type(of: scene).init(solved.sandbox, focus: focus) }
+        return RenderedScene(scene, options: options)
+    }
+
+    package func rendered(_ frame: Playback.Frame, _ options: RenderOptions) -> RenderedScene {
+        RenderedScene(frame.scene, options: completing(options, goals: frame.goals))
+    }
+
+    private func completing(_ options: RenderOptions, goals: [SceneGoal]) -> RenderOptions {
+        var options = options
+        options.goals = goals
+        options.hiddenMethods = hiddenMethods
+        return options
+    }
+}
+
+extension SceneGoal {
+    init(_ quantity: Quantity) {
+        self.init(
+            figure: quantity.figure, label: quantity.label, limitText: quantity.limitText, limit: quantity.limit,
+            isMet: quantity.isMet, measure: quantity.measure)
+    }
+}
