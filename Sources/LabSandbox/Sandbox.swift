@@ -76,6 +76,9 @@ package struct Sandbox: Sendable {
         }
     }
 
+    /// Labels a session in the sequence diagram.
+    package mutating func nameSession(_ id: BSONBinary, _ name: String) { cluster.nameSession(id, name) }
+
     /// A random nonce for SCRAM.
     mutating func drawNonce() -> String { cluster.nonce() }
 

@@ -70,6 +70,16 @@ import Testing
         #expect(bench.run("bank.a.findOne({ _id: 1 }).v") == "100")
     }
 
+    @Test func aSagaWithoutCompensationsIsNotCompensated() {
+        var bench = bench()
+        _ = bench.run(Self.trip)
+        _ = bench.run("const [pay, seat] = trip(0).steps; delete pay.compensation")
+        #expect(bench.run("saga.run({ _id: 1, steps: [pay, seat] }).state") == "uncompensated")
+        #expect(bench.run("saga.log()[0].steps.map(s => s.state)") == "[ 'done', 'failed' ]")
+        #expect(bench.run("bank.a.findOne({ _id: 1 }).v") == "50")
+        #expect(bench.run("saga.run({ _id: 2, steps: [seat, pay] }).state") == "failed")
+    }
+
     /// The step was executed but not logged: without its txnNumber, resuming would pay twice.
     @Test func aResumedSagaDoesNotRepeatWhatWasDone() {
         var bench = bench()

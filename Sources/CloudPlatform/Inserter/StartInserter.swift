@@ -57,7 +57,7 @@ extension Platform {
     }
 
     /// Whether one of the hosts of the connection string is the cluster's, and lets the script's host in.
-    private func reaches(_ inserter: Inserter, _ cluster: Cluster) -> Bool {
+    func reaches(_ inserter: Inserter, _ cluster: Cluster) -> Bool {
         guard hasCluster else { return false }
         let hosts = inserter.properties.connection.hosts
         guard let managed = atlas.cluster else {
@@ -72,7 +72,7 @@ extension Platform {
     }
 
     /// What the server says to a user that it does not know, or that may not write there.
-    private func refusal(of inserter: Inserter, _ cluster: Cluster) -> String? {
+    func refusal(of inserter: Inserter, _ cluster: Cluster) -> String? {
         guard reaches(inserter, cluster), let managed = atlas.cluster,
             let project = atlas.projects.first(where: { $0.id == managed.project })
         else { return nil }

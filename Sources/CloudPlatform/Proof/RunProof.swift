@@ -40,7 +40,7 @@ extension Platform {
     }
 
     /// What the server says to a user that it does not know, or that may not do what the script does.
-    private func refusal(of properties: ProofProperties, in project: Project) -> String? {
+    func refusal(of properties: ProofProperties, in project: Project) -> String? {
         guard
             let user = project.users.first(where: { $0.username == properties.username }),
             user.password == properties.password

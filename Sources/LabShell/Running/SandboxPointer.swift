@@ -43,6 +43,8 @@ struct SandboxPointer {
     /// See `Sandbox.memoryForShell`.
     var memoryForShell: Int64 { sandbox.pointee.memoryForShell() }
 
+    func nameSession(_ id: BSONBinary, _ name: String) { sandbox.pointee.nameSession(id, name) }
+
     func setShellMemory(_ bytes: Int) { sandbox.pointee.setMemory(shell: Int64(bytes)) }
 
     func run(_ command: BSONDocument, database: String, on node: String? = nil) -> BSONDocument {

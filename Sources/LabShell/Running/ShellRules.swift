@@ -4,6 +4,8 @@ package struct ShellRules: Sendable, Hashable {
     package var rejectsUnknownOptions: Bool
     /// Whether an input that reaches the step limit is undone instead of keeping what it did until then.
     package var undoesAtStepLimit: Bool
+    /// Whether a saga's step without a compensation stays "done" instead of counting as compensated.
+    package var reportsMissingCompensation = true
 
     package init(rejectsUnknownOptions: Bool = false, undoesAtStepLimit: Bool = true) {
         self.rejectsUnknownOptions = rejectsUnknownOptions

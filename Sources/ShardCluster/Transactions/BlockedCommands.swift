@@ -21,12 +21,21 @@ extension Cluster {
         conflictsWithTransaction = false
         do throws(CommandError) {
             let outcome = try definition.run(&self, request)
-            guard conflictsWithTransaction else { return outcome }
+            guard conflictsWithTransaction else {
+                if request.traits.contains(.readsDocuments) { logOutside(.outsideRead, request) }
+                return outcome
+            }
         } catch {
             guard conflictsWithTransaction || error.isBlocked else { throw error }
         }
         restore(before)
+        logOutside(.outsideBlocked, request)
         return .waiting(block(request))
+    }
+
+    /// Background loads are left out, because they would fill the log.
+    private mutating func logOutside(_ message: TransactionLog.Message, _ request: CommandRequest) {
+        if request.client == .shell { transactions.log.append(message) }
     }
 
     /// Whether a command changes the definition of a collection that an open transaction has written to.
@@ -66,6 +75,7 @@ extension Cluster {
         case .blocked: answer(operation, error.reply, latency: 0)
         case .committing(let serial, _):
             _ = transactions.update(serial) { $0.waiting.removeAll { $0 == operation } }
+            log(.timedOut, of: serial)
             answer(operation, error.labelled(.unknownCommit).reply, latency: 0)
         default: break
         }

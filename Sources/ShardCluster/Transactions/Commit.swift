@@ -9,7 +9,10 @@ extension Cluster {
         let session = try Self.requireSession(request)
         let transaction = try requireTransaction(session)
         switch transaction.state {
-        case .committed: return .reply(try repeatedCommitReply(transaction, request), latency: CommandCosts.roundTrip)
+        case .committed:
+            let reply = try repeatedCommitReply(transaction, request)
+            log(.acknowledged, of: transaction.serial)
+            return .reply(reply, latency: CommandCosts.roundTrip)
         case .aborted: throw .noSuchTransaction("Transaction with \(transaction.text) has been aborted.")
         case .committing: return awaitCommit(of: transaction.serial, request)
         case .inProgress: break
@@ -25,6 +28,10 @@ extension Cluster {
             throw .operationNotSupportedInTransaction("Cannot create new collections inside distributed transactions")
         }
         _ = transactions.update(transaction.serial) { $0.commitType = type }
+        let writer = type == .twoPhaseCommit ? nil : transaction.participants.first { !$0.isReadOnly }
+        if let shard = (writer ?? transaction.participants.first)?.shard {
+            log(.commitRequested(to: shard, isTwoPhase: type == .twoPhaseCommit), of: transaction.serial)
+        }
         guard type == .twoPhaseCommit else { return try commitDirectly(transaction, request) }
         beginTwoPhaseCommit(transaction.serial)
         return awaitCommit(of: transaction.serial, request)
@@ -72,6 +79,7 @@ extension Cluster {
         for participant in transaction.participants where participant.isReadOnly {
             awaitLatestEntry(of: participant.shard)
         }
+        log(.acknowledged, of: transaction.serial)
         transactions.conclude(transaction.serial, committed: true, reason: "", at: now)
         scheduleRetries()
         let writes = transaction.participants.contains { !$0.isReadOnly }
@@ -164,6 +172,7 @@ extension Cluster {
         where participant.prepared != nil && hasActingPrimary(participant.shard) {
             record(.command, in: Namespace("admin", "$cmd"), ["abortTransaction": 1], on: participant.shard)
         }
+        log(.aborted(reason: reason), of: serial)
         transactions.conclude(serial, committed: false, reason: reason, at: now)
         scheduleRetries()
     }

@@ -23,15 +23,15 @@ extension Cluster {
         } else if keys.isEmpty {
             keys = [base.idKey(id, on: shard)]
         }
+        let change = TransactionOperation(
+            operation: operation, namespace: name, object: object, target: target, before: before)
         for key in keys {
             if let holder = transactions.holder(of: key) {
                 if holder == serial { continue }
-                return fail(operation)
+                return fail(change, on: shard)
             }
-            if base.document(holding: key) != real?.document(holding: key) { return fail(operation) }
+            if base.document(holding: key) != real?.document(holding: key) { return fail(change, on: shard) }
         }
-        let change = TransactionOperation(
-            operation: operation, namespace: name, object: object, target: target, before: before)
         add(change, keys, on: shard)
     }
 
@@ -47,17 +47,18 @@ extension Cluster {
             // No other transaction can see its new collection.
             keys = self[shard].collections[name]?.uniqueKeys(of: object, on: shard) ?? []
         }
-        for key in keys {
-            if let holder = transactions.holder(of: key), holder != serial { return fail(operation) }
-        }
         let change = TransactionOperation(
             operation: operation, namespace: name, object: object, target: nil, before: nil)
+        for key in keys {
+            if let holder = transactions.holder(of: key), holder != serial { return fail(change, on: shard) }
+        }
         add(change, keys, on: shard)
     }
 
     private mutating func add(_ change: TransactionOperation, _ keys: [LockKey], on shard: ShardID) {
         guard let serial = active?.serial else { return }
         for key in keys { transactions.lock(key, for: serial) }
+        log(.write(shard, change.logged), of: serial)
         _ = transactions.update(serial) { transaction in
             guard let place = transaction.participants.firstIndex(where: { $0.shard == shard }) else { return }
             transaction.participants[place].operations.append(change)
@@ -65,8 +66,9 @@ extension Cluster {
         }
     }
 
-    private mutating func fail(_ operation: OplogOperation) {
-        active?.failure = .transactionConflict(isInsert: operation == .insert)
+    private mutating func fail(_ change: TransactionOperation, on shard: ShardID) {
+        if let serial = active?.serial { log(.conflict(shard, change.logged), of: serial) }
+        active?.failure = .transactionConflict(isInsert: change.operation == .insert)
     }
 
     /// Notes that a write outside of transactions needs a key that a transaction has locked, so that it has to wait.

@@ -111,6 +111,7 @@ extension Cluster {
         guard shardCanCommit(home) else { return continueCommit(serial, in: CommitTimes.retry) }
         if hangs(coordinator, on: home) {
             _ = transactions.update(serial) { $0.coordinator?.isHung = true }
+            log(.hung(coordinator.step), of: serial)
             return
         }
         switch coordinator.step {
@@ -160,6 +161,12 @@ extension Cluster {
     }
 
     private mutating func decide(_ decision: Coordinator.Decision, _ serial: UInt32) {
+        for participant in transactions[serial]?.participants ?? [] {
+            let isYes = participant.state == .prepared || participant.state == .committed
+            guard isYes || participant.state == .aborted || isStale(participant) else { continue }
+            log(.vote(participant.shard, isYes: isYes), of: serial)
+        }
+        log(.decided(isCommit: decision == .commit), of: serial)
         _ = transactions.update(serial) { $0.coordinator?.decision = decision }
         enter(.writingDecision, serial)
     }
@@ -171,6 +178,7 @@ extension Cluster {
             "applyOps": .array(participant.operations.map { .document($0.document) }), "prepare": true,
         ]
         record(.command, in: Namespace("admin", "$cmd"), object, on: participant.shard)
+        log(.prepare(participant.shard), of: serial)
         let point = self[participant.shard].oplog.lastOptime
         _ = transactions.update(serial) {
             $0.participants[place].state = .prepared
@@ -192,6 +200,7 @@ extension Cluster {
             }
             do throws(CommandError) {
                 try apply(serial, place, asPrepared: true)
+                log(.commit(participant.shard), of: serial)
                 transactions.spans.note(serial, at: self[participant.shard].oplog.lastOptime.timestamp)
             } catch {
                 transactionFaults.append("a prepared transaction could not be committed: \(error.message)")
@@ -219,6 +228,7 @@ extension Cluster {
     private mutating func answerCommit(_ serial: UInt32, _ failure: BSONDocument?) {
         for operation in transactions[serial]?.waiting ?? [] {
             guard case .committing(_, let concern) = operations[operation] else { continue }
+            if failure == nil { log(.acknowledged, of: serial) }
             let reply = failure ?? concluded(transactions[serial], concern)
             answer(operation, reply, latency: CommandCosts.roundTrip)
         }

@@ -45,6 +45,7 @@ extension Cluster {
             }
             return abort(serial, reason: "the coordinator lost its document")
         }
+        log(.recovered, of: serial)
         let hasDecided = isKept(coordinator.decided)
         _ = transactions.update(serial) { transaction in
             transaction.coordinator?.hasRecovered = true

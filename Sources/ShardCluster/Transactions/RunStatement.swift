@@ -20,9 +20,13 @@ extension Cluster {
         let before = transactions.hasPrepared ? snapshot(before: request) : nil
         let serial = try continueTransaction(session, request)
         active = ActiveTransaction(serial: serial)
+        let logged = transactions.log.count
         do throws(CommandError) {
             let outcome = try definition.run(&self, request)
             let failure = active?.failure
+            if transactions.log.count == logged {
+                for (shard, _) in active?.displaced ?? [] { log(.read(shard), of: serial) }
+            }
             leaveTransaction()
             if let failure { throw failure }
             return concludeStatement(outcome, definition, of: serial)

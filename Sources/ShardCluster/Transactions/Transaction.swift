@@ -76,6 +76,8 @@ package struct TransactionOperation: Sendable {
     /// The document in the transaction's snapshot.
     let before: BSONDocument?
 
+    var logged: TransactionLog.Change { TransactionLog.Change(operation, in: namespace, before: before, after: object) }
+
     /// An element of an applyOps entry.
     var document: BSONDocument {
         var document: BSONDocument = [

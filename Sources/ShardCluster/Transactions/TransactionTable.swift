@@ -8,6 +8,7 @@ package struct TransactionTable: Sendable {
     private(set) var all: [Transaction] = []
     private var holders: [LockKey: UInt32] = [:]
     var spans = CommitSpans()
+    package internal(set) var log = TransactionLog()
     package private(set) var history = PersistentArray<TransactionRecord>()
     package private(set) var started = 0
     package private(set) var committed = 0

@@ -44,6 +44,7 @@ package struct PoolRun: Sendable {
     /// Of those that have ended.
     private(set) var failed: Int64 = 0
     private(set) var served: [Server] = []
+    private(set) var tally = RunTally()
     private(set) var problems: [PoolProblem] = []
     /// Integral of `open` until `accounted`; against it stand the times of the requests (Little's law).
     private var presence: Micros = 0
@@ -105,6 +106,7 @@ package struct PoolRun: Sendable {
         account(entry.ended)
         timesEnded += entry.ended - entry.started
         ended.append(entry)
+        tally.add(entry)
         if entry.problem != nil { failed += 1 }
     }
 

@@ -26,28 +26,28 @@ enum WriteResolution: Sendable, Hashable {
 }
 
 extension MultiLeaderStore {
-    /// The fate of every write, in the order of writing. Takes time in proportion to the writes.
-    func fates() -> [WriteResolution] {
+    /// The fate of every write from `first` on, in the order of writing. Takes time in proportion to those writes.
+    func fates(from first: Int = 0) -> [WriteResolution] {
         switch policy {
-        case .lastWriterWins: return registerFates()
-        case .versionVectors, .set: return dottedFates()
-        case .counter: return Array(repeating: .visible, count: writes.count)
+        case .lastWriterWins: return registerFates(from: first)
+        case .versionVectors, .set: return dottedFates(from: first)
+        case .counter: return Array(repeating: .visible, count: writes.count - first)
         }
     }
 
     /// A write is lost if a leader dropped it and no write that had seen it replaced it.
-    private func registerFates() -> [WriteResolution] {
-        var replaced = Array(repeating: false, count: writes.count)
-        for write in writes {
+    private func registerFates(from first: Int) -> [WriteResolution] {
+        var replaced = Set<Int>()
+        for write in writes[first...] {
             guard let seen = write.seen, let own = write.stamp, let other = writes[seen].stamp else { continue }
-            if other < own { replaced[seen] = true }
+            if other < own { replaced.insert(seen) }
         }
-        let shown = shownRegisters()
-        return writes.indices.map { index in
-            if let drop = writes[index].dropped, !replaced[index] {
+        let shown = shownWrites()
+        return (first..<writes.count).map { index in
+            if let drop = writes[index].dropped, !replaced.contains(index) {
                 return .lost(to: drop.kept, because: follows(index, drop.kept) ? .clock : .concurrent)
             }
-            return shown[index] ? .visible : .overwritten
+            return shown.contains(index) ? .visible : .overwritten
         }
     }
 
@@ -61,25 +61,23 @@ extension MultiLeaderStore {
         return false
     }
 
-    private func shownRegisters() -> [Bool] {
-        var shown = Array(repeating: false, count: writes.count)
+    private func shownWrites() -> Set<Int> {
+        var shown = Set<Int>()
         for site in sites {
-            for key in keys.indices {
-                if case .register(let register) = site.state(key) { shown[register.write] = true }
+            for state in site.states {
+                switch state {
+                case .register(let register): shown.insert(register.write)
+                case .dotted(let set): for entry in set.entries { shown.insert(entry.write) }
+                case .counter, nil: break
+                }
             }
         }
         return shown
     }
 
     /// Nothing is lost: what no leader shows was replaced or removed by a write that had seen it.
-    private func dottedFates() -> [WriteResolution] {
-        var shown = Array(repeating: false, count: writes.count)
-        for site in sites {
-            for key in keys.indices {
-                guard case .dotted(let set) = site.state(key) else { continue }
-                for entry in set.entries { shown[entry.write] = true }
-            }
-        }
-        return writes.indices.map { shown[$0] || writes[$0].kind == .remove ? .visible : .overwritten }
+    private func dottedFates(from first: Int) -> [WriteResolution] {
+        let shown = shownWrites()
+        return (first..<writes.count).map { shown.contains($0) || writes[$0].kind == .remove ? .visible : .overwritten }
     }
 }

@@ -1,4 +1,5 @@
 import BSON
+import LabSandbox
 import ShardCluster
 import ShellSyntax
 
@@ -7,39 +8,41 @@ extension Machine {
     /// - Parameter crash: the step after which the orchestrator dies, before it has logged the step as done.
     mutating func run(_ saga: Saga, crash: String?, _ call: Call) throws(Interruption) -> Value {
         var saga = saga
-        if saga.state == "running" { try runSteps(&saga, crash: crash, call) }
-        if saga.state == "compensating" || saga.state == "stuck" { try compensateSteps(&saga, crash: crash, call) }
+        if saga.state == .running { try runSteps(&saga, crash: crash, call) }
+        if saga.state == .compensating || saga.state == .stuck { try compensateSteps(&saga, crash: crash, call) }
         return value(of: .document(saga.document))
     }
 
     private mutating func runSteps(_ saga: inout Saga, crash: String?, _ call: Call) throws(Interruption) {
-        for index in saga.steps.indices where saga.steps[index].state == "pending" {
+        for index in saga.steps.indices where saga.steps[index].state == .pending {
             let failure = perform(saga.steps[index].action, of: saga, number: Int64(2 * index + 1), step: index)
             try crashIfRequested(crash, saga, index, call)
-            saga.steps[index].state = failure == nil ? "done" : "failed"
+            saga.steps[index].state = failure == nil ? .done : .failed
             saga.steps[index].error = failure
-            if failure != nil { saga.state = "compensating" }
+            if failure != nil { saga.state = .compensating }
             try log(saga, call)
             if failure != nil { return }
         }
-        saga.state = "completed"
+        saga.state = .completed
         try log(saga, call)
     }
 
     private mutating func compensateSteps(_ saga: inout Saga, crash: String?, _ call: Call) throws(Interruption) {
-        for index in saga.steps.indices.reversed() where saga.steps[index].state == "done" {
+        for index in saga.steps.indices.reversed() where saga.steps[index].state == .done {
             var failure: String?
             if let compensation = saga.steps[index].compensation {
                 failure = perform(compensation, of: saga, number: Int64(2 * index + 2), step: index)
                 try crashIfRequested(crash, saga, index, call)
+            } else if rules.reportsMissingCompensation {
+                continue
             }
-            saga.steps[index].state = failure == nil ? "compensated" : "done"
+            saga.steps[index].state = failure == nil ? .compensated : .done
             saga.steps[index].error = failure
-            saga.state = failure == nil ? "compensating" : "stuck"
+            saga.state = failure == nil ? .compensating : .stuck
             try log(saga, call)
             if failure != nil { return }
         }
-        saga.state = "compensated"
+        saga.state = rules.reportsMissingCompensation ? saga.stateAfterFailure : .compensated
         try log(saga, call)
     }
 
@@ -165,7 +168,7 @@ let sagaTable = namespace(
                 throw machine.sagaError("No saga with this _id exists.", "saga.log() lists all sagas.", call)
             }
             guard !saga.isOver else {
-                throw machine.sagaError("This saga is \(saga.state).", "There is nothing left to do.", call)
+                throw machine.sagaError("This saga is \(saga.state.rawValue).", "There is nothing left to do.", call)
             }
             return try machine.run(saga, crash: nil, call)
         },

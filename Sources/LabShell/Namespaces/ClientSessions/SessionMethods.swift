@@ -43,6 +43,18 @@ extension Machine {
         state.client.sessions[place].options = all
         state.client.sessions[place].number += 1
         state.client.sessions[place].transaction = .starting
+        if let name = variable(holdingSession: place) { world.nameSession(session.id, name) }
+    }
+
+    private func variable(holdingSession place: Int) -> String? {
+        guard case .scope(let globals) = state.heap[state.globals] else { return nil }
+        let position = globals.bindings.firstIndex { binding in
+            guard case .object(let reference) = binding.value, case .session(place) = state.heap[reference] else {
+                return false
+            }
+            return true
+        }
+        return position.map { globals.names[$0] }
     }
 
     /// Refuses a read from secondaries in a transaction.
