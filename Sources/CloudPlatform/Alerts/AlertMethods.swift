@@ -38,8 +38,9 @@ extension Platform {
 
     /// Every change of state, or those of a rule, within a window.
     func alertHistory(_ arguments: Arguments) throws(CommandError) -> BSONValue {
-        let wanted = try arguments.optionalString(0, "an alert's name")
-        let window = try Window(arguments.value(1), now: now)
+        let hasName = arguments.values.count != 1 || arguments.value(0)?.document == nil
+        let wanted = hasName ? try arguments.optionalString(0, "an alert's name") : nil
+        let window = try Window(arguments.value(hasName ? 1 : 0), now: now)
         return .array(
             alerts.history.filter { change in
                 (wanted == nil || change.rule == wanted) && change.at >= window.from && change.at < window.to

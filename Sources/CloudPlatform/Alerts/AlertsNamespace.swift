@@ -32,7 +32,8 @@ extension Platform {
                 .array(platform.alerts.rules.filter { $0.worst.name == "firing" }.map { .string($0.rule.name) })
             },
             .reads(
-                "history", [alert.optional, .window], "Lists every change of state, or those of one rule.",
+                "history", [Parameter.of(.stringOrDocument, "alert").optional, .window],
+                "Lists every change of state, or those of one rule. A window can be given without a name.",
                 #""full", { last: "1h" }"#
             ) { (platform, call, _) throws(CommandError) in try platform.alertHistory(call) },
         ])

@@ -19,6 +19,18 @@ import Testing
         try world.call("alerts.status", name).document?["state"]?.string
     }
 
+    @Test func historyTakesAWindowWithoutAName() throws {
+        var world = try watched()
+        try world.call("nodes.kill", "n3")
+        world.wait(.minutes(10))
+        try world.call("nodes.restart", "n3")
+        world.wait(.minutes(1))
+        let recent = try world.call("alerts.history", ["last": "2m"])
+        #expect(recent.array?.map { $0.document?["to"] } == ["resolved"])
+        #expect(try world.call("alerts.history", "lost", ["last": "2m"]) == recent)
+        #expect(try world.call("alerts.history").array?.count == 3)
+    }
+
     /// Prometheus: pending from the first evaluation beyond the bound, firing at the first one that is `for` later.
     @Test func waitsForItsTime() throws {
         var world = try watched()
