@@ -59,6 +59,7 @@ struct AlertRegistry: Sendable {
     struct Change: Sendable {
         let at: Micros
         let rule: String
+        let state: State
         let document: BSONDocument
     }
 

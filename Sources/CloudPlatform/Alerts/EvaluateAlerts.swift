@@ -53,7 +53,7 @@ extension Platform {
         let way: [(String, BSONValue)] = [("from", .string(old.name)), ("to", .string(new.name))]
         let moment: [(String, BSONValue)] = [("ts", .date(VirtualDate.ms(now)))]
         alerts.remember(
-            AlertRegistry.Change(at: now, rule: rule.name, document: BSONDocument(moment + way + fields)))
+            AlertRegistry.Change(at: now, rule: rule.name, state: new, document: BSONDocument(moment + way + fields)))
         switch new {
         case .pending: notify(.alertPending, fields)
         case .firing: notify(.alertFiring, fields)

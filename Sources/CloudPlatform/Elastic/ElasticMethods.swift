@@ -43,6 +43,7 @@ extension Platform {
         manager.rate = min(manager.load.rate(0, now: now), ElasticManager.rateLimit)
         manager.needed = max(1, Int((manager.rate / manager.sustainable).rounded(.up)))
         elastic = manager
+        scaling.log.restart(.nodes, at: now)
         queue.schedule(.elasticTick(incarnation: manager.incarnation), at: now + ElasticManager.tick)
         return .document(elasticStatus)
     }

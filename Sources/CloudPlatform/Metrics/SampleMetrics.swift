@@ -12,6 +12,7 @@ extension Platform {
         sampleElastic()
         sampleTraffic()
         sampleScalers()
+        sampleCapacity()
         sampleProbes()
         sampleRebalancer()
         sampleCost()

@@ -56,6 +56,7 @@ extension Platform {
                 )
             }
             data = PartitionMap(count: Int(count))
+            rebalancing.notes = RingNotes()
         }
         if settings != rebalancing.settings || !options.document.isEmpty {
             rebalancing.settings = settings

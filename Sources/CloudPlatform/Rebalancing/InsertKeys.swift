@@ -28,6 +28,10 @@ extension Platform {
         }
         try checkDiskSpace(for: counts, bytesPerKey: bytes)
         data.insert(counts, bytesPerKey: bytes, requests: requests, areNumbered: partitionKey == nil)
+        if let partitionKey {
+            rebalancing.notes.noteInsert(of: partitionKey, into: data.partition(of: KeyHash.of(partitionKey)))
+        }
+        rebalancing.notes.lookup = nil
         let spread = spread(data.owners, over: nodes.servingIDs, rebalancing.settings.measure)
         return [
             "ok": 1, "keys": .number(data.keys), "bytes": .number(data.bytes), "imbalance": .double(spread.imbalance),
@@ -52,7 +56,7 @@ extension Platform {
     }
 
     /// Where a key is: a number for the keys that were inserted without a partition key, from 0, else a partition key.
-    func locate(_ arguments: Arguments) throws(CommandError) -> BSONDocument {
+    mutating func locate(_ arguments: Arguments) throws(CommandError) -> BSONDocument {
         guard let value = arguments.value(0) else { throw .badValue("rebalancer.locate needs a key.") }
         guard !data.owners.isEmpty else {
             throw .illegalOperation("There are no nodes yet. nodes.add(name) creates one.")
@@ -65,7 +69,9 @@ extension Platform {
         } else {
             throw .typeMismatch("rebalancer.locate takes a key's number or a partition key, not \(value.typeName).")
         }
-        return partition(data.partition(of: hash))
+        let index = data.partition(of: hash)
+        rebalancing.notes.noteLookup(of: value.string ?? String(value.int64 ?? 0), in: index)
+        return partition(index)
     }
 
     func partition(_ index: Int) -> BSONDocument {

@@ -4,7 +4,7 @@ import ShardCluster
 import SimKernel
 
 extension Platform {
-    func showPlan(_ arguments: Arguments) throws(CommandError) -> BSONValue {
+    mutating func showPlan(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         try checkNodes()
         var request = RebalancePlan.Request(rebalancing.settings)
@@ -15,7 +15,9 @@ extension Platform {
             }
             request.without = nodes.nodes[try nodes.index(named: name)].id
         }
-        return .document(document(of: plan(request), threshold: request.settings.threshold))
+        let plan = plan(request)
+        notePreview(plan, for: request)
+        return .document(document(of: plan, threshold: request.settings.threshold))
     }
 
     mutating func runRebalance(_ arguments: Arguments) throws(CommandError) -> BSONValue {

@@ -21,6 +21,8 @@ package struct Gossip: Sendable {
     var differSince: Int?
     /// Nodes that are gone but that some node still considers members.
     private(set) var departed: [(id: Int, name: String)] = []
+    /// Who contacted whom in the last round. Only scenes read it, so it is not part of the hash.
+    private(set) var exchanges: [(from: Int, to: Int)] = []
 
     init(generator: Generator) { self.generator = generator }
 
@@ -81,6 +83,7 @@ package struct Gossip: Sendable {
         seedsOf: (MemberView) -> [Int]
     ) -> [ViewUpdate] {
         rounds += 1
+        exchanges = []
         let before = views
         for view in before where isUp(view.owner) {
             for peer in peers(of: view, isLive: isLive, seeds: seedsOf(view)) where isUp(peer) {
@@ -116,6 +119,7 @@ package struct Gossip: Sendable {
         guard let one = before.firstIndex(where: { $0.owner == first }),
             let other = before.firstIndex(where: { $0.owner == second })
         else { return }
+        exchanges.append((first, second))
         views[one].merge(before[other])
         views[other].merge(before[one])
     }

@@ -1,13 +1,13 @@
 /// Karger's consistent hashing (1997): nodes stand at many points of a circle, a key belongs to the next point from its
 /// hash on. Loads differ by sqrt((n - 1) / (n k + 1)) of their mean for n nodes with k points each.
 struct HashRing: Hashing {
-    private struct Point: Sendable {
+    struct Point: Sendable {
         let position: UInt64
         let node: Int
     }
 
     /// In order of position.
-    private let points: [Point]
+    let points: [Point]
 
     /// - Parameters:
     ///   - nodes: hashes of the nodes' names; at least one.

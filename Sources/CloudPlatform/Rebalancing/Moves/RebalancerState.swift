@@ -15,6 +15,7 @@ package struct RebalancerState: Sendable {
     private var tickets = 0
     /// The numbers of events and keys at the last automatic check.
     var lastObserved: [Int64] = []
+    var notes = RingNotes()
 
     /// The last one.
     var current: Rebalance? {

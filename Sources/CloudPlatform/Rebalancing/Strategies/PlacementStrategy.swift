@@ -45,11 +45,11 @@ struct ConsistentHashing: PlacementStrategy {
     let virtualNodes: Int
     private static let domain = KeyHash.of("partition")
 
+    static func position(of partition: Int) -> UInt64 { KeyHash.of(domain, UInt64(partition)) }
+
     func place(_ view: PlacementView) -> [Int] {
         let ring = HashRing(nodes: view.members.map(\.hash), virtualNodes: virtualNodes)
-        return view.owners.indices.map {
-            view.members[ring.node(of: KeyHash.of(Self.domain, UInt64($0)))].id
-        }
+        return view.owners.indices.map { view.members[ring.node(of: Self.position(of: $0))].id }
     }
 }
 

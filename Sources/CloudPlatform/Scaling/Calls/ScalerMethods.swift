@@ -35,6 +35,7 @@ extension Platform {
             bounds: try reader.bounds(for: policy, keeping: nil))
         scaling.created += 1
         scaling.scalers.append(scaler)
+        scaling.log.restart(target, at: now)
         queue.schedule(.scalerDue(scaler: scaler.id, incarnation: 0), at: now + scaler.bounds.interval)
         return .document(status(of: scaler))
     }
@@ -63,6 +64,7 @@ extension Platform {
         try checkResources(of: policy, scaling.scalers[index].target)
         let sameKind = policy.name == scaling.scalers[index].policy.name
         let bounds = try reader.bounds(for: policy, keeping: sameKind ? scaling.scalers[index].bounds : nil)
+        if !sameKind { scaling.log.restart(scaling.scalers[index].target, at: now) }
         scaling.scalers[index].policy = policy
         scaling.scalers[index].bounds = bounds
         scaling.scalers[index].incarnation += 1

@@ -26,7 +26,8 @@ extension Platform {
         },
         .writes("remove", [name], "Removes a scaler; what it scaled stays as it is.", #""web""#) {
             (platform, call, _) throws(CommandError) in
-            platform.scaling.scalers.remove(at: try platform.scalerIndex(call))
+            let removed = platform.scaling.scalers.remove(at: try platform.scalerIndex(call))
+            platform.scaling.log.restart(removed.target, at: platform.now)
             return ["ok": 1, "removed": true]
         },
         .writes("scale", [name, .number("count")], "Sets the count of a MANUAL scaler.", #""web", 4"#) {

@@ -11,6 +11,7 @@ package struct ScalerRegistry: Sendable {
     package var scalers: [Scaler] = []
     var created = 0
     var provider = CapacityProvider()
+    var log = CapacityLog()
 
     func index(of id: Int) -> Int? { scalers.firstIndex { $0.id == id } }
 
