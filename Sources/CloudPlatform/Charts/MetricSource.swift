@@ -7,7 +7,7 @@ import SimKernel
 /// A metric, or one of its series, over a window of time.
 package struct MetricSource: Sendable, Hashable {
     let selector: MetricSelector
-    /// `last`, `since` and `until` as they were given: read against the time at which it is drawn.
+    /// The window's options as they were given: read against the time at which it is drawn.
     let window: BSONDocument
     /// Drawn is a total's rise a second from each sample to the next.
     let isRate: Bool
@@ -33,7 +33,8 @@ extension MetricSource {
                 "\(options.owner): rate takes a counter; \(selector.metric.name) is a \(selector.metric.kind.rawValue)."
             )
         }
-        let ends = options.document.filter { ["last", "since", "until"].contains($0.key) && $0.value != .undefined }
+        let names = Parameter.windowOptions.map(\.name)
+        let ends = options.document.filter { names.contains($0.key) && $0.value != .undefined }
         window = BSONDocument(ends.map { ($0.key, $0.value) })
     }
 }

@@ -1,11 +1,11 @@
-import BSON
-import QueryLanguage
+package import BSON
+package import QueryLanguage
 import ShardCluster
 import ShellSyntax
 package import SimKernel
 
-/// A stretch of virtual time to look at: `{last: "5m"}`, `{since: Date, until: Date}` with each end optional, or nothing
-/// for all of it.
+/// A span of virtual time: `{last: "5m"}`, `{since: Date, for: "5m"}`, `{until: Date, for: "5m"}`, or
+/// `{since: Date, until: Date}` with each end optional.
 package struct Window: Sendable, Hashable {
     /// Included.
     package let from: Micros
@@ -20,7 +20,7 @@ package struct Window: Sendable, Hashable {
     /// No moment at all: what an end that is null gives, so that a percentile before a join that never was is null too.
     static let empty = Window(from: 0, to: 0)
 
-    init(_ value: BSONValue?, now: Micros) throws(CommandError) {
+    package init(_ value: BSONValue?, now: Micros) throws(CommandError) {
         guard let value, value != .undefined else {
             self.init()
             return
@@ -34,21 +34,29 @@ package struct Window: Sendable, Hashable {
     private init(_ document: BSONDocument, now: Micros) throws(CommandError) {
         try Options(document, of: "window", Parameter.windowOptions).refuseUndeclared()
         if let last = document["last"] {
-            guard document["since"] == nil, document["until"] == nil else {
-                throw .badValue("window: last cannot be combined with since or until.")
+            guard document["since"] == nil, document["until"] == nil, document["for"] == nil else {
+                throw .badValue("window: last cannot be combined with since, until or for.")
             }
             self.init(from: now - (try Span.parse(last, named: "last")), to: .max)
             return
         }
         let since = document["since"]
         let until = document["until"]
+        let length = try document["for"].map { value throws(CommandError) in try Span.parse(value, named: "for") }
+        guard length == nil || (since == nil) != (until == nil) else {
+            throw .badValue("window: for needs either since or until, as in {since: Date, for: \"5m\"}.")
+        }
         if since == .null || until == .null {
             self = .empty
             return
         }
-        self.init(
-            from: try since.map { value throws(CommandError) in try Self.moment(value, named: "since") } ?? .min,
-            to: try until.map { value throws(CommandError) in try Self.moment(value, named: "until") } ?? .max)
+        var from = try since.map { value throws(CommandError) in try Self.moment(value, named: "since") } ?? .min
+        var to = try until.map { value throws(CommandError) in try Self.moment(value, named: "until") } ?? .max
+        if let length {
+            // Clamped, because a date can be far outside of virtual time.
+            if until == nil { to = min(from, .max - length) + length } else { from = max(to, .min + length) - length }
+        }
+        self.init(from: from, to: to)
     }
 
     private static func moment(_ value: BSONValue, named name: String) throws(CommandError) -> Micros {
@@ -73,5 +81,6 @@ extension Parameter {
         MethodOption("last", .span(0 ... .max), "How far back it reaches."),
         MethodOption("since", .date, "Its start."),
         MethodOption("until", .date, "Its end, which is not included."),
+        MethodOption("for", .span(0 ... .max), "Its length, together with since or until."),
     ]
 }

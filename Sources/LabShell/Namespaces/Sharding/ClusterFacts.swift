@@ -74,16 +74,7 @@ extension Machine {
 
     fileprivate mutating func migrationDocuments(_ call: Call) throws(Interruption) -> [BSONDocument] {
         try step(50, at: call.span)
-        let window = try bsonDocument(call[0], at: call.span)
-        var since = Int64.min
-        var until = Int64.max
-        do {
-            if let last = window["last"] { since = world.date - (try Span.parse(last, named: "last")) / 1000 }
-        } catch {
-            throw .error(ShellError(error, at: call.span))
-        }
-        if let date = window["since"]?.date { since = date }
-        if let date = window["until"]?.date { until = date }
+        let (since, until) = try dateWindow(call)
         let cluster = world.cluster
         var result: [BSONDocument] = []
         for record in cluster.migrations.history {

@@ -1,0 +1,26 @@
+import BSON
+import CloudPlatform
+import QueryLanguage
+import ShardCluster
+import ShellSyntax
+import SimKernel
+
+extension Machine {
+    /// The ends of the window of `cluster.events` or `cluster.migrations`, in milliseconds since 1970.
+    ///
+    /// Unlike the platform's methods, these two ignore unknown fields and ends that are not dates.
+    mutating func dateWindow(_ call: Call) throws(Interruption) -> (since: Int64, until: Int64) {
+        let window = try bsonDocument(call[0], at: call.span)
+        var since = Int64.min
+        do throws(CommandError) {
+            if window["for"] != nil {
+                let exact = try Window(.document(window), now: world.cluster.now)
+                return (VirtualDate.ms(exact.from), VirtualDate.ms(exact.to))
+            }
+            if let last = window["last"] { since = world.date - (try Span.parse(last, named: "last")) / 1000 }
+        } catch {
+            throw .error(ShellError(error, at: call.span))
+        }
+        return (window["since"]?.date ?? since, window["until"]?.date ?? .max)
+    }
+}
