@@ -30,6 +30,7 @@ package struct Platform: Sendable {
     var regions = RegionRegistry()
     package var pools = PoolRegistry()
     var rentals = RentalLedger()
+    var notebook = Notebook()
     package var nodes: NodeRegistry
     package var data = PartitionMap()
     var elastic = ElasticManager()

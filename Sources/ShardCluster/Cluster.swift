@@ -41,6 +41,7 @@ package struct Cluster: Sendable {
     var clock: LogicalClock
     package var operations = OperationTable()
     var bulkRoutes = BulkRoutes()
+    var shellRequests = ShellRequests()
     var cursors = CursorTable()
     package var electionLog = ElectionLog()
     /// Databases that change their primary shard.

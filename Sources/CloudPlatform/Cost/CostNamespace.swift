@@ -32,7 +32,19 @@ extension Platform {
             "compare", [.options(BuyVersusRent.options)],
             "Compares buying machines with renting them, and finds the break-even point.",
             "{ count: 10, cpus: 32, memoryGB: 128, diskGB: 2000, use: 0.4 }"
-        ) { (_, call, _) throws(CommandError) in .document(try BuyVersusRent(try call.options(0)).document) },
+        ) { (platform, call, _) throws(CommandError) in
+            let comparison = try BuyVersusRent(try call.options(0))
+            platform.notebook.purchase = comparison
+            return .document(comparison.document)
+        },
+        .reads(
+            "plot", [.options(CapacityMeasurement.options)],
+            "Adds a measurement to the picture of throughput against cost.",
+            #"{ label: "2 x M30", size: 2, throughput: 13200, perHour: 1.08 }"#
+        ) { (platform, call, _) throws(CommandError) in
+            platform.notebook.add(try CapacityMeasurement(try call.options(0)))
+            return ["ok": 1]
+        },
         .reads(
             "usl", [.array("points"), .options(fitOptions).optional],
             "Fits the Universal Scalability Law to measured points: lambda, sigma, kappa, peak, limit, r2.",

@@ -28,6 +28,9 @@ struct Load: Sendable {
     var started: Int64 = 0
     var finished: Int64 = 0
     var documents: Int64 = 0
+    /// Where the newest batch went, and whether the last one that ended has failed. For scenes; not part of the hash.
+    var lastShares = BatchShares()
+    var isFailing = false
 
     init(id: Int, _ specification: LoadSpecification, owner: Owner, host: LoadHost, at time: Micros) {
         self.id = id

@@ -48,8 +48,9 @@ extension Platform {
         let (specification, host) = (loads.loads[index].specification, loads.loads[index].host)
         do {
             var write = LoadWrite(cluster.writeConcern(ofClient: specification.writeConcern), at: now)
-            let duration = try insert(
+            let (duration, shares) = try insert(
                 left.map(specification.again) ?? specification, from: host, &write, cluster: &cluster)
+            loads.loads[index].lastShares = shares
             loads.loads[index].clients[client] = .sending(since: since, documents: specification.inserts, write: write)
             queue.schedule(.batchDone(load: index, client: client), at: now + duration)
         } catch {
@@ -64,6 +65,7 @@ extension Platform {
 
     private mutating func fail(_ error: CommandError, load index: Int, client: Int) {
         loads.fail(code: error.code, message: error.message, at: now)
+        loads.loads[index].isFailing = true
         if case .script(let script) = loads.loads[index].owner {
             loads.loads[index].stop(client: client)
             return end(script, "pymongo.errors.OperationFailure: \(error.message), code \(error.code)")
@@ -100,6 +102,7 @@ extension Platform {
         else { return }
         let duration = now - since
         loads.loads[index].finished += 1
+        loads.loads[index].isFailing = false
         loads.loads[index].documents += documents
         loads.loads[index].clients[client] = .thinking
         loads.durations.append(at: now, duration.inSeconds)
@@ -119,7 +122,7 @@ extension Platform {
     /// answer, but for what it waits for in `write`.
     private mutating func insert(
         _ specification: LoadSpecification, from host: LoadHost, _ write: inout LoadWrite, cluster: inout Cluster
-    ) throws(CommandError) -> Micros {
+    ) throws(CommandError) -> (duration: Micros, shares: BatchShares) {
         guard hasCluster else {
             throw .hostUnreachable("No cluster answers. Create one with atlas.createCluster and wait until it is IDLE.")
         }
@@ -144,9 +147,10 @@ extension Platform {
         let concern = write.concern
         var primariesAnswer = true
         cluster.forEachPresentShard { primariesAnswer = primariesAnswer && $0.replicaSet.primaryAcknowledges(concern) }
-        return latency(
+        let duration = latency(
             of: specification, write.concern, from: host, shares: shares, shards: present,
             primariesAnswer: primariesAnswer)
+        return (duration, shares)
     }
 
     /// A batch that ends at a duplicate has used its numbers: the documents before it are there. Who asks for no

@@ -4,7 +4,7 @@ import ShardCluster
 
 /// `rebalancer.compare`
 extension Platform {
-    func compareHashings(_ arguments: Arguments) throws(CommandError) -> BSONValue {
+    mutating func compareHashings(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         var comparison = HashComparison()
         if options.value("hashes") != nil { comparison.kinds = try kinds(try options.strings("hashes")) }
@@ -20,7 +20,9 @@ extension Platform {
             }
             comparison.leaves = Int(leaves)
         }
-        return .array(comparison.run().map { .document($0) })
+        let results = comparison.run()
+        for result in results { notebook.add(result) }
+        return .array(results.map { .document($0.document) })
     }
 
     private func kinds(_ names: [String]) throws(CommandError) -> [HashComparison.Kind] {

@@ -83,7 +83,7 @@ import Testing
         var comparison = HashComparison()
         comparison.leaves = 3
         let shares = Dictionary(
-            uniqueKeysWithValues: comparison.run().map { ($0["hash"]?.string ?? "", $0["share"]?.double ?? 0) })
+            uniqueKeysWithValues: comparison.run().map { ($0.kind.rawValue, $0.share) })
         #expect((0.05...0.15).contains(shares["ring"] ?? 0))
         #expect((0.08...0.12).contains(shares["rendezvous"] ?? 0))
         #expect((shares["jump"] ?? 0) > 0.5)

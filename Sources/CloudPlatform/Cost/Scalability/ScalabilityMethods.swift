@@ -6,7 +6,7 @@ import ShardCluster
 extension Platform {
     static let scalabilityPointLimit = 1_000
 
-    func fitScalability(_ arguments: Arguments) throws(CommandError) -> BSONValue {
+    mutating func fitScalability(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let points = try scalabilityPoints(arguments)
         let options = try arguments.options(1)
         let sizes = try Self.numbers(options, "at", in: 1...1e6)
@@ -16,6 +16,7 @@ extension Platform {
             )
         }
         let law = fit.law
+        notebook.fit = (law, Array(points.prefix(Notebook.maxMeasurements)))
         var document: BSONDocument = [
             "lambda": .double(law.lambda), "sigma": .double(law.sigma), "kappa": .double(law.kappa),
             "r2": .double(fit.determination),

@@ -29,7 +29,7 @@ struct HashComparison: Sendable {
         return rest
     }
 
-    func run() -> [BSONDocument] {
+    func run() -> [Result] {
         let hashes = (0..<keys).map { KeyHash.of(number: $0) }
         let (old, new) = (before, after)
         // The bounded and the rendezvous hashing may look at every node for a key.
@@ -38,7 +38,7 @@ struct HashComparison: Sendable {
             let placed = place(hashes, by: kind, on: old)
             let replaced = place(hashes, by: kind, on: new)
             let moved = hashes.indices.reduce(0) { $0 + (old[placed[$1]] == new[replaced[$1]] ? 0 : 1) }
-            return row(kind, placed, moved: moved, of: new.count)
+            return result(kind, placed, moved: moved)
         }
     }
 
@@ -56,16 +56,38 @@ struct HashComparison: Sendable {
         return keys.map { hashing.node(of: $0) }
     }
 
-    private func row(_ kind: Kind, _ placed: [Int], moved: Int, of count: Int) -> BSONDocument {
+    private func result(_ kind: Kind, _ placed: [Int], moved: Int) -> Result {
         var loads = [Int](repeating: 0, count: nodes)
         for node in placed { loads[node] += 1 }
         let spread = Spread(loads.map(Double.init))
-        return [
-            "hash": .string(kind.rawValue), "nodes": .number(Int64(nodes)), "to": .number(Int64(count)),
-            "keys": .number(Int64(keys)), "moved": .number(Int64(moved)),
-            "share": .double(Double(moved) / Double(keys)),
-            "deviation": .double(spread.deviation), "maxLoad": .number(Int64(loads.max() ?? 0)),
-            "imbalance": .double(spread.imbalance),
-        ]
+        return Result(
+            kind: kind, nodes: nodes, leaves: leaves, keys: keys, moved: moved,
+            virtualNodes: kind == .ring || kind == .bounded ? virtualNodes : nil, loads: loads,
+            deviation: spread.deviation, imbalance: spread.imbalance)
+    }
+
+    struct Result: Sendable {
+        let kind: Kind
+        let nodes: Int
+        let leaves: Int?
+        let keys: Int
+        let moved: Int
+        /// Nil for a scheme without a ring.
+        let virtualNodes: Int?
+        /// The keys of each node before the change.
+        let loads: [Int]
+        let deviation: Double
+        let imbalance: Double
+
+        var share: Double { Double(moved) / Double(keys) }
+
+        var document: BSONDocument {
+            [
+                "hash": .string(kind.rawValue), "nodes": .number(Int64(nodes)),
+                "to": .number(Int64(leaves == nil ? nodes + 1 : nodes - 1)), "keys": .number(Int64(keys)),
+                "moved": .number(Int64(moved)), "share": .double(share), "deviation": .double(deviation),
+                "maxLoad": .number(Int64(loads.max() ?? 0)), "imbalance": .double(imbalance),
+            ]
+        }
     }
 }

@@ -12,7 +12,7 @@ struct WriteBatch: Sendable {
     /// Statements that had already been executed.
     private(set) var retried: [BSONValue] = []
     /// Documents written by each shard, by slot.
-    private var written: [Int] = []
+    private(set) var written: [Int] = []
     var examined = 0
 
     mutating func wrote(on shard: ShardID, _ count: Int = 1) {

@@ -1,0 +1,63 @@
+import BSON
+import QueryLanguage
+import ShardCluster
+import ShellSyntax
+
+/// What the learner has measured and compared.
+///
+/// Only scenes read this, so it is not part of any hash, and methods that only read may write to it.
+struct Notebook: Sendable {
+    /// The oldest first.
+    private(set) var measurements: [CapacityMeasurement] = []
+    /// The last result of `cost.usl`, with the first of its points.
+    var fit: (law: UniversalScalability, points: [ScalabilityPoint])?
+    /// The last call of `cost.compare`.
+    var purchase: BuyVersusRent?
+    /// The newest result of `rebalancer.compare` for each scheme, once for a join and once for a leave.
+    private(set) var hashings: [HashComparison.Result] = []
+
+    static let maxMeasurements = 24
+
+    /// Replaces a measurement with the same label.
+    mutating func add(_ measurement: CapacityMeasurement) {
+        measurements.removeAll { $0.label == measurement.label }
+        measurements = measurements.suffix(Self.maxMeasurements - 1) + [measurement]
+    }
+
+    /// Drops earlier results that cannot be compared with the new one.
+    mutating func add(_ result: HashComparison.Result) {
+        hashings.removeAll { old in
+            let isSameChange = (old.leaves == nil) == (result.leaves == nil)
+            let isSameKind = old.kind == result.kind
+            return old.nodes != result.nodes || isSameChange && (isSameKind || old.leaves != result.leaves)
+                || isSameKind && old.virtualNodes != result.virtualNodes
+        }
+        hashings.append(result)
+    }
+}
+
+/// The throughput and the price of one configuration, for `cost.plot`.
+package struct CapacityMeasurement: Sendable, Hashable {
+    package let label: String
+    package let size: Double
+    package let throughput: Double
+    package let perHour: Double
+
+    static let options = [
+        MethodOption("label", .text, "Its name in the picture. A measurement with the same label is replaced."),
+        MethodOption("throughput", .number(0...1e15), "What was measured."),
+        MethodOption("perHour", .number(0...1e9), "Dollars per hour."),
+        MethodOption("size", .number(1...1e6), "How many machines, as in cost.usl.", default: "1"),
+    ]
+
+    init(_ options: Options) throws(CommandError) {
+        guard let throughput = try options.number("throughput"), let perHour = try options.number("perHour") else {
+            throw .badValue("cost.plot needs throughput and perHour.")
+        }
+        label = try options.required("label")
+        guard label.utf8.count <= 100 else { throw .badValue("cost.plot: label must be at most 100 bytes long.") }
+        size = try options.number("size") ?? 1
+        self.throughput = throughput
+        self.perHour = perHour
+    }
+}

@@ -1,0 +1,62 @@
+import BSON
+import QueryLanguage
+import SimKernel
+
+/// The last insert and the last query that the learner's shell sent through a router.
+///
+/// Only scenes read this, so it is not part of any hash.
+struct ShellRequests: Sendable {
+    struct Insert: Sendable {
+        let table: RoutingTable
+        let time: Micros
+        /// Documents by shard slot.
+        let written: [Int]
+        /// The shard keys of evenly spaced documents.
+        let sample: [KeyString]
+    }
+
+    struct Query: Sendable {
+        let namespace: Namespace
+        let time: Micros
+        let filter: BSONDocument
+    }
+
+    var insert: Insert?
+    var query: Query?
+
+    static let sampleSize = 36
+    /// Larger keys and filters are not recorded.
+    static let maxBytes = 1_024
+}
+
+extension Cluster {
+    mutating func noteInsert(_ documents: [BSONDocument], _ route: WriteRoute, _ batch: WriteBatch) {
+        guard case .sharded(let table) = route, batch.errors.isEmpty else {
+            shellRequests.insert = nil
+            return
+        }
+        let count = min(documents.count, ShellRequests.sampleSize)
+        // An offset within each stride keeps the sample from following a period of the data, such as `i % 4`.
+        let stride = documents.count / max(count, 1)
+        let keys = (0..<count).compactMap { place -> KeyString? in
+            let key = try? table.pattern.key(
+                of: documents[place * documents.count / count + place * place / 3 % stride])
+            return key.flatMap { $0.bytes.count <= ShellRequests.maxBytes ? $0 : nil }
+        }
+        shellRequests.insert = ShellRequests.Insert(table: table, time: now, written: batch.written, sample: keys)
+    }
+
+    /// Records the filter of a read, or of the read that `explain` describes.
+    mutating func noteQuery(_ request: CommandRequest) {
+        guard request.isOnRouter, request.document.bytes.count <= ShellRequests.maxBytes else { return }
+        var read = request
+        if request.name == "explain", let inner = request.target.document, let name = inner.firstKey {
+            read = CommandRequest(calledAs: name, document: inner, database: request.database, node: request.node)
+        }
+        guard let definition = read.definition, !definition.isWrite, let target = definition.target,
+            let name = try? read.namespace(), catalog.collections.contains(name),
+            let filter = target.documents(in: read.document).first
+        else { return }
+        shellRequests.query = ShellRequests.Query(namespace: name, time: now, filter: filter)
+    }
+}
