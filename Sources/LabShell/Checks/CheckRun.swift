@@ -1,3 +1,4 @@
+import BSON
 package import LabSandbox
 package import ShellSyntax
 
@@ -27,6 +28,17 @@ package enum CheckRun {
     package static func evaluate(
         _ script: CheckScript, shell: Shell, sandbox: Sandbox, start: Sandbox, limits: ShellLimits = .check
     ) -> [AssertionOutcome] {
+        evaluate(script, measuring: [], shell: shell, sandbox: sandbox, start: start, limits: limits).outcomes
+    }
+
+    /// The same, followed by expressions that may use the check's constants. They cannot change an outcome.
+    ///
+    /// `numbers` has an entry for each expression: nil if it fails or its value is not a finite number.
+    package static func evaluate(
+        _ script: CheckScript, measuring expressions: [Expression], shell: Shell, sandbox: Sandbox, start: Sandbox,
+        limits: ShellLimits = .check
+    ) -> (outcomes: [AssertionOutcome], numbers: [Double?]) {
+        var numbers = [Double?](repeating: nil, count: expressions.count)
         var shell = shell
         var sandbox = sandbox
         var outcomes: [AssertionOutcome] = []
@@ -35,6 +47,7 @@ package enum CheckRun {
             var check = CheckMachine()
             try machine.inNewScope { (machine) throws(Interruption) in
                 for line in script.lines { outcomes += try check.run(line, in: &machine) }
+                for index in expressions.indices { numbers[index] = try check.number(expressions[index], in: &machine) }
             }
             return .undefined
         }
@@ -47,7 +60,7 @@ package enum CheckRun {
                         authorMessage: assertion.message))
             }
         }
-        return outcomes
+        return (outcomes, numbers)
     }
 
     /// The value of one expression on copies, such as a goal's or a quiz's answer.
@@ -79,6 +92,19 @@ struct CheckMachine {
             var outcome = try outcome(of: assertion, in: &machine)
             if !outcome.holds { outcome.isConsequence = missing.fails(assertion) }
             return [outcome]
+        }
+    }
+
+    func number(_ expression: Expression, in machine: inout Machine) throws(Interruption) -> Double? {
+        guard failed.isEmpty || reasonOfFailure(in: expression.namesUsed) == nil else { return nil }
+        let (outerScope, outerDepth) = (machine.scope, machine.depth)
+        do {
+            let number = try machine.bson(of: try machine.evaluate(expression), at: expression.span).double
+            return number?.isFinite == true ? number : nil
+        } catch {
+            (machine.scope, machine.depth) = (outerScope, outerDepth)
+            _ = try Explanation.reason(error, in: &machine)
+            return nil
         }
     }
 

@@ -7,6 +7,9 @@ package struct MethodHelp: Sendable, Hashable {
     package let summary: String
     /// What `help` takes: `sh.addShard`.
     package let topic: String
+    /// What a call looks like in code: `sh.addShard`, or `.createIndex` where the receiver's name varies.
+    package let callee: String
+    package let mayWrite: Bool
 
     /// The words that commands use, in order, each once. JavaScript's own methods are left out.
     package static func words(in commands: String) -> [MethodHelp] {
@@ -44,6 +47,9 @@ package struct MethodHelp: Sendable, Hashable {
         call = owner + method.signature
         summary = method.summary
         topic = owner + method.name
+        let hasFixedName = owner.isEmpty || Tables.namespaces.contains(String(owner.dropLast()))
+        callee = hasFixedName ? topic : "." + method.name
+        mayWrite = method.effect == .writes || method.effect == .readsOrWrites
     }
 }
 
