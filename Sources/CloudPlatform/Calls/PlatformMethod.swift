@@ -1,4 +1,4 @@
-import BSON
+package import BSON
 import QueryLanguage
 import ShardCluster
 package import ShellSyntax
@@ -26,8 +26,8 @@ package struct PlatformMethod: Sendable {
     package var caption: String?
     /// Whether only our own code calls it; the shell has no such method then.
     package var isInternal = false
-    /// Whether its arguments decide if it writes, as with a command line.
-    package var mayOnlyRead = false
+    /// For a method whose arguments decide if it writes, as with a command line: whether a call only reads.
+    package var onlyReads: (@Sendable ([BSONValue]) -> Bool)?
     let body: Body
 
     static func reads(
@@ -41,11 +41,12 @@ package struct PlatformMethod: Sendable {
 
     static func writes(
         _ name: String, _ parameters: [Parameter] = [], _ summary: String, _ example: String = "",
-        caption: String? = nil, isInternal: Bool = false, mayOnlyRead: Bool = false, body: @escaping Body
+        caption: String? = nil, isInternal: Bool = false, onlyReads: (@Sendable ([BSONValue]) -> Bool)? = nil,
+        body: @escaping Body
     ) -> PlatformMethod {
         PlatformMethod(
             name: name, parameters: parameters, writes: true, summary: summary, example: example, caption: caption,
-            isInternal: isInternal, mayOnlyRead: mayOnlyRead, body: body)
+            isInternal: isInternal, onlyReads: onlyReads, body: body)
     }
 }
 

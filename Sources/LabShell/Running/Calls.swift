@@ -78,9 +78,11 @@ extension Machine {
         let outer = connection
         connection = connection(of: call.receiver) ?? outer
         defer { connection = outer }
-        state.client.calls.begin(method.effect)
+        let isRead = rules.recognisesReadCommands && method.onlyReads?(&self, call) == true
+        let effect = isRead ? Method.Effect.reads : method.effect
+        state.client.calls.begin(effect)
         let result = try deeper(call.span) { (machine) throws(Interruption) in try method.body(&machine, call) }
-        state.client.calls.finish(method.effect)
+        state.client.calls.finish(effect)
         try countWork(at: call.span)
         if result.textBytes > 1_024 { try step(result.textBytes / 1_024, at: call.span) }
         temporaryBytes = temporary

@@ -6,6 +6,8 @@ package struct ShellRules: Sendable, Hashable {
     package var undoesAtStepLimit: Bool
     /// Whether a saga's step without a compensation stays "done" instead of counting as compensated.
     package var reportsMissingCompensation = true
+    /// Whether `runCommand` and `ec2.exec` count as reads when their command only reads.
+    package var recognisesReadCommands = true
 
     package init(rejectsUnknownOptions: Bool = false, undoesAtStepLimit: Bool = true) {
         self.rejectsUnknownOptions = rejectsUnknownOptions

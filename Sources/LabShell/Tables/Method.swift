@@ -13,8 +13,11 @@ final class Method: Sendable {
     /// The unit of the number that it returns, for explanations: "s".
     let unit: String?
     let isProperty: Bool
+    /// For the effect `readsOrWrites`: whether a call with these arguments only reads.
+    let onlyReads: ReadTest?
     let body: Body
 
+    typealias ReadTest = @Sendable (inout Machine, Call) -> Bool
     typealias Body = @Sendable (inout Machine, Call) throws(Interruption) -> Value
 
     enum Effect: String, Sendable {
@@ -28,7 +31,7 @@ final class Method: Sendable {
     init(
         _ name: String, _ parameters: [Parameter] = [], _ effect: Effect = .computes, _ summary: String,
         example: String = "", result: String? = nil, unit: String? = nil, isProperty: Bool = false,
-        body: @escaping Body
+        onlyReads: ReadTest? = nil, body: @escaping Body
     ) {
         self.name = name
         self.parameters = parameters
@@ -38,6 +41,7 @@ final class Method: Sendable {
         self.result = result
         self.unit = unit
         self.isProperty = isProperty
+        self.onlyReads = onlyReads
         self.body = body
     }
 

@@ -20,7 +20,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "balancerStatus", scope: .adminOnRouter, requires: .onConfig("settings", ["find"]),
-            traits: .refusesWriteConcern, help: "the balancer's state"
+            traits: [.reportsState, .refusesWriteConcern], help: "the balancer's state"
         ) {
             (cluster, request) throws(CommandError) in
             _ = try CommandArguments(request, fields: [])
@@ -28,7 +28,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "balancerCollectionStatus", scope: .adminOnRouter, requires: .onNamespace(["enableSharding"]),
-            help: "whether a collection is balanced"
+            traits: .reportsState, help: "whether a collection is balanced"
         ) {
             (cluster, request) throws(CommandError) in try cluster.balancerCollectionStatus(request)
         },

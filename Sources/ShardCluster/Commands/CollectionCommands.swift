@@ -26,7 +26,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "collStats", aliases: ["collstats"], requires: .onCollection(["collStats"]),
-            traits: [.refusesWriteConcern, .hasDefaultTimeLimit, .refusesViews],
+            traits: [.reportsState, .refusesWriteConcern, .hasDefaultTimeLimit, .refusesViews],
             help: "sizes of a collection, by shard"
         ) {
             (cluster, request) throws(CommandError) in try cluster.collectionStatistics(request)
@@ -45,13 +45,14 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in try cluster.renameCollection(request)
         },
         CommandDefinition(
-            "validate", requires: .onCollection(["validate"]), traits: .refusesWriteConcern,
+            "validate", requires: .onCollection(["validate"]), traits: [.reportsState, .refusesWriteConcern],
             help: "check a collection's documents and indexes"
         ) {
             (cluster, request) throws(CommandError) in try cluster.validate(request)
         },
         CommandDefinition(
-            "dataSize", aliases: ["datasize"], requires: .onNamespace(["find"]), traits: .refusesWriteConcern,
+            "dataSize", aliases: ["datasize"], requires: .onNamespace(["find"]),
+            traits: [.reportsState, .refusesWriteConcern],
             help: "size of a collection or a range of keys"
         ) {
             (cluster, request) throws(CommandError) in try cluster.dataSize(request)

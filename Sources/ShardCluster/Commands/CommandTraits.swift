@@ -40,4 +40,11 @@ package struct CommandTraits: OptionSet, Sendable {
     static let refusesViews = CommandTraits(rawValue: 1 << 16)
     /// Lists databases, collections or indexes. Drivers may retry it, as they do reads of documents.
     package static let readsCatalog = CommandTraits(rawValue: 1 << 18)
+    /// Reports settings, status or statistics, and changes nothing.
+    static let reportsState = CommandTraits(rawValue: 1 << 19)
+
+    /// Whether the command changes nothing, apart from an aggregation that ends with `$out` or `$merge`.
+    package var onlyReads: Bool {
+        !isDisjoint(with: [.readsDocuments, .readsCatalog, .continuesCursor, .reportsState])
+    }
 }

@@ -25,13 +25,13 @@ extension CommandTable {
         },
         CommandDefinition(
             "dbStats", aliases: ["dbstats"], requires: .onDatabase(["dbStats"]),
-            traits: [.refusesWriteConcern, .hasDefaultTimeLimit], help: "sizes of a database"
+            traits: [.reportsState, .refusesWriteConcern, .hasDefaultTimeLimit], help: "sizes of a database"
         ) {
             (cluster, request) throws(CommandError) in try cluster.databaseStatistics(request)
         },
         CommandDefinition(
             "getDatabaseVersion", scope: .admin, requires: .onCluster(["internal"]),
-            help: "a database's primary shard and version"
+            traits: .reportsState, help: "a database's primary shard and version"
         ) {
             (cluster, request) throws(CommandError) in try cluster.databaseVersion(request)
         },

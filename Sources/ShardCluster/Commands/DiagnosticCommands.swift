@@ -6,65 +6,76 @@ import SimKernel
 extension CommandTable {
     static let diagnosticCommands: [CommandDefinition] = [
         CommandDefinition(
-            "hello", requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet],
+            "hello", requires: .anybody, traits: [.reportsState, .refusesWriteConcern, .needsNoReplicaSet],
             help: "role and state of this node"
         ) {
             (cluster, request) throws(CommandError) in .reply(cluster.hello(request), latency: CommandCosts.local)
         },
         CommandDefinition(
-            "isMaster", aliases: ["ismaster"], requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet],
+            "isMaster", aliases: ["ismaster"], requires: .anybody,
+            traits: [.reportsState, .refusesWriteConcern, .needsNoReplicaSet],
             help: "role and state of this node, for older drivers"
         ) {
             (cluster, request) throws(CommandError) in .reply(cluster.hello(request), latency: CommandCosts.local)
         },
         CommandDefinition(
-            "ping", requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet],
+            "ping", requires: .anybody, traits: [.reportsState, .refusesWriteConcern, .needsNoReplicaSet],
             help: "whether the node answers"
         ) {
             (cluster, _) throws(CommandError) in .reply(cluster.success(), latency: CommandCosts.local)
         },
         CommandDefinition(
             "buildInfo", aliases: ["buildinfo"], requires: .anybody,
-            traits: [.refusesWriteConcern, .needsNoReplicaSet],
+            traits: [.reportsState, .refusesWriteConcern, .needsNoReplicaSet],
             help: "version of the server"
         ) {
             (cluster, request) throws(CommandError) in .reply(cluster.buildInfo(request), latency: CommandCosts.local)
         },
         CommandDefinition(
-            "hostInfo", scope: .admin, requires: .onCluster(["hostInfo"]), traits: .needsNoReplicaSet,
+            "hostInfo", scope: .admin, requires: .onCluster(["hostInfo"]), traits: [.reportsState, .needsNoReplicaSet],
             help: "the node's host"
         ) {
             (cluster, request) throws(CommandError) in .reply(cluster.hostInfo(request), latency: CommandCosts.local)
         },
         CommandDefinition(
-            "serverStatus", requires: .onCluster(["serverStatus"]), traits: [.refusesWriteConcern, .needsNoReplicaSet],
+            "serverStatus", requires: .onCluster(["serverStatus"]),
+            traits: [.reportsState, .refusesWriteConcern, .needsNoReplicaSet],
             help: "counters of the node"
         ) {
             (cluster, request) throws(CommandError) in
             .reply(cluster.serverStatus(request), latency: CommandCosts.local)
         },
-        CommandDefinition("whatsmyuri", requires: .anybody, traits: .needsNoReplicaSet, help: "the client's address") {
+        CommandDefinition(
+            "whatsmyuri", requires: .anybody, traits: [.reportsState, .needsNoReplicaSet], help: "the client's address"
+        ) {
             (cluster, _) throws(CommandError) in
             .reply(cluster.success(["you": "203.0.113.10:40000"]), latency: CommandCosts.local)
         },
-        CommandDefinition("listCommands", requires: .anybody, traits: .needsNoReplicaSet, help: "all commands") {
+        CommandDefinition(
+            "listCommands", requires: .anybody, traits: [.reportsState, .needsNoReplicaSet], help: "all commands"
+        ) {
             (cluster, _) throws(CommandError) in .reply(cluster.commandList(), latency: CommandCosts.local)
         },
-        CommandDefinition("currentOp", scope: .admin, requires: .onCluster(["inprog"]), help: "operations in progress")
-        {
+        CommandDefinition(
+            "currentOp", scope: .admin, requires: .onCluster(["inprog"]), traits: .reportsState,
+            help: "operations in progress"
+        ) {
             (cluster, request) throws(CommandError) in
             .reply(try cluster.currentOperations(request), latency: CommandCosts.local)
         },
         CommandDefinition("killOp", scope: .admin, requires: .onCluster(["killop"]), help: "stop an operation") {
             (cluster, request) throws(CommandError) in try cluster.killOperation(request)
         },
-        CommandDefinition("isdbgrid", scope: .router, requires: .anybody, help: "whether this is a router") {
+        CommandDefinition(
+            "isdbgrid", scope: .router, requires: .anybody, traits: .reportsState, help: "whether this is a router"
+        ) {
             (cluster, request) throws(CommandError) in
             let reply: BSONDocument = ["isdbgrid": 1, "hostname": .string(cluster.host(of: request.node))]
             return .reply(cluster.success(reply), latency: CommandCosts.local)
         },
         CommandDefinition(
-            "netstat", scope: .adminOnRouter, requires: .onCluster(["netstat"]), help: "the router's config servers"
+            "netstat", scope: .adminOnRouter, requires: .onCluster(["netstat"]), traits: .reportsState,
+            help: "the router's config servers"
         ) {
             (cluster, _) throws(CommandError) in
             let reply: BSONDocument = [

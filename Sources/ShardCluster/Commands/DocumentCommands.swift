@@ -80,7 +80,7 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in try cluster.distinct(request)
         },
         CommandDefinition(
-            "explain", requires: .anybody, traits: [.takesReadConcern, .refusesWriteConcern],
+            "explain", requires: .anybody, traits: [.reportsState, .takesReadConcern, .refusesWriteConcern],
             help: "how a command would be run"
         ) {
             (cluster, request) throws(CommandError) in try cluster.explain(request)

@@ -7,7 +7,7 @@ extension CommandTable {
     static let replicationCommands: [CommandDefinition] = [
         CommandDefinition(
             "replSetGetStatus", scope: .admin, requires: .onCluster(["replSetGetStatus"]),
-            traits: [.refusesWriteConcern, .allowedBeforeFirstUser, .isAboutReplicaSet],
+            traits: [.reportsState, .refusesWriteConcern, .allowedBeforeFirstUser, .isAboutReplicaSet],
             help: "status of the members, as seen by this member"
         ) {
             (cluster, request) throws(CommandError) in
@@ -19,7 +19,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "replSetGetConfig", scope: .adminOnMember, requires: .onCluster(["replSetGetConfig"]),
-            traits: [.refusesWriteConcern, .isAboutReplicaSet], help: "the set's configuration"
+            traits: [.reportsState, .refusesWriteConcern, .isAboutReplicaSet], help: "the set's configuration"
         ) {
             (cluster, request) throws(CommandError) in
             .reply(try cluster.replicaSetConfig(request), latency: CommandCosts.local)

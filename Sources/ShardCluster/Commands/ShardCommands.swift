@@ -18,7 +18,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "listShards", aliases: ["listshards"], scope: .adminOnRouter, requires: .onCluster(["listShards"]),
-            traits: .refusesWriteConcern, help: "list all shards"
+            traits: [.reportsState, .refusesWriteConcern], help: "list all shards"
         ) {
             (cluster, request) throws(CommandError) in
             let arguments = try CommandArguments(request, fields: ["filter"])
@@ -30,7 +30,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "getShardMap", scope: .admin, requires: .onCluster(["getShardMap"]),
-            help: "connection strings of all replica sets"
+            traits: .reportsState, help: "connection strings of all replica sets"
         ) {
             (cluster, _) throws(CommandError) in .reply(cluster.shardMap(), latency: CommandCosts.local)
         },

@@ -62,7 +62,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "analyzeShardKey", scope: .admin, requires: .onNamespace(["analyzeShardKey"]),
-            help: "cardinality, frequency and monotonicity of a key"
+            traits: .reportsState, help: "cardinality, frequency and monotonicity of a key"
         ) {
             (cluster, request) throws(CommandError) in try cluster.analyzeShardKey(request)
         },
@@ -80,7 +80,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "getShardVersion", scope: .admin, requires: .onCluster(["getShardMap"]),
-            help: "the version of a routing table"
+            traits: .reportsState, help: "the version of a routing table"
         ) {
             (cluster, request) throws(CommandError) in try cluster.shardVersion(request)
         },

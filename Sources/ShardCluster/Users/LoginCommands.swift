@@ -15,7 +15,7 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in cluster.logout(request)
         },
         CommandDefinition(
-            "connectionStatus", requires: .anybody, traits: [.refusesWriteConcern, .needsNoReplicaSet],
+            "connectionStatus", requires: .anybody, traits: [.reportsState, .refusesWriteConcern, .needsNoReplicaSet],
             help: "who is logged in on this connection"
         ) {
             (cluster, request) throws(CommandError) in try cluster.connectionStatus(request)

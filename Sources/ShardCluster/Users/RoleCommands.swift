@@ -47,7 +47,9 @@ extension CommandTable {
         ) {
             (cluster, request) throws(CommandError) in try cluster.changePrivileges(of: request, granting: false)
         },
-        CommandDefinition("rolesInfo", requires: .onDatabase(["viewRole"]), help: "roles and what they allow") {
+        CommandDefinition(
+            "rolesInfo", requires: .onDatabase(["viewRole"]), traits: .reportsState, help: "roles and what they allow"
+        ) {
             (cluster, request) throws(CommandError) in try cluster.rolesInfo(request)
         },
     ]

@@ -39,7 +39,9 @@ extension CommandTable {
         ) {
             (cluster, request) throws(CommandError) in try cluster.changeRoles(of: request, granting: false)
         },
-        CommandDefinition("usersInfo", requires: .onDatabase(["viewUser"]), help: "users and their roles") {
+        CommandDefinition(
+            "usersInfo", requires: .onDatabase(["viewUser"]), traits: .reportsState, help: "users and their roles"
+        ) {
             (cluster, request) throws(CommandError) in try cluster.usersInfo(request)
         },
     ]

@@ -64,7 +64,7 @@ extension Platform {
         },
         .writes(
             "exec", [instance, .string("commandLine")], "Runs a command line on a host.", #""load-host", "ls""#,
-            mayOnlyRead: true
+            onlyReads: { Platform.isReading(commandLine: $0.last?.string ?? "") }
         ) {
             (platform, call, cluster) throws(CommandError) in try platform.exec(call, cluster: &cluster)
         },

@@ -12,11 +12,21 @@ extension Platform {
         guard line.utf8.count <= Self.execLimit else {
             throw .badValue("ec2.exec takes a command line of at most \(Self.execLimit) bytes.")
         }
+        let words = Self.words(ofCommandLine: line)
+        guard let command = words.first else { return .string("") }
+        return .string(try run(command, Array(words.dropFirst()), on: instance, cluster: &cluster))
+    }
+
+    /// Whether a command line neither starts nor stops a script.
+    static func isReading(commandLine: String) -> Bool {
+        !["pkill", "python3"].contains(words(ofCommandLine: commandLine).first ?? "")
+    }
+
+    private static func words(ofCommandLine line: String) -> [String] {
         var words = line.split(whereSeparator: \.isWhitespace).map(String.init)
         if words.first == "nohup" { words.removeFirst() }
         if words.last == "&" { words.removeLast() }
-        guard let command = words.first else { return .string("") }
-        return .string(try run(command, Array(words.dropFirst()), on: instance, cluster: &cluster))
+        return words
     }
 
     private mutating func run(

@@ -1,4 +1,5 @@
 import BSON
+import ShardCluster
 import ShellSyntax
 
 private func command(
@@ -8,6 +9,12 @@ private func command(
     Method(name, [], effect, summary, example: "db.\(name)()") { (machine, call) throws(Interruption) in
         try machine.reply(body, on: database ?? machine.receiverDatabase(call), call)
     }
+}
+
+private let isReadCommand: Method.ReadTest = { machine, call in
+    let name: String? =
+        if case .string(let name) = call[0] { name } else { try? machine.ownKeys(of: call[0], at: call.span).first }
+    return name.flatMap { CommandTable.definition(of: $0) }?.traits.onlyReads ?? false
 }
 
 private let databaseNavigation: [Method] = [
@@ -82,14 +89,14 @@ private let databaseCommands: [Method] = [
         "runCommand", [.of(.stringOrDocument, "command"), .options(DatabaseOptions.runCommand).optional],
         .readsOrWrites,
         "Sends a command to this database.",
-        example: "db.runCommand({ ping: 1 })"
+        example: "db.runCommand({ ping: 1 })", onlyReads: isReadCommand
     ) {
         (machine, call) throws(Interruption) in
         try machine.send(call[0], to: machine.receiverDatabase(call), call)
     },
     Method(
         "adminCommand", [.of(.stringOrDocument, "command")], .readsOrWrites, "Sends a command to the admin database.",
-        example: "db.adminCommand({ listShards: 1 })"
+        example: "db.adminCommand({ listShards: 1 })", onlyReads: isReadCommand
     ) {
         (machine, call) throws(Interruption) in try machine.send(call[0], to: "admin", call)
     },

@@ -1,3 +1,4 @@
+import BSON
 import CloudPlatform
 
 /// The shell's table of a namespace that the platform answers, with the shell's `own` methods before them.
@@ -10,11 +11,15 @@ func platformTable(_ namespace: PlatformNamespace, own: [Method] = []) -> Member
 extension Method {
     fileprivate convenience init(_ declared: PlatformMethod, of namespace: String) {
         let name = "\(namespace).\(declared.name)"
-        let effect: Effect = declared.mayOnlyRead ? .readsOrWrites : declared.writes ? .writes : .reads
+        let effect: Effect = declared.onlyReads != nil ? .readsOrWrites : declared.writes ? .writes : .reads
+        var onlyReads: ReadTest?
+        if let test = declared.onlyReads {
+            onlyReads = { machine, call in test(call.arguments.map { (try? machine.bson(of: $0, at: nil)) ?? .null }) }
+        }
         self.init(
             declared.name, declared.parameters, effect, declared.summary,
             example: declared.isProperty ? name : "\(name)(\(declared.example))", unit: declared.unit,
-            isProperty: declared.isProperty
+            isProperty: declared.isProperty, onlyReads: onlyReads
         ) { (machine, call) throws(Interruption) in
             let value = try machine.platform(name, call.arguments, at: call.span)
             return declared.caption.map { machine.captioned(value, $0) } ?? value

@@ -7,7 +7,7 @@ extension CommandTable {
     static let consistencyCommands: [CommandDefinition] = [
         CommandDefinition(
             "checkMetadataConsistency", scope: .router, requires: .onCluster(["checkMetadataConsistency"]),
-            help: "inconsistencies of the sharding metadata"
+            traits: .reportsState, help: "inconsistencies of the sharding metadata"
         ) {
             (cluster, request) throws(CommandError) in try cluster.checkMetadataConsistency(request)
         }

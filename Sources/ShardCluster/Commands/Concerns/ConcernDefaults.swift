@@ -32,7 +32,7 @@ extension CommandTable {
     static let concernCommands: [CommandDefinition] = [
         CommandDefinition(
             "getDefaultRWConcern", scope: .admin, requires: .onCluster(["getDefaultRWConcern"]),
-            help: "the default read and write concern"
+            traits: .reportsState, help: "the default read and write concern"
         ) {
             (cluster, request) throws(CommandError) in try cluster.defaultConcerns(request)
         },

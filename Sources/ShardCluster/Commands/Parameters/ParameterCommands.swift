@@ -6,7 +6,8 @@ import SimKernel
 extension CommandTable {
     static let parameterCommands: [CommandDefinition] = [
         CommandDefinition(
-            "getParameter", scope: .admin, requires: .onCluster(["getParameter"]), traits: .needsNoReplicaSet,
+            "getParameter", scope: .admin, requires: .onCluster(["getParameter"]),
+            traits: [.reportsState, .needsNoReplicaSet],
             help: "values of server parameters"
         ) {
             (cluster, request) throws(CommandError) in try cluster.parameters(request)
@@ -19,7 +20,7 @@ extension CommandTable {
         },
         CommandDefinition(
             "getClusterParameter", scope: .admin, requires: .onCluster(["getClusterParameter"]),
-            help: "values of cluster parameters"
+            traits: .reportsState, help: "values of cluster parameters"
         ) {
             (cluster, request) throws(CommandError) in try cluster.clusterParameters(request)
         },
