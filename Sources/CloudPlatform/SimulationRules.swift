@@ -5,6 +5,10 @@ package struct SimulationRules: Sendable, Hashable {
     package var cluster = ClusterRules()
     /// Whether a probe, run or test may take the name of one that has ended.
     package var reusesNames = true
+    /// Whether `traffic.configure` also changes global balancers.
+    package var configuresGlobalBalancers = true
+    /// Whether namespaces that declare `roundsFigures` round the numbers in their replies.
+    package var roundsFigures = true
     package var tierModel = TierModel.atlas
 
     package init() {}

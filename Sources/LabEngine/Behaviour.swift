@@ -33,6 +33,8 @@ struct InputRules: Sendable {
         var rules = SimulationRules()
         rules.tierModel = behaviour <= 7 || behaviour >= 10 && lab.checksSelfManagedTiers ? .selfManaged : .atlas
         rules.reusesNames = behaviour >= 9
+        rules.configuresGlobalBalancers = behaviour >= 11
+        rules.roundsFigures = behaviour >= 11
         rules.cluster.targetsLikeMongos = behaviour >= 10
         rules.cluster.readsFindAsQuery = behaviour >= 10
         return rules

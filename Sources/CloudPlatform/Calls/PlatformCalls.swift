@@ -31,7 +31,7 @@ extension Platform {
         try arguments.atMost(method.parameters.count)
         let value = try method.body(&self, arguments, &cluster)
         observeRentals(cluster)
-        return value
+        return method.roundsFigures && rules.roundsFigures ? value.withRoundedFigures : value
     }
 
     /// Runs a command on the cluster as a driver would, without waiting for what takes time.

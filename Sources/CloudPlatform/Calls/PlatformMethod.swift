@@ -28,6 +28,7 @@ package struct PlatformMethod: Sendable {
     package var isInternal = false
     /// For a method whose arguments decide if it writes, as with a command line: whether a call only reads.
     package var onlyReads: (@Sendable ([BSONValue]) -> Bool)?
+    var roundsFigures = false
     let body: Body
 
     static func reads(
@@ -56,9 +57,14 @@ package struct PlatformNamespace: Sendable {
     package let summary: String
     package let methods: [PlatformMethod]
 
-    init(_ name: String, _ summary: String, _ methods: [PlatformMethod]) {
+    /// - Parameter roundsFigures: Whether the numbers in its replies are measurements, to be rounded for reading.
+    init(_ name: String, _ summary: String, roundsFigures: Bool = false, _ methods: [PlatformMethod]) {
         self.name = name
         self.summary = summary
-        self.methods = methods
+        self.methods = methods.map { method in
+            var method = method
+            method.roundsFigures = roundsFigures
+            return method
+        }
     }
 }

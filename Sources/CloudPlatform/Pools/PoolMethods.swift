@@ -16,8 +16,10 @@ extension Platform {
         guard pools.clients.count < PoolRegistry.clientLimit else {
             throw .badValue("A sandbox can create at most \(PoolRegistry.clientLimit) pools.")
         }
-        let specification = try clientSpecification(name, try arguments.options(1), cluster: cluster)
-        return .document(pools.clients[openClient(specification, cluster: cluster)].document)
+        let options = try arguments.options(1)
+        let place = openClient(try clientSpecification(name, options, cluster: cluster), cluster: cluster)
+        pools.clients[place].options = options.document
+        return .document(pools.clients[place].document)
     }
 
     mutating func beginRun(_ arguments: Arguments, cluster: inout Cluster) throws(CommandError) -> BSONValue {

@@ -7,7 +7,7 @@ private let pool = Parameter.string("pool")
 
 extension Platform {
     package static let poolsNamespace = PlatformNamespace(
-        "pools", "Connection pools of an application's driver, and load on them", clients + runs)
+        "pools", "Connection pools of an application's driver, and load on them", roundsFigures: true, clients + runs)
 
     private static let clients: [PlatformMethod] = [
         .writes(

@@ -9,7 +9,7 @@ private let test = Parameter.string("test").optional
 extension Platform {
     /// `stress.run`, which waits for a test's end, is the shell's own.
     package static let stressNamespace = PlatformNamespace(
-        "stress", "Stress tests: a load, what it measured, and whether it met its targets",
+        "stress", "Stress tests: a load, what it measured, and whether it met its targets", roundsFigures: true,
         [
             .writes("start", [.options(StressPlan.options)], "Starts a stress test.", StressPlan.example) {
                 (platform, call, _) throws(CommandError) in try platform.startStress(call)

@@ -33,6 +33,24 @@ extension TrafficWorld {
 
     package mutating func addGlobal(_ settings: GlobalSettings) throws(CommandError) {
         try checkNew(settings.name, globals.count, GlobalBalancer.limit, "global balancers")
+        let members = try members(of: settings)
+        globals.append(GlobalBalancer(settings: settings, members: members, generator: generator.split()))
+        scheduleGlobalCheck(globals.count - 1)
+    }
+
+    /// Members that stay keep their health, and clients keep the answers that they have cached.
+    mutating func configure(global g: Int, _ settings: GlobalSettings) throws(CommandError) {
+        let old = globals[g].members
+        globals[g].members = try members(of: settings).map { member in
+            guard let known = old.first(where: { $0.balancer == member.balancer }) else { return member }
+            return GlobalBalancer.Member(
+                balancer: member.balancer, weight: member.weight, check: known.check, chosen: known.chosen)
+        }
+        globals[g].settings = settings
+        scheduleGlobalCheck(g)
+    }
+
+    private func members(of settings: GlobalSettings) throws(CommandError) -> [GlobalBalancer.Member] {
         var members: [GlobalBalancer.Member] = []
         for member in settings.members {
             let b = try place(ofBalancer: member.balancer)
@@ -41,8 +59,7 @@ extension TrafficWorld {
             }
             members.append(GlobalBalancer.Member(balancer: Int32(b), weight: member.weight))
         }
-        globals.append(GlobalBalancer(settings: settings, members: members, generator: generator.split()))
-        queue.schedule(.globalCheck(global: Int32(globals.count - 1)), at: now &+ settings.interval)
+        return members
     }
 
     /// The services of all routes are there, and weights name something.

@@ -1,3 +1,4 @@
+import BSON
 import ShardCluster
 import SimKernel
 
@@ -17,6 +18,8 @@ package struct PooledClient: Sendable {
     var nextConnection: UInt32 = 1
     var sessions = ProbeSessions()
     var log = PoolLog()
+    /// The options as the learner wrote them, so that a menu can offer to create the client again.
+    var options = BSONDocument()
 
     init(_ specification: ClientSpecification, servers: [ServerView]) {
         self.specification = specification

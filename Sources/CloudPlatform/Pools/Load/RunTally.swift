@@ -4,18 +4,28 @@ import SimKernel
 struct RunTally: Sendable {
     /// Answered reads, by the server's position in `PoolRun.served`.
     private(set) var reads: [Int64] = []
+    /// Those of them that missed their user's own write.
+    private(set) var lostReads: [Int64] = []
+    /// Failed requests, by the position in `PoolRun.problems`.
+    private(set) var failures: [Int64] = []
     private(set) var maxStaleness: Micros = 0
     /// When the latest write was answered.
     private(set) var lastWrite: Micros?
 
     mutating func add(_ request: PoolRun.Ended) {
-        guard request.problem == nil, let server = request.served.map(Int.init) else { return }
+        if let problem = request.problem { return Self.count(Int(problem), in: &failures) }
+        guard let server = request.served.map(Int.init) else { return }
         if request.isWrite {
             lastWrite = request.ended
             return
         }
-        while reads.count <= server { reads.append(0) }
-        reads[server] += 1
+        Self.count(server, in: &reads)
+        if request.isStale { Self.count(server, in: &lostReads) }
         maxStaleness = max(maxStaleness, request.staleness ?? 0)
+    }
+
+    private static func count(_ place: Int, in counts: inout [Int64]) {
+        while counts.count <= place { counts.append(0) }
+        counts[place] += 1
     }
 }

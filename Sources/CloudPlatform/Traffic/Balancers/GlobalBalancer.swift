@@ -49,9 +49,11 @@ struct GlobalBalancer: Sendable {
 
     static let limit = 8
 
-    let settings: GlobalSettings
+    var settings: GlobalSettings
     var members: [Member]
     var generator: Generator
+    /// A check that was scheduled for another time, under earlier settings, is skipped.
+    var nextCheck: Micros = 0
 
     /// The balancer for a client that is so far from each; nil where none is well.
     mutating func choose(delays: [Micros]) -> Int32? {
@@ -102,10 +104,16 @@ extension TrafficWorld {
         return Int(answer)
     }
 
+    mutating func scheduleGlobalCheck(_ g: Int) {
+        globals[g].nextCheck = now &+ globals[g].settings.interval
+        queue.schedule(.globalCheck(global: Int32(g)), at: globals[g].nextCheck)
+    }
+
     /// A global balancer looks at its members: is there a server behind each route?
     mutating func checkMembers(of g: Int) {
+        guard now == globals[g].nextCheck else { return }
         let settings = globals[g].settings
-        queue.schedule(.globalCheck(global: Int32(g)), at: now &+ settings.interval)
+        scheduleGlobalCheck(g)
         for place in globals[g].members.indices {
             let b = Int(globals[g].members[place].balancer)
             let isOK = isOK(b)

@@ -37,6 +37,7 @@ extension TrafficWorld {
         noteAttempt(c, .timeout)
         let call = requests[request]
         requests[request].kind = .orphan
+        if call.server >= 0 { servers[Int(call.server)].lastFailure = now }
         if let pause = pauseBeforeRetry(request, .timeout), let again = requests.take() {
             let generation = requests[again].generation
             requests[again] = call

@@ -111,6 +111,25 @@ struct FigureLog: Sendable {
         windows = merged
     }
 
+    /// How many requests have ended in this way, in constant time.
+    func total(_ outcome: Outcome) -> Int64 { past[outcome] + Int64(current.ended[Int(outcome.rawValue)]) }
+
+    /// Figures of the complete windows that begin at or after `time`. Older windows are not visited.
+    func recent(since time: Micros, now: Micros) -> FigureSum {
+        var sum = FigureSum()
+        for window in windows.reversed() {
+            guard window.start >= time else { break }
+            sum.add(window)
+            sum.latencies.merge(window.latencies)
+        }
+        if current.start >= time, now >= end {
+            sum.add(current)
+            sum.latencies.merge(current.latencies)
+            sum.latencies.merge(latencies)
+        }
+        return sum
+    }
+
     /// Figures of the windows that begin in `[from, to)`; a window that has begun before `from` counts as out.
     func sum(from: Micros, to: Micros) -> FigureSum {
         var sum = FigureSum()

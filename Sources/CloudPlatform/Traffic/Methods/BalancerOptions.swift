@@ -123,24 +123,32 @@ extension GlobalSettings {
     /// What `traffic.global(name, {...})` says.
     init(_ arguments: Arguments) throws(CommandError) {
         let name = try TrafficNames.checked(try arguments.string(0, "the global balancer's name"), arguments.method)
-        let options = try arguments.options(1)
-        let names = try options.names("to")
-        guard (1...32).contains(names.count) else {
-            throw .badValue("traffic.global needs to, its balancers in failover order.")
+        self.init(name: name, members: [])
+        try read(try arguments.options(1))
+    }
+
+    /// Applies the given options, and keeps the others.
+    mutating func read(_ options: Options) throws(CommandError) {
+        if options.value("to") != nil {
+            members = try options.names("to").map { name in
+                members.first { $0.balancer == name } ?? Member(balancer: name)
+            }
         }
-        self.init(name: name, members: names.map { Member(balancer: $0) })
+        guard (1...32).contains(members.count) else {
+            throw .badValue("\(options.owner) needs to, its balancers in failover order.")
+        }
         if let text = try options.string("policy") {
             guard let known = Policy(rawValue: text) else {
                 let all = Policy.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .badValue("traffic.global: there is no policy \"\(text)\". Expected one of: \(all).")
+                throw .badValue("\(options.owner): there is no policy \"\(text)\". Expected one of: \(all).")
             }
             policy = known
         }
         if let given = try options.options("weights") {
             guard policy == .weight else {
-                throw .badValue("traffic.global: weights only apply to policy \"weight\".")
+                throw .badValue("\(options.owner): weights only apply to policy \"weight\".")
             }
-            try given.refuseUnknown(names)
+            try given.refuseUnknown(members.map(\.balancer))
             for place in members.indices {
                 members[place].weight = Int(try given.integer(members[place].balancer, in: 1...1_000) ?? 1)
             }
@@ -150,7 +158,7 @@ extension GlobalSettings {
         fall = Int(try options.integer("fall") ?? Int64(fall))
         ttl = try options.span("ttl") ?? ttl
         guard ttl == 0 || policy != .weight else {
-            throw .badValue("traffic.global: ttl only applies to policies \"latency\" and \"failover\".")
+            throw .badValue("\(options.owner): ttl only applies to policies \"latency\" and \"failover\".")
         }
     }
 }

@@ -1,13 +1,27 @@
 import BSON
 import QueryLanguage
 import ShardCluster
+import ShellSyntax
 import SimKernel
 
 extension Platform {
     mutating func configureBalancer(_ arguments: Arguments) throws(CommandError) -> BSONValue {
-        let place = try traffic.place(ofBalancer: try arguments.string(0, "the balancer's name"))
+        let name = try arguments.string(0, "the balancer's name")
+        func options(_ declared: [MethodOption]) throws(CommandError) -> Options {
+            let options = try arguments.options(1, refusesUnknown: false).reading(declared)
+            try options.refuseUndeclared()
+            return options
+        }
+        if rules.configuresGlobalBalancers, let place = traffic.globals.firstIndex(where: { $0.settings.name == name })
+        {
+            var settings = traffic.globals[place].settings
+            try settings.read(try options(GlobalSettings.options))
+            try traffic.configure(global: place, settings)
+            return .document(traffic.report(global: place))
+        }
+        let place = try traffic.place(ofBalancer: name)
         var settings = traffic.balancers[place].settings
-        try settings.read(try arguments.options(1), isNew: false)
+        try settings.read(try options(BalancerSettings.options), isNew: false)
         try traffic.configure(balancer: place, settings)
         return .document(traffic.report(balancer: place))
     }

@@ -12,7 +12,7 @@ private let clients = Parameter.string("clients")
 extension Platform {
     package static let trafficNamespace = PlatformNamespace(
         "traffic", "Clients, load balancers and servers: every request with its own arrival, queue and departure",
-        building + sending + steering + trafficViews + trafficFigures)
+        roundsFigures: true, building + sending + steering + trafficViews + trafficFigures)
 
     private static let building: [PlatformMethod] = [
         .writes(
@@ -40,8 +40,8 @@ extension Platform {
             return .document(platform.traffic.report(global: platform.traffic.globals.count - 1))
         },
         .writes(
-            "configure", [name, .options(BalancerSettings.options)],
-            "Changes a balancer. Options that are left out stay; a given check replaces the old one as a whole.",
+            "configure", [name, .options(BalancerSettings.options + GlobalSettings.ownOptions)],
+            "Changes a balancer or a global balancer. Options that are left out stay; a given check replaces the old one as a whole.",
             #""lb", { algorithm: "twoChoices" }"#
         ) { (platform, call, _) throws(CommandError) in try platform.configureBalancer(call) },
     ]

@@ -91,6 +91,10 @@ extension GlobalSettings {
         MethodOption("fall", .integer(1...100), "Failed checks until a balancer is down.", default: "2"),
         MethodOption("ttl", .span(0 ... .hours(24)), "How long clients cache a DNS answer.", default: "0"),
     ]
+
+    /// The options that an ordinary balancer does not have.
+    static let ownOptions = options.filter { option in !BalancerSettings.options.contains { $0.name == option.name } }
+        .map { MethodOption($0.name, $0.kind, "Global balancers only. \($0.summary)", default: $0.standard) }
 }
 
 extension RateSchedule {

@@ -30,6 +30,7 @@ extension TrafficWorld {
         if requests[request].kind == .check { servers[s].checksFailed &+= 1 }
         if requests[request].kind == .call {
             services[Int(servers[s].service)].tallies[Int(requests[request].path)].failed &+= 1
+            servers[s].lastFailure = now
         }
         respond(request, outcome)
     }
@@ -38,6 +39,7 @@ extension TrafficWorld {
     @inline(__always)
     private mutating func begin(_ request: Int32, at s: Int) {
         servers[s].busy &+= 1
+        servers[s].lastStart = now
         let service = Int(servers[s].service)
         if services[service].store >= 0, requests[request].kind != .check {
             readSession(request, of: service)

@@ -120,6 +120,7 @@ extension TrafficWorld {
         let lost = clients.reduce(0 as Int64) { sum, client in
             sum + client.users.reduce(0) { $0 + ($1.session == sessionHolder ? 1 : 0) }
         }
+        servers[s].lostSessions &+= servers[s].memory.sessions
         if lost > 0 { notify(.sessionsLost, server: s, count: lost) }
         return lost
     }

@@ -102,6 +102,7 @@ extension TrafficWorld {
             guard servers[Int(sessionHolder)].sessionIncarnation == incarnation, servers[Int(sessionHolder)].isRunning
             else { return }
             servers[Int(sessionHolder)].memory.sessions &-= 1
+            servers[Int(sessionHolder)].lostSessions &+= 1
         } else if sessionHolder <= -2 {
             let store = Int(-2 - sessionHolder)
             guard services[store].storeIncarnation == incarnation else { return }

@@ -52,6 +52,14 @@ struct TrafficServer: Sendable {
     /// What stood in `work` and `capacity` at each of the last seconds.
     var marks: [Mark] = []
 
+    // Only scenes read the next three, so they are not hashed.
+    /// When a worker last took a request.
+    var lastStart: Micros = 0
+    /// When a client's request last failed here or timed out.
+    var lastFailure: Micros?
+    /// Sessions that it held when it stopped, or whose users were sent elsewhere.
+    var lostSessions: Int64 = 0
+
     struct Mark: Sendable {
         let at: Micros
         let work: Micros

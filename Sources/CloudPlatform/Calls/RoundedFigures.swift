@@ -1,0 +1,24 @@
+import BSON
+
+extension BSONValue {
+    /// The same value with three decimals in its numbers, or four in those below 1.
+    var withRoundedFigures: BSONValue {
+        switch self {
+        case .double(let number): .double(Self.rounded(figure: number))
+        case .array(let values): .array(values.map(\.withRoundedFigures))
+        case .document(let fields): .document(BSONDocument(fields.map { ($0.key, $0.value.withRoundedFigures) }))
+        default: self
+        }
+    }
+
+    /// A share gets more decimals rather than become 0 or 1, which mean "none" and "all".
+    private static func rounded(figure: Double) -> Double {
+        guard abs(figure) < 1e9 else { return figure }
+        guard abs(figure) < 1 else { return (figure * 1e3).rounded() / 1e3 }
+        for scale in [1e4, 1e6, 1e8] {
+            let rounded = (figure * scale).rounded() / scale
+            if rounded != 0, abs(rounded) != 1 { return rounded }
+        }
+        return figure
+    }
+}
