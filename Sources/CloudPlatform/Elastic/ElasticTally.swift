@@ -67,6 +67,8 @@ struct ElasticTally: Sendable {
     /// The part of the time in which the objective was kept.
     var serviceLevelInTime: Double? { seconds > 0 ? secondsWithin / seconds : nil }
 
+    var nodeHours: Double { nodes / 3_600 }
+
     func document(price: Double) -> BSONDocument {
         let hours = seconds / 3_600
         func part(_ value: Double, of whole: Double) -> BSONValue { whole > 0 ? .double(value / whole) : .null }
@@ -84,7 +86,7 @@ struct ElasticTally: Sendable {
             "longestReactionSeconds": reactions.max().map { .double($0) } ?? .null,
             "directionChanges": .number(Int64(directionChanges)),
             "oscillation": part(Double(directionChanges), of: hours),
-            "nodeHours": .double(nodes / 3_600), "cost": .double(nodes / 3_600 * price),
+            "nodeHours": .double(nodeHours), "cost": .double(nodeHours * price),
         ]
     }
 
