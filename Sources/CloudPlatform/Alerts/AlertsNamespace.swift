@@ -8,7 +8,7 @@ private let alert = Parameter.string("alert")
 
 extension Platform {
     package static let alertsNamespace = PlatformNamespace(
-        "alerts", "Rules on metrics, and the alerts that they raise",
+        "alerts", "Rules on metrics, and the alerts that they raise", roundsFigures: true,
         [
             .writes(
                 "add", [.options(AlertRule.options, "rule")], "Adds a rule.",

@@ -6,7 +6,7 @@ import SimKernel
 
 extension Platform {
     package static let elasticNamespace = PlatformNamespace(
-        "elastic", "Nodes, rebalancer and scaler as one loop under a load, and how well it did",
+        "elastic", "Nodes, rebalancer and scaler as one loop under a load, and how well it did", roundsFigures: true,
         [
             .writes(
                 "start", [.options(ElasticManager.options)], "Starts a run.",

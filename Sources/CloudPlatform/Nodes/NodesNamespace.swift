@@ -8,7 +8,8 @@ private let nodeName = Parameter.string("node")
 
 extension Platform {
     package static let nodesNamespace = PlatformNamespace(
-        "nodes", "The nodes of an elastic store: discovery, health, and what each holds", membership + processes)
+        "nodes", "The nodes of an elastic store: discovery, health, and what each holds", roundsFigures: true,
+        membership + processes)
 
     private static let membership: [PlatformMethod] = [
         .writes(

@@ -6,6 +6,7 @@ import ShellSyntax
 extension Platform {
     package static let rebalancerNamespace = PlatformNamespace(
         "rebalancer", "Which node has which keys, and moving them when nodes join, leave or fill up",
+        roundsFigures: true,
         keys + moves + [hashings])
 
     private static let keys: [PlatformMethod] = [

@@ -10,6 +10,7 @@ private let options = Parameter.options(ScalerOptions.all)
 extension Platform {
     package static let scalerNamespace = PlatformNamespace(
         "scaler", "Policies that decide how many instances there are, and each decision with its reason",
+        roundsFigures: true,
         settingUp + observing)
 
     private static let settingUp: [PlatformMethod] = [
