@@ -50,10 +50,23 @@ import Testing
         #expect(table.numeric == [1, 2, 3, 4, 5] && table.further == 0)
     }
 
+    @Test func eventsOfDifferentKindsShareAColumnForTheirDetails() {
+        let result = result(
+            "[{ at: 1, event: 'down' }, { at: 2, event: 'won', term: 3, why: 'x'.repeat(60) }, { at: 3, event: 'up', id: 7 }]"
+        )
+        guard case .table(let table)? = result.brief.first else {
+            Issue.record("\(result.text)")
+            return
+        }
+        #expect(table.columns == ["at", "event", "details"])
+        #expect(table.rows.map { $0[2].prefix(15) } == ["", "term: 3, why: x", "id: 7"])
+        #expect(table.fallback == .text(result.text, hasCut: false))
+    }
+
     /// Documents keep their form, so that they can be compared with a manual's; so does what fits on a line each.
     @Test(arguments: [
         "db.t.insertMany([{ _id: 1, a: 'x'.repeat(50), b: 2 }, { _id: 2, a: 'x'.repeat(50), b: 3 }]); db.t.find().toArray()",
-        "[{ a: 1, b: 2 }, { a: 3, b: 4 }]", "[{ a: 'x'.repeat(90), b: 1 }, { a: 'y'.repeat(90), b: 2 }]",
+        "[{ a: 1, b: 2 }, { a: 3, b: 4 }]", "[{ a: 'x'.repeat(130), b: 1 }, { a: 'y'.repeat(130), b: 2 }]",
         "[{ a: 1, b: 2, c: 3, d: 'x'.repeat(70) }, { e: 1, f: 2, g: 4, d: 'x'.repeat(70) }]",
     ]) func otherListsStayAsTheyAre(_ source: String) {
         #expect(result(source).brief.isEmpty)

@@ -3,7 +3,7 @@
 package enum Brief: Sendable, Hashable {
     /// Without a line end. `hasCut` says that a list in it is shortened.
     case text(String, hasCut: Bool)
-    case table(ListTable)
+    indirect case table(ListTable)
 
     /// A list of documents or of long texts is cut after this many.
     static let longItems = 20
@@ -40,10 +40,13 @@ extension Machine {
         guard case .object(let reference) = value, captions[reference] == nil else { return nil }
         var ending = ""
         var shown = value
+        var wideTable: ListTable?
         switch state.heap[reference] {
         case .array:
             let lines = whole.utf8.count { $0 == 0x0A } + 1
-            if let table = try table(of: value), table.rows.count + 2 < lines { return .table(table) }
+            guard let (table, isWide) = try table(of: value), table.rows.count + 2 < lines else { break }
+            guard isWide else { return .table(table) }
+            wideTable = table
         case .document, .lazyDocument: break
         case .cursor:
             guard let page = shownPage else { return nil }
@@ -54,6 +57,10 @@ extension Machine {
         var inspector = Inspector(limitBytes: limits.outputBytes)
         inspector.isBrief = true
         let text = inspector.text(of: shown, level: 0, in: &self) + ending
+        if var table = wideTable {
+            table.fallback = .text(text, hasCut: inspector.hasCut)
+            return .table(table)
+        }
         return text == whole ? nil : .text(text, hasCut: inspector.hasCut)
     }
 }
