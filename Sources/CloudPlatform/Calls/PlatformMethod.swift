@@ -31,6 +31,12 @@ package struct PlatformMethod: Sendable {
     var roundsFigures = false
     let body: Body
 
+    var roundingFigures: PlatformMethod {
+        var method = self
+        method.roundsFigures = true
+        return method
+    }
+
     static func reads(
         _ name: String, _ parameters: [Parameter] = [], _ summary: String, _ example: String = "", unit: String? = nil,
         isProperty: Bool = false, body: @escaping Body
@@ -61,10 +67,6 @@ package struct PlatformNamespace: Sendable {
     init(_ name: String, _ summary: String, roundsFigures: Bool = false, _ methods: [PlatformMethod]) {
         self.name = name
         self.summary = summary
-        self.methods = methods.map { method in
-            var method = method
-            method.roundsFigures = roundsFigures
-            return method
-        }
+        self.methods = roundsFigures ? methods.map(\.roundingFigures) : methods
     }
 }

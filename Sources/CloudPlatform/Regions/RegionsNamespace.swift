@@ -11,7 +11,7 @@ private let keyName = Parameter.string("key")
 extension Platform {
     package static let regionsNamespace = PlatformNamespace(
         "regions", "Regions, links between them, stores with a leader in each",
-        network + stores + storedValues + probes + users)
+        network + stores + storedValues + (probes + users).map(\.roundingFigures))
 
     private static let network: [PlatformMethod] = [
         .reads("list", [], "Lists the regions.") { (_, _, _) throws(CommandError) in

@@ -9,16 +9,10 @@ struct RunTally: Sendable {
     /// Failed requests, by the position in `PoolRun.problems`.
     private(set) var failures: [Int64] = []
     private(set) var maxStaleness: Micros = 0
-    /// When the latest write was answered.
-    private(set) var lastWrite: Micros?
 
     mutating func add(_ request: PoolRun.Ended) {
         if let problem = request.problem { return Self.count(Int(problem), in: &failures) }
-        guard let server = request.served.map(Int.init) else { return }
-        if request.isWrite {
-            lastWrite = request.ended
-            return
-        }
+        guard !request.isWrite, let server = request.served.map(Int.init) else { return }
         Self.count(server, in: &reads)
         if request.isStale { Self.count(server, in: &lostReads) }
         maxStaleness = max(maxStaleness, request.staleness ?? 0)
