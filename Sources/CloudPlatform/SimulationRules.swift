@@ -10,6 +10,10 @@ package struct SimulationRules: Sendable, Hashable {
     /// Whether namespaces that declare `roundsFigures` round the numbers in their replies.
     package var roundsFigures = true
     package var tierModel = TierModel.atlas
+    /// Whether `rs.remove` accepts a host name without its domain.
+    package var removesMembersByShortName = true
+    /// Whether enlarging an Atlas cluster's disks ends its `fullDisk` faults.
+    package var largerDiskEndsFullDisk = true
 
     package init() {}
 }

@@ -36,6 +36,8 @@ struct InputRules: Sendable {
         rules.configuresGlobalBalancers = behaviour >= 11
         rules.roundsFigures = behaviour >= 11
         rules.cluster.targetsLikeMongos = behaviour >= 10
+        rules.removesMembersByShortName = behaviour >= 11
+        rules.largerDiskEndsFullDisk = behaviour >= 11
         rules.cluster.readsFindAsQuery = behaviour >= 10
         return rules
     }

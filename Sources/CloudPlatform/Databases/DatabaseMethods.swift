@@ -102,7 +102,7 @@ extension Platform {
             try Span.parse(value, named: "databases.kill: the downtime")
         }
         if case .down = databases[place].state { throw refusal(place, "is already down. databases.restart starts it") }
-        databases.all[place.database].fail(member: place.member, until: span.map { now + $0 })
+        databases.all[place.database].fail(member: place.member, until: span.map { now + $0 }, now)
     }
 
     mutating func restartMember(_ place: MemberPlace) throws(CommandError) {
@@ -131,7 +131,7 @@ extension Platform {
     mutating func promoteMember(_ place: MemberPlace, _ call: Arguments) throws(CommandError) {
         let fences = try call.options(2).bool("fence") ?? false
         if let problem = databases.all[place.database].promotionProblem(place.member) { throw refusal(place, problem) }
-        if fences { databases.all[place.database].fencePrimary() }
+        if fences { databases.all[place.database].fencePrimary(now) }
         databases.all[place.database].beginPromotion(place.member, now)
     }
 

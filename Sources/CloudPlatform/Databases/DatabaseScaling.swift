@@ -20,7 +20,7 @@ extension Platform {
         for _ in 0..<max(0, count - before) {
             _ = databases.all[index].addMember(.starting(until: now + ReplicatedDatabase.startTime), at: now)
         }
-        for _ in 0..<max(0, before - count) { databases.all[index].removeReplica() }
+        for _ in 0..<max(0, before - count) { databases.all[index].removeReplica(now) }
         notify(
             .databaseScaled,
             [
@@ -36,10 +36,10 @@ extension ReplicatedDatabase {
     func wouldHang(with count: Int) -> Bool { settings.synchronous.count > count }
 
     /// Takes away one that does not serve, or else the newest; the primary stays.
-    mutating func removeReplica() {
+    mutating func removeReplica(_ now: Micros) {
         let replicas = members.indices.filter { members[$0].id != primary }
         guard let index = replicas.last(where: { !members[$0].isUp }) ?? replicas.last else { return }
-        endRival(index)
+        endRival(index, now)
         counts.failedReads += members[index].readsWaiting
         if members[index].state == .promoting { isFenced = false }
         members.remove(at: index)

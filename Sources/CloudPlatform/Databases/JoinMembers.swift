@@ -88,7 +88,7 @@ extension ReplicatedDatabase {
     /// Resumes streaming if the log allows it; otherwise rewinds or starts over.
     mutating func follow(_ index: Int, _ now: Micros) {
         guard members[index].isRunning, members[index].id != primary else { return }
-        endRival(index)
+        endRival(index, now)
         if let oldest = forks.first, forks.count == Self.forkLimit, members[index].timeline < oldest.timeline {
             beginCopy(index, now)
             return
@@ -128,7 +128,7 @@ extension ReplicatedDatabase {
     }
 
     /// The history continues from `position`, where `index` is: what lies beyond is gone.
-    mutating func fork(at position: Int64, by index: Int) {
+    mutating func fork(at position: Int64, by index: Int, _ now: Micros) {
         let kept = whole(position)
         let size = settings.writeBytes
         let oldEnd = whole(end)
@@ -154,6 +154,7 @@ extension ReplicatedDatabase {
         members[index].replayed = kept
         members[index].timeline = timeline
         if lost > 0 {
+            lastLoss = Loss(member: primary, at: now, writes: lost, acknowledged: lostAcknowledged)
             publish(
                 .databaseWritesLost,
                 [("lost", .double(Double(lost))), ("acknowledged", .double(Double(lostAcknowledged)))])

@@ -14,7 +14,7 @@ extension ReplicatedDatabase {
             guard members[index].memoryBytes > settings.memoryBytes else { continue }
             members[index].oomKills += 1
             publish(.databaseOutOfMemory, [("member", .string(members[index].name))])
-            fail(member: index, until: now + Self.restartTime)
+            fail(member: index, until: now + Self.restartTime, now)
         }
     }
 
@@ -38,10 +38,10 @@ extension ReplicatedDatabase {
     }
 
     /// Its process ends; a copy that it took has to start over.
-    mutating func fail(member index: Int, until: Micros?) {
+    mutating func fail(member index: Int, until: Micros?, _ now: Micros) {
         let wasCopying = members[index].isCopying
         if members[index].state == .promoting { isFenced = false }
-        endRival(index)
+        endRival(index, now)
         counts.failedReads += members[index].readsWaiting
         counts.failedWrites += members[index].writesWaiting
         members[index].stop(until: until)

@@ -27,10 +27,10 @@ extension ReplicatedDatabase {
     }
 
     /// STONITH: the primary's machine is switched off, reachable or not, and stays off until someone starts it.
-    mutating func fencePrimary() {
+    mutating func fencePrimary(_ now: Micros) {
         let index = primaryIndex
         if case .down = members[index].state { return }
-        fail(member: index, until: nil)
+        fail(member: index, until: nil, now)
     }
 
     /// Why it cannot be promoted; nil if it can.

@@ -21,6 +21,14 @@ package struct ReplicatedDatabase: Sendable {
         let acknowledgedUpTo: Int64
     }
 
+    /// Writes that only a former primary had.
+    struct Loss: Sendable, Hashable {
+        let member: Int
+        let at: Micros
+        let writes: Int64
+        let acknowledged: Int64
+    }
+
     /// An event that has not been published yet.
     struct PendingEvent: Sendable {
         let name: NoticeLog.Name
@@ -56,6 +64,10 @@ package struct ReplicatedDatabase: Sendable {
     package var forgetsStandbys = false
     /// Another one: a fenced primary takes writes.
     package var ignoresFence = false
+    /// The most recent loss of writes; not part of the state hash.
+    var lastLoss: Loss?
+    /// The counters at the last two full seconds, for rates; not part of the state hash.
+    var recentCounts = (before: CommitCounts(), last: CommitCounts())
     /// Mean latencies since the last sample.
     var readTimes = MeanTime()
     var writeTimes = MeanTime()
@@ -78,7 +90,9 @@ package struct ReplicatedDatabase: Sendable {
         measureMemory(now)
         checkServers(now)
         watchPrimary(now)
-        if now % .seconds(1 as Int64) == 0 { pace.append(Pace.Point(at: now, position: end)) }
+        guard now % .seconds(1 as Int64) == 0 else { return }
+        pace.append(Pace.Point(at: now, position: end))
+        recentCounts = (recentCounts.last, counts)
     }
 
     func index(of id: Int) -> Int? { members.firstIndex { $0.id == id } }

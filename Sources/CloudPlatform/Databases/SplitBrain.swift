@@ -49,7 +49,7 @@ extension ReplicatedDatabase {
     }
 
     /// Its history has ended: what it took since the promotion is gone.
-    mutating func endRival(_ index: Int) {
+    mutating func endRival(_ index: Int, _ now: Micros) {
         guard let place = rival(index) else { return }
         let rival = rivals.remove(at: place)
         counts.lostAcknowledged += rival.acknowledged
@@ -58,6 +58,7 @@ extension ReplicatedDatabase {
         members[index].writesWaiting = 0
         keyed.lose(on: members[index].id)
         guard rival.written > 0 else { return }
+        lastLoss = Loss(member: rival.member, at: now, writes: rival.written, acknowledged: rival.acknowledged)
         publish(
             .databaseWritesLost,
             [

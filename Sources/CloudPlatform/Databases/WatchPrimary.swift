@@ -102,7 +102,7 @@ extension ReplicatedDatabase {
         guard members[index].replayed >= members[index].position else { return }
         let old = members[primaryIndex].name
         let oldIndex = primaryIndex
-        fork(at: members[index].position, by: index)
+        fork(at: members[index].position, by: index, now)
         members[index].state = .running
         primary = members[index].id
         leaveRival(oldIndex, instead: members[index].name)

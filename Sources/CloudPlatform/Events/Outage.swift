@@ -44,7 +44,7 @@ extension Platform {
         }
     }
 
-    /// The nodes and database members that came back since an event, by its place among all.
+    /// The nodes and database members that started to serve since an event, by its place among all.
     package func recoveries(since event: Int) -> [String] {
         notices.all.suffix(max(notices.total - event, 0)).compactMap { notice in
             guard notice.name == .nodeProcess || notice.name == .databaseServer,
@@ -52,6 +52,22 @@ extension Platform {
             else { return nil }
             return name
         }
+    }
+
+    /// The acknowledged writes that each database has lost since an event, in the order of their first loss.
+    package func lostWrites(since event: Int) -> [(database: String, count: Int64)] {
+        var losses: [(database: String, count: Int64)] = []
+        for notice in notices.all.suffix(max(notices.total - event, 0)) where notice.name == .databaseWritesLost {
+            guard let name = notice.document["database"]?.string, let count = notice.document["acknowledged"]?.int64,
+                count > 0
+            else { continue }
+            if let index = losses.firstIndex(where: { $0.database == name }) {
+                losses[index].count += count
+            } else {
+                losses.append((name, count))
+            }
+        }
+        return losses
     }
 
     /// The names of the processes that are down or paused now.

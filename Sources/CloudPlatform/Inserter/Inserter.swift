@@ -36,6 +36,8 @@ struct Inserter: Sendable {
     var inserted: Int64 = 0
     var retries: Int64 = 0
     var errors: Int64 = 0
+    /// Whether its last insert failed.
+    var isFailing = false
     /// Sets whose lost primary the router knows of, with the term in which it was lost.
     var knownLosses: [(set: String, term: Int64)] = []
 

@@ -107,6 +107,7 @@ extension Platform {
     private mutating func take(_ reply: BSONDocument, _ index: Int, cluster: inout Cluster) {
         guard let error = ProbeReply.error(in: reply) else {
             inserters[index].inserted += 1
+            inserters[index].isFailing = false
             if inserters[index].inserted.isMultiple(of: Inserter.report) {
                 logInserter(index, "\(inserters[index].inserted) inserted, \(inserters[index].errors) errors")
             }
@@ -121,6 +122,7 @@ extension Platform {
             return send(index, cluster: &cluster)
         }
         inserters[index].errors += 1
+        inserters[index].isFailing = true
         let action = inserters[index].properties.onError
         logInserter(
             index,

@@ -9,7 +9,6 @@ package struct RequestCounts: Sendable, Hashable {
 }
 
 extension Platform {
-    /// Linear in the operations of the probes that have been made.
     package var requestCounts: RequestCounts {
         var counts = RequestCounts()
         for client in traffic.clients {
@@ -29,10 +28,8 @@ extension Platform {
             counts.failed += inserter.errors
         }
         for probe in regions.probes {
-            for operation in probe.operations {
-                guard case .ended(let outcome, _) = operation.state else { continue }
-                if case .success = outcome { counts.answered += 1 } else { counts.failed += 1 }
-            }
+            counts.answered += probe.tally.successes
+            counts.failed += probe.tally.failures
         }
         counts.answered += Int64(exactly: (elastic.tally.requests - elastic.tally.failed).rounded()) ?? 0
         counts.failed += Int64(exactly: elastic.tally.failed.rounded()) ?? 0

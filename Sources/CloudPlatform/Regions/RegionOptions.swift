@@ -21,6 +21,9 @@ extension ProbeSpecification {
         MethodOption("collection", .text, "The collection that it queries, instead of a store."),
         MethodOption("reads", .number(0...1_000), "Reads per second, at least 0.001.", default: "0"),
         MethodOption("writes", .number(0...1_000), "Writes per second, at least 0.001.", default: "0"),
+        MethodOption(
+            "inserts", .number(0...1_000),
+            "For a collection: new documents per second, instead of reads and writes of a fixed set of keys."),
         MethodOption("keys", .integer(1...100), "How many keys they are spread over.", default: "10"),
         MethodOption("for", .span(0 ... .max), "How long it runs.", default: "\"1m\""),
         MethodOption("timeout", .span(0 ... .max), "The timeout of an operation.", default: "\"5s\""),

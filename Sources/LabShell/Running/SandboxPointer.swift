@@ -34,6 +34,14 @@ struct SandboxPointer {
 
     func recoveries(since event: Int) -> [String] { sandbox.pointee.platform.recoveries(since: event) }
 
+    var outages: [Outage] { sandbox.pointee.platform.outages }
+
+    func lostWrites(since event: Int) -> [(database: String, count: Int64)] {
+        sandbox.pointee.platform.lostWrites(since: event)
+    }
+
+    var rules: SimulationRules { sandbox.pointee.rules }
+
     /// Processes beside the cluster that do not run.
     var stopped: (down: [String], paused: [String]) { sandbox.pointee.platform.stopped }
 

@@ -122,7 +122,9 @@ extension Cluster {
         if concern.acknowledgement == .nodes(0) { return .done(reply: reply, latency: max(0, ready - now)) }
         if !isQuick || concern.journal == true { flushJournals(of: met.written) }
         switch outcome(of: write) {
-        case .acknowledged: return .done(reply: reply, latency: max(0, ready - now))
+        case .acknowledged:
+            noteAcknowledgement(of: write)
+            return .done(reply: reply, latency: max(0, ready - now))
         case .failed(let error): return .done(reply: failed(write, by: error), latency: max(0, ready - now))
         case .pending: return .waiting(.writeConcern(write))
         }

@@ -84,7 +84,9 @@ extension Cluster {
         switch waiting {
         case .writeConcern(var write):
             switch outcome(of: write) {
-            case .acknowledged: answer(id, write.reply, readyAt: write.ready, from: write.node, on: write.written)
+            case .acknowledged:
+                noteAcknowledgement(of: write)
+                answer(id, write.reply, readyAt: write.ready, from: write.node, on: write.written)
             case .failed(let error): answer(id, failed(write, by: error), latency: 0)
             case .pending(let isUnreachable):
                 guard isUnreachable != (write.unreachableSince != nil) else { return }

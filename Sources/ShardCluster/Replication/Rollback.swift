@@ -22,6 +22,10 @@ package struct RollbackRecord: Sendable {
     /// The newest entry that was rolled back.
     package let top: OpTime
     package let entries: Int
+    /// The entries that are not no-ops.
+    package let writes: Int
+    /// How many of these writes had been acknowledged to their clients. The batches of loads are not counted.
+    package let acknowledged: Int
     package let files: [File]
 }
 
@@ -123,9 +127,11 @@ extension Cluster {
         let me = self[shard].replicaSet.members[member]
         let own = self[shard].history(of: member)
         let entries = (own.oplog.entries(after: common) ?? []).filter { $0.optime <= me.applied }
+        let acknowledged = self[shard].earlyAcknowledgements.count(in: own, after: common, upTo: me.applied)
         shards[shard.slot].rollbacks.append(
             RollbackRecord(
                 shard: shard, host: me.host, at: now, commonPoint: common, top: me.applied, entries: entries.count,
+                writes: entries.count { $0.operation != .noop }, acknowledged: acknowledged,
                 files: own.removedDocuments(by: entries, at: me.applied)))
         addToTimeline(.rollback(entries: entries.count), .shard(shard), member)
     }

@@ -26,6 +26,7 @@ package struct Shard: Sendable {
     var nextHistory: UInt32 = 2
     /// The oldest first.
     package internal(set) var rollbacks = PersistentArray<RollbackRecord>()
+    var earlyAcknowledgements = EarlyAcknowledgements()
     package var orphans: [OrphanRange] = []
     /// Users of the replica set itself, which exist only in a cluster that the learner has built.
     var users = UserDirectory()

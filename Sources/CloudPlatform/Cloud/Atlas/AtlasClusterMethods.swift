@@ -35,18 +35,22 @@ extension Platform {
         return atlas.cluster.flatMap { $0.project == project ? [$0] : nil } ?? []
     }
 
-    mutating func updateCluster(_ arguments: Arguments) throws(CommandError) -> BSONValue {
+    mutating func updateCluster(_ arguments: Arguments, cluster: inout Cluster) throws(CommandError) -> BSONValue {
         let index = try projectIndex(arguments)
-        _ = try atlas.cluster(try arguments.string(1, "the cluster's name"), inProject: index)
+        let before = try atlas.cluster(try arguments.string(1, "the cluster's name"), inProject: index)
         let options = try arguments.options(2)
-        return .document(
-            try changeCluster(
-                shards: try options.integer("numShards").map { Int($0) },
-                tier: try tier(options),
-                diskGB: try options.integer("diskSizeGB").map { Int($0) },
-                iops: try options.integer("diskIOPS").map { Int($0) },
-                autoExpand: try options.options("autoScaling")?.bool("diskGBEnabled")
-            ).document)
+        let changed = try changeCluster(
+            shards: try options.integer("numShards").map { Int($0) },
+            tier: try tier(options),
+            diskGB: try options.integer("diskSizeGB").map { Int($0) },
+            iops: try options.integer("diskIOPS").map { Int($0) },
+            autoExpand: try options.options("autoScaling")?.bool("diskGBEnabled"))
+        if changed.diskGB > before.diskGB, rules.largerDiskEndsFullDisk {
+            for fault in cluster.network.faults {
+                if case .fullDisk = fault.kind { cluster.remove(fault) }
+            }
+        }
+        return .document(changed.document)
     }
 
     mutating func deleteCluster(_ arguments: Arguments) throws(CommandError) -> BSONValue {

@@ -92,7 +92,7 @@ extension Platform {
         .writes(
             "updateCluster", [projectName, name, .options(ClusterRequest.changeable, "changes")],
             "Changes a cluster, such as its number of shards.", #""proof", "shard-test", { numShards: 3 }"#
-        ) { (platform, call, _) throws(CommandError) in try platform.updateCluster(call) },
+        ) { (platform, call, cluster) throws(CommandError) in try platform.updateCluster(call, cluster: &cluster) },
         .writes("deleteCluster", [projectName, name], "Deletes a cluster with its data.", #""proof", "shard-test""#) {
             (platform, call, _) throws(CommandError) in try platform.deleteCluster(call)
         },

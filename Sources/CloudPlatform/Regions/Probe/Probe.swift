@@ -47,6 +47,7 @@ struct Probe: Sendable {
     var operations = PersistentArray<Operation>()
     private(set) var failures: [Failure] = []
     var sessions = ProbeSessions()
+    var tally = ProbeTally()
 
     init(_ specification: ProbeSpecification, log: Int, at time: Micros) {
         self.specification = specification

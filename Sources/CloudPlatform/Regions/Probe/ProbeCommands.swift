@@ -18,12 +18,23 @@ extension Probe {
                 [("find", .string(namespace.collection)), ("filter", .document(filter)), ("limit", 1)]
                     + Array(specification.readOptions.map { ($0.key, $0.value) }))
         }
-        let change: BSONDocument = ["$set": ["n": .int64(Int64(number))], "$push": ["all": .int64(Int64(number))]]
-        let update: BSONDocument = ["q": .document(filter), "u": .document(change), "upsert": true]
         let session = entry.transaction.map { sessions.fields($0) } ?? BSONDocument()
         return BSONDocument(
-            [("update", .string(namespace.collection)), ("updates", [.document(update)])]
+            write(number, filter: filter, to: namespace.collection)
                 + (Array(specification.writeOptions) + Array(session)).map { ($0.key, $0.value) })
+    }
+
+    private func write(_ number: Int, filter: BSONDocument, to collection: String) -> [(String, BSONValue)] {
+        if specification.inserts {
+            let name = specification.name
+            let document: BSONDocument = [
+                "_id": .string("\(name)/\(number)"), "probe": .string(name), "n": .number(Int64(number)),
+            ]
+            return [("insert", .string(collection)), ("documents", [.document(document)])]
+        }
+        let change: BSONDocument = ["$set": ["n": .int64(Int64(number))], "$push": ["all": .int64(Int64(number))]]
+        let update: BSONDocument = ["q": .document(filter), "u": .document(change), "upsert": true]
+        return [("update", .string(collection)), ("updates", [.document(update)])]
     }
 }
 

@@ -4,7 +4,8 @@ import SimKernel
 /// The writes that probes have made to one target, from any probe. Reads are judged against them.
 struct ProbeLog: Sendable {
     struct Write: Sendable, Hashable {
-        let key: Int
+        /// Nil for the insert of a new document, which no read looks for.
+        let key: Int?
         let started: Micros
         /// When the client had its answer; nil before, and for good if it failed.
         var acknowledged: Micros?
@@ -19,10 +20,12 @@ struct ProbeLog: Sendable {
 
     init(target: ProbeSpecification.Target) { self.target = target }
 
-    mutating func begin(key: Int, leader: Int, at time: Micros) -> Int {
-        while chains.count <= key { chains.append([]) }
-        while chains[key].count <= leader { chains[key].append([]) }
-        chains[key][leader].append(writes.count)
+    mutating func begin(key: Int?, leader: Int, at time: Micros) -> Int {
+        if let key {
+            while chains.count <= key { chains.append([]) }
+            while chains[key].count <= leader { chains[key].append([]) }
+            chains[key][leader].append(writes.count)
+        }
         writes.append(Write(key: key, started: time))
         return writes.count - 1
     }

@@ -55,7 +55,17 @@ extension Platform {
 
     /// Acknowledged writes that are not there any more; nil if the cluster cannot be asked now.
     private mutating func lostWrites(of probe: Probe, _ acknowledged: [Int], cluster: inout Cluster) -> Int? {
-        lostWrites(regions.logs[probe.log], acknowledged, cluster: &cluster)?.count
+        guard probe.specification.inserts, case .collection(let namespace) = probe.specification.target,
+            hasCluster, !acknowledged.isEmpty
+        else { return lostWrites(regions.logs[probe.log], acknowledged, cluster: &cluster)?.count }
+        let found = execute(
+            [
+                "distinct": .string(namespace.collection), "key": "n",
+                "query": ["probe": .string(probe.specification.name)],
+            ], database: namespace.database, cluster: &cluster)
+        guard let numbers = found["values"]?.array else { return nil }
+        let present = Set(numbers.compactMap(\.int64))
+        return acknowledged.count { !present.contains(Int64($0)) }
     }
 
     /// Those of some acknowledged writes of a log that are not there any more; nil if the cluster cannot be asked now.

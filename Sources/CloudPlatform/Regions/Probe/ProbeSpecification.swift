@@ -18,6 +18,8 @@ struct ProbeSpecification: Sendable, Hashable {
     /// Operations per second.
     let reads: Double
     let writes: Double
+    /// Whether each write inserts a new document instead of updating one of the keys.
+    let inserts: Bool
     /// Keys that the operations spread over: "probe-1", "probe-2" and so on.
     let keys: Int
     let duration: Micros
@@ -46,11 +48,15 @@ extension Platform {
             throw Names.inUse("probe", name)
         }
         let reads = try options.number("reads") ?? 0
-        let writes = try options.number("writes") ?? 0
-        guard reads > 0 || writes > 0 else {
-            throw .badValue("regions.probe needs reads or writes: operations per second.")
+        let inserts = try options.number("inserts")
+        if inserts != nil, let other = ["reads", "writes", "keys", "store"].first(where: { options.value($0) != nil }) {
+            throw .badValue("regions.probe: inserts cannot be combined with \(other).")
         }
-        for (name, rate) in [("reads", reads), ("writes", writes)]
+        let writes = try options.number(inserts == nil ? "writes" : "inserts") ?? 0
+        guard reads > 0 || writes > 0 else {
+            throw .badValue("regions.probe needs reads, writes or inserts: operations per second.")
+        }
+        for (name, rate) in [("reads", reads), (inserts == nil ? "writes" : "inserts", writes)]
         where rate > 0 && rate < ProbeSpecification.minRate {
             throw .badValue("regions.probe: \(name) must be 0, or from 0.001 to 1000, not \(rate).")
         }
@@ -68,7 +74,7 @@ extension Platform {
         }
         return ProbeSpecification(
             name: name, region: try RegionNames.checked(try options.required("from")),
-            target: try probeTarget(options), reads: reads, writes: writes,
+            target: try probeTarget(options), reads: reads, writes: writes, inserts: inserts != nil,
             keys: Int(try options.integer("keys") ?? 10), duration: span,
             timeout: max(timeout ?? .seconds(5), .milliseconds(1)), retries: try options.bool("retry") ?? true,
             readOptions: try readOptions(options),

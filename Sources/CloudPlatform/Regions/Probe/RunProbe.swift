@@ -30,7 +30,8 @@ extension Platform {
         let route = route(of: specification)
         let leader: Int? = if case .leader(let site, _) = route { site } else { nil }
         let log = regions.probes[index].log
-        let number = writes ? regions.logs[log].begin(key: key, leader: leader ?? 0, at: now) : nil
+        let written = specification.inserts ? nil : key
+        let number = writes ? regions.logs[log].begin(key: written, leader: leader ?? 0, at: now) : nil
         regions.probes[index].operations.append(
             Probe.Operation(isWrite: writes, key: key, started: now, number: number, state: .sent(leader: leader)))
         let operation = regions.probes[index].operations.count - 1
@@ -92,6 +93,7 @@ extension Platform {
         switch entry.state {
         case .answered(let outcome):
             regions.probes[index].operations[operation].state = .ended(outcome, now)
+            regions.probes[index].tally.add(entry, outcome, at: now)
             if outcome == .success, let number = entry.number, specification.acknowledges {
                 regions.logs[regions.probes[index].log].acknowledge(number, at: now)
             }

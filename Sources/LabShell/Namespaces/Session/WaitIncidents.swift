@@ -1,6 +1,7 @@
 import CloudPlatform
 import ShardCluster
 import SimKernel
+import Wording
 
 /// Elections and faults during a wait, and the faults that last.
 extension Machine {
@@ -13,8 +14,8 @@ extension Machine {
         let cluster = world.cluster
         let recent = cluster.timeline.entries.suffix(Self.maxEntries).filter { $0.time > start.time }
         let event = max(start.events, world.eventCount - Self.maxEntries)
-        return elections(recent, cluster) + promotions(since: event) + lasting(cluster)
-            + over(recent, cluster, since: event)
+        return elections(recent, cluster) + promotions(since: event) + rollbacks(since: start.time, cluster)
+            + losses(since: start.events) + lasting(cluster) + over(recent, cluster, since: event)
     }
 
     /// The last one of each replica set, and the sets that have lost their primary.
@@ -33,6 +34,21 @@ extension Machine {
 
     private func promotions(since event: Int) -> [String] {
         world.promotions(since: event).map { "\($0.member) became primary of \($0.database)" }
+    }
+
+    /// `shard-01-a rolled back 47 acknowledged writes`, for the last few rollbacks.
+    private func rollbacks(since start: Micros, _ cluster: Cluster) -> [String] {
+        let records = cluster.shards.flatMap { $0.rollbacks.suffix(Self.maxNames) }
+        return records.filter { $0.at > start && $0.writes > 0 }.suffix(Self.maxNames).map { record in
+            let writes =
+                record.acknowledged > 0
+                ? counted(record.acknowledged, "acknowledged write") : counted(record.writes, "unacknowledged write")
+            return "\(record.host.prefix { $0 != "." }) rolled back \(writes)"
+        }
+    }
+
+    private func losses(since event: Int) -> [String] {
+        world.lostWrites(since: event).map { "\($0.database) lost \(counted($0.count, "acknowledged write"))" }
     }
 
     /// Processes that do not run, and other faults.
@@ -59,8 +75,11 @@ extension Machine {
             }
         }
         var known = Set(world.stopped.down + world.stopped.paused)
-        back = (back + world.recoveries(since: event)).filter { known.insert($0).inserted }
-        return sentence(back, "is up again", "are up again")
+        back = back.filter { known.insert($0).inserted }
+        let started = world.recoveries(since: event).filter { known.insert($0).inserted }
+        let interrupted = started.isEmpty ? [] : Set(world.outages.map(\.name))
+        return sentence(back + started.filter(interrupted.contains), "is up again", "are up again")
+            + sentence(started.filter { !interrupted.contains($0) }, "is ready", "are ready")
             + sentence(ended, "has ended", "have ended")
     }
 

@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import ShellSyntax
 
 private func asking(_ name: String, _ command: String, _ summary: String, database: String = "admin") -> Method {
@@ -52,9 +53,12 @@ extension Machine {
     fileprivate mutating func removeMember(_ call: Call) throws(Interruption) -> Value {
         let host = string(call[0])
         let span = call.span
+        let acceptsShortNames = world.rules.removesMembersByShortName
         return try reconfigure(call) { members throws(Interruption) in
             let hosts = members.map { $0.document?["host"]?.string ?? "" }
-            guard let place = hosts.firstIndex(where: { $0 == host || $0.hasPrefix(host + ":") }) else {
+            let exact = hosts.firstIndex { $0 == host || $0.hasPrefix(host + ":") }
+            let short = acceptsShortNames ? hosts.indices.filter { hosts[$0].hasPrefix(host + ".") } : []
+            guard let place = exact ?? (short.count == 1 ? short[0] : nil) else {
                 let near = nearest(host, in: hosts)
                 throw .error(
                     ShellError(
@@ -108,7 +112,7 @@ private let changing: [Method] = [
     },
     Method(
         "remove", [.string("host")], .writes, "Removes a member from the set.",
-        example: "rs.remove(\"shard-01-c.shardlab.test:27018\")"
+        example: "rs.remove(\"shard-01-c\")"
     ) {
         (machine, call) throws(Interruption) in try machine.removeMember(call)
     },

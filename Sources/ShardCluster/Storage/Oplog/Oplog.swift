@@ -15,7 +15,9 @@ package struct Oplog: Sendable {
     package private(set) var bytes: Int64 = 0
     /// The limit. Whole blocks are dropped, so that there may be up to 64 entries more.
     package let maximumCount: Int
-    package private(set) var hasDropped = false
+    /// How many of the oldest entries were dropped.
+    private(set) var dropped = 0
+    package var hasDropped: Bool { dropped > 0 }
 
     package init(maximumCount: Int = 65_536) { self.maximumCount = max(maximumCount, Self.blockCount) }
 
@@ -36,7 +38,7 @@ package struct Oplog: Sendable {
         guard count > maximumCount + Self.blockCount else { return }
         let oldest = blocks.removeFirst()
         missing = 0
-        hasDropped = true
+        dropped += oldest.count
         count -= oldest.count
         bytes -= oldest.reduce(0) { $0 + $1.bytes }
     }
@@ -50,7 +52,7 @@ package struct Oplog: Sendable {
         bytes -= blocks[0].removeFirst().bytes
         count -= 1
         missing += 1
-        hasDropped = true
+        dropped += 1
         if blocks[0].isEmpty {
             blocks.removeFirst()
             missing = 0
