@@ -10,7 +10,7 @@ private let member = Parameter.string("member")
 extension Platform {
     package static let databasesNamespace = PlatformNamespace(
         "databases", "A primary with replicas, as PostgreSQL or Redis has them, behind a balancer",
-        settingUp + observing + breaking)
+        roundsFigures: true, settingUp + observing + breaking)
 
     private static let settingUp: [PlatformMethod] = [
         .writes(

@@ -8,7 +8,7 @@ private let shard = Parameter.string("shard")
 
 extension Platform {
     package static let loadNamespace = PlatformNamespace(
-        "load", "The application that inserts and reads", running + counting + measuring)
+        "load", "The application that inserts and reads", roundsFigures: true, running + counting + measuring)
 
     private static let running: [PlatformMethod] = [
         .writes(
