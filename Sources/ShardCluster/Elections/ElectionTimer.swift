@@ -64,7 +64,7 @@ extension Cluster {
 
     /// When a primary has to step down unless it hears from more members: an election timeout after the last contact to a
     /// majority, itself included.
-    private func livenessDue(of member: Int, in set: SetRef) -> Micros? {
+    func livenessDue(of member: Int, in set: SetRef) -> Micros? {
         let (configuration, peers) = read(set) {
             ($0.configuration(of: member), $0.members[member].election.peers)
         }

@@ -41,7 +41,7 @@ extension Cluster {
         return members[primary].isReadable && !members[primary].settings.hidden ? primary : nil
     }
 
-    private func serverDescriptions(on shard: ShardID, to node: NodeID) -> [ServerDescription] {
+    func serverDescriptions(on shard: ShardID, to node: NodeID) -> [ServerDescription] {
         let set = SetRef.shard(shard)
         let primary = primary(of: set, seenBy: node)
         let members = read(set) { $0.members }
