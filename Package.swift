@@ -69,7 +69,7 @@ let package = Package(
         .target(name: "CPeerHeap"),
         .target(name: "CBuildInfo", cSettings: [.define("SHARDLAB_COMMIT", to: "\"\(commit)\"")]),
         .target(name: "CLabs", exclude: ["released"]),
-        .target(name: "CPages", exclude: ["site.css", "site.js", "preview.css", "preview.js", "icon.svg"]),
+        .target(name: "CPages", exclude: ["styles", "scripts", "icon.svg"]),
         module("Wording"),
         module("SystemIO"),
         module("ShellSyntax", ["Wording"]),
@@ -95,7 +95,7 @@ let package = Package(
         module("Grading", ["LabLibrary", "LabViews", "CArchive"]),
         module("Evidence", ["Grading", "LabTerminal"]),
         module("LabHosting", ["LabLibrary", "LabViews"]),
-        module("LabServer", ["LabHosting", "LabTerminal", "Authoring", "CPages"] + web),
+        module("LabServer", ["LabHosting", "LabScenes", "LabTerminal", "Authoring", "CPages"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
             name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", "CBuildInfo", arguments],

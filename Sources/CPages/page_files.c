@@ -2,32 +2,75 @@
 
 #pragma clang diagnostic ignored "-Wc23-extensions"
 
-static const unsigned char style[] = {
-#embed "site.css"
-};
+#define CSS "text/css; charset=utf-8"
+#define JS "text/javascript; charset=utf-8"
 
-static const unsigned char script[] = {
-#embed "site.js"
-};
-
-static const unsigned char preview_style[] = {
-#embed "preview.css"
-};
-
-static const unsigned char preview_script[] = {
-#embed "preview.js"
-};
-
-static const unsigned char icon[] = {
-#embed "icon.svg"
-};
+typedef const unsigned char text[];
 
 static const struct page_file files[] = {
-    {"site.css", "text/css; charset=utf-8", style, sizeof style},
-    {"site.js", "text/javascript; charset=utf-8", script, sizeof script},
-    {"preview.css", "text/css; charset=utf-8", preview_style, sizeof preview_style},
-    {"preview.js", "text/javascript; charset=utf-8", preview_script, sizeof preview_script},
-    {"icon.svg", "image/svg+xml", icon, sizeof icon},
+    {"site.css", CSS, (text){
+        #embed "styles/base.css" suffix(,)
+        #embed "styles/header.css" suffix(,)
+        #embed "styles/layout.css" suffix(,)
+        #embed "styles/step.css" suffix(,)
+        #embed "styles/tasks.css" suffix(,)
+        #embed "styles/shell.css" suffix(,)
+        #embed "styles/charts.css" suffix(,)
+        #embed "styles/stage.css" suffix(,)
+        #embed "styles/catalogue.css" suffix(,)
+        #embed "styles/phone.css" suffix(,)
+    0}},
+    {"preview.css", CSS, (text){
+        #embed "styles/preview.css" suffix(, 0)
+    }},
+    {"icon.svg", "image/svg+xml", (text){
+        #embed "icon.svg" suffix(, 0)
+    }},
+    {"command-field.js", JS, (text){
+        #embed "scripts/command-field.js" suffix(, 0)
+    }},
+    {"double-click.js", JS, (text){
+        #embed "scripts/double-click.js" suffix(, 0)
+    }},
+    {"forms.js", JS, (text){
+        #embed "scripts/forms.js" suffix(, 0)
+    }},
+    {"lab.js", JS, (text){
+        #embed "scripts/lab.js" suffix(, 0)
+    }},
+    {"menu.js", JS, (text){
+        #embed "scripts/menu.js" suffix(, 0)
+    }},
+    {"morph.js", JS, (text){
+        #embed "scripts/morph.js" suffix(, 0)
+    }},
+    {"page.js", JS, (text){
+        #embed "scripts/page.js" suffix(, 0)
+    }},
+    {"panes.js", JS, (text){
+        #embed "scripts/panes.js" suffix(, 0)
+    }},
+    {"personal-link.js", JS, (text){
+        #embed "scripts/personal-link.js" suffix(, 0)
+    }},
+    {"preview.js", JS, (text){
+        #embed "scripts/preview.js" suffix(, 0)
+    }},
+    {"shortcuts.js", JS, (text){
+        #embed "scripts/shortcuts.js" suffix(, 0)
+    }},
+    {"site.js", JS, (text){
+        #embed "scripts/site.js" suffix(, 0)
+    }},
+    {"stage.js", JS, (text){
+        #embed "scripts/stage.js" suffix(, 0)
+    }},
+    {"status.js", JS, (text){
+        #embed "scripts/status.js" suffix(, 0)
+    }},
+    {"suggestions.js", JS, (text){
+        #embed "scripts/suggestions.js" suffix(, 0)
+    }},
 };
 
 size_t page_file_count(void) { return sizeof files / sizeof files[0]; }

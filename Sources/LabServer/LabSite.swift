@@ -45,6 +45,9 @@ extension Router<BasicRequestContext> {
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
         router.get("/files/:name") { _, context in try Response.file(named: context.parameters.get("name") ?? "") }
+        router.get("/files/:version/:name") { _, context in
+            try Response.file(named: context.parameters.get("name") ?? "", version: context.parameters.get("version"))
+        }
         return router
     }
 }

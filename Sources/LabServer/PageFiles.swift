@@ -1,14 +1,13 @@
 import CPages
 import Hashing
 import LabViews
+import Scenes
 
-/// The style sheet, the script and the icon of the pages, which are part of the program.
+/// The style sheets, scripts and icon of the pages, which are part of the program.
 enum PageFiles {
     struct File: Sendable {
         let type: String
         let bytes: [UInt8]
-        /// Changes with the contents, so that a browser can cache the file indefinitely.
-        let version: String
     }
 
     static let all: [String: File] = {
@@ -16,14 +15,19 @@ enum PageFiles {
         for index in 0..<page_file_count() {
             guard let file = page_file(index)?.pointee else { continue }
             let name = String(cString: file.name)
-            // Drawings need the style that they have on evidence pages.
-            let shared = name == "site.css" ? "\(PageStyle.colours)\n\(PageStyle.drawings)\n" : ""
-            let bytes = Array(shared.utf8) + UnsafeBufferPointer(start: file.bytes, count: file.length)
-            let version = HashFunction.sha256.hash(bytes).bytes.prefix(6).map { String($0, radix: 36) }.joined()
-            files[name] = File(type: String(cString: file.type), bytes: bytes, version: version)
+            let shared = name == "site.css" ? "\(Theme.colours)\n\(Theme.scenes)\n\(PageStyle.drawings)\n" : ""
+            let text = shared + String(cString: file.bytes)
+            files[name] = File(type: String(cString: file.type), bytes: Array(text.utf8))
         }
         return files
     }()
 
-    static func address(_ name: String) -> String { "/files/\(name)?v=\(all[name]?.version ?? "")" }
+    /// Changes with any of the files. It is a folder in their addresses, so that modules which import each other by
+    /// relative names can be cached indefinitely.
+    static let version: String = {
+        let bytes = all.sorted { $0.key < $1.key }.flatMap(\.value.bytes)
+        return HashFunction.sha256.hash(bytes).bytes.prefix(6).map { String($0, radix: 36) }.joined()
+    }()
+
+    static func address(_ name: String) -> String { "/files/\(version)/\(name)" }
 }

@@ -31,7 +31,7 @@ struct PageSecretsTests {
     @Test("No hint, solution or explanation is in the source of a lab's first page", arguments: labs)
     func secrets(id: String) throws {
         let session = try Self.session(id)
-        let page = LabPage(live: LiveAttempt(session), address: LabAddress(lab: id), learner: "ada", next: nil).markup()
+        let page = LabPage(live: LiveAttempt(session), address: LabAddress(lab: id), learner: "ada").markup()
         let told = Self.told(on: session.plan.steps[0])
         for step in session.plan.steps {
             let shown = told + step.commands.map { $0.text(entered: [:]) }
@@ -91,7 +91,7 @@ struct PageSecretsTests {
                 try Session(lab, identity: SessionIdentity(lab: "sample/secrets", learner: "ada"), mode: mode))
             func page(after inputs: [Input]) throws -> String {
                 for input in inputs { live = try live.handling(TypedInput(input)) }
-                return LabPage(live: live, address: LabAddress(lab: "sample/secrets"), learner: "ada", next: nil)
+                return LabPage(live: live, address: LabAddress(lab: "sample/secrets"), learner: "ada")
                     .markup()
             }
             let mistakes: [Input] = [.fill(1, "1"), .fill(2, "2"), .fill(3, "3"), .answer(1, "4"), .check]

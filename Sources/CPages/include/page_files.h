@@ -4,8 +4,8 @@
 struct page_file {
     const char *name;
     const char *type;
+    /// UTF-8, null-terminated.
     const unsigned char *bytes;
-    size_t length;
 };
 
 size_t page_file_count(void);

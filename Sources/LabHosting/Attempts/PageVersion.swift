@@ -19,6 +19,11 @@ package struct PageVersion: Sendable, Hashable {
     /// Whether both show the same attempt after the same inputs, whatever was done on a copy.
     func showsSameAttempt(as other: PageVersion) -> Bool { (attempt, inputs) == (other.attempt, other.inputs) }
 
+    /// The number of inputs in this page's shell; nil if the other page shows another attempt or sandbox.
+    package func inputs(continuedBy other: PageVersion) -> Int? {
+        attempt == other.attempt && isOnCopy == other.isOnCopy ? copyInputs ?? inputs : nil
+    }
+
     package var number: Int {
         (attempt - 1) << (2 * Self.width) | (copyInputs.map { $0 + 1 } ?? 0) << Self.width | inputs
     }

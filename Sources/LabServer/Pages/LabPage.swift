@@ -3,37 +3,40 @@ import LabFormat
 import LabHosting
 import LabViews
 
-/// The page on which a learner works: the step's text and tasks beside the sandbox and its shell.
+/// The page on which a learner works: the step's text and tasks beside the scene and the shell.
 ///
 /// It is a class so that the parts of the page share the attempt instead of each holding a copy.
 final class LabPage {
     let live: LiveAttempt
     let address: LabAddress
     let learner: String
-    /// The lab that comes after this one.
-    let next: CourseLink?
+    /// The title of the lab's course.
+    var course: String?
     /// The modes that the learner may choose.
     var modes: [Mode]
     /// An input that is being computed; the page shows the state before it.
     var running: String?
     /// An earlier step that is read again.
     var shownStep: Int?
-    /// The sandbox after the author's solution, to be shown instead of the current one.
+    /// The sandbox after the author's solution.
     var goal: SessionState?
     var reply: UnrecordedReply?
     /// Why the last input was rejected.
     var problem: String?
     /// Nil on a server with a single learner.
     var personalLink: PersonalLink?
+    /// The text in the command field.
+    var draft = ""
+    /// The browser already shows the inputs up to this number, so the log has only placeholders for them.
+    var knownInputs = 0
 
     private let path: String
     private let version: Int
 
-    init(live: LiveAttempt, address: LabAddress, learner: String, next: CourseLink?) {
+    init(live: LiveAttempt, address: LabAddress, learner: String) {
         self.live = live
         self.address = address
         self.learner = learner
-        self.next = next
         modes = live.session.plan.lab.modes
         path = address.path()
         version = live.version
@@ -43,46 +46,49 @@ final class LabPage {
         let title = replaced(live.session.plan.lab.title)
         return PageFrame.page(
             title, style: "lab",
-            head: running == nil ? "" : #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#,
+            head: """
+                <script type="module" src="\(PageFiles.address("lab.js"))"></script>
+                \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)
+                """,
             """
-            <div class="top">
-              \(LabHeader(page: self).markup(title: title))
-              <p id="status" role="status">\(StatusLine(page: self).text)</p>
-            </div>
-            <main id="content" data-version="\(version)" data-running="\(running ?? "")"
-              data-attempt="\(live.session.identity.attempt)" data-step="\(shownStep ?? live.session.stepNumber)">
-              <div id="reading" class="column">\(reading)</div>
-              <div class="side\(if: isOnCopy, " copy")" id="side">
+            \(LabHeader(page: self).markup(title: title))
+            \(StatusLine(page: self).markup())
+            <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="\(learner)"
+              data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
+              <div id="reading">
+                \(StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup())
+                \(TaskList(page: self).markup())
+              </div>
+              <div id="side"\(class: isOnCopy ? "copy" : "")>
                 \(SandboxView(page: self).markup())
                 \(ShellBox(page: self).markup())
               </div>
             </main>
-            <nav class="places" aria-label="Sections of this page">
-              <a href="#text">Text</a>
-              <a href="#tasks">To do</a>
-              <a href="#sandbox">Sandbox</a>
-              <a href="#shell">Shell</a>
-            </nav>
+            \(places)
             """)
     }
 
-    private var reading: Markup {
-        let current = live.session.stepNumber
-        if let shownStep, (1..<current).contains(shownStep) {
-            return """
-                \(StepText(page: self, number: shownStep).markup())
-                <p><a href="\(path)">Back to step \(current)</a></p>
-                """
-        }
-        let notices: [Markup] = ([problem].compactMap(\.self) + live.notices).map { "<p>\($0)</p>" }
+    /// For phones, where the page scrolls as a whole.
+    private var places: Markup {
+        let verdicts = live.currentVerdicts
+        let count: Markup = #" <span class="tag">\#(verdicts.count(where: \.holds))/\#(verdicts.count)</span>"#
         return """
-            \(if: !notices.isEmpty, "<div class=\"notice\" id=\"notice\">\(notices)</div>")
-            \(StepText(page: self, number: current).markup())
-            \(TaskList(page: self).markup())
+            <nav class="places" id="places" aria-label="Sections of this page">
+              <a href="#text">Text</a>
+              <a href="#tasks">To do\(if: !verdicts.isEmpty, count)</a>
+              <a href="#shell">Shell</a>
+            </nav>
             """
     }
 
     // MARK: For the parts of the page
+
+    private lazy var proseMarkup = ProseMarkup(names: PartNames()) { [plan = live.session.plan] in
+        plan.replaced($0)
+    }
+
+    /// `shownStep`, if it is before the current step.
+    var earlierStep: Int? { shownStep.flatMap { (1..<live.session.stepNumber).contains($0) ? $0 : nil } }
 
     /// Whether the learner is trying something on a copy of the sandbox.
     var isOnCopy: Bool { live.trial != nil }
@@ -105,5 +111,5 @@ final class LabPage {
     func replaced(_ text: String) -> String { live.session.plan.replaced(text) }
 
     /// The lab's Markdown as HTML.
-    func prose(_ markdown: String) -> Markup { "\(ProseMarkup(substitute: replaced).parts(markdown))" }
+    func prose(_ markdown: String) -> Markup { "\(proseMarkup.parts(markdown))" }
 }

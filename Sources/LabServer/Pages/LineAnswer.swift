@@ -19,10 +19,10 @@ struct LineAnswer {
             }
         }
         let text = texts.map(\.text).joined(separator: "\n").excerpt(maxLines: 8, maxCharacters: 500)
+        guard !text.isEmpty else { return nil }
         return """
             <div class="here">
-              <pre class="\(texts.contains(where: \.hasFailed) ? "error" : "output")">\(text)</pre>
-              <a href="#sandbox">See your sandbox</a>
+              <pre class="\(texts.contains(where: \.hasFailed) ? "error" : "output")" translate="no">\(text)</pre>
             </div>
             """
     }

@@ -3,12 +3,13 @@ import LabViews
 
 /// A lab's Markdown as HTML. It produces only the elements that Markdown has.
 struct ProseMarkup {
+    var names = PartNames()
     /// Replaces the lab's variables in a text.
     let substitute: (String) -> String
 
     func parts(_ markdown: String) -> [Markup] { ProseBlock.blocks(of: markdown).map(block) }
 
-    static func code(_ text: String) -> Markup { "<pre tabindex=\"0\"><code>\(text)</code></pre>" }
+    static func code(_ text: String) -> Markup { "<pre translate=\"no\"><code>\(text)</code></pre>" }
 
     private func block(_ block: ProseBlock) -> Markup {
         switch block {
@@ -54,10 +55,12 @@ struct ProseMarkup {
             """
     }
 
+    private func inlineCode(_ text: String) -> Markup { names.name(text[...]) ?? "<code>\(text)</code>" }
+
     private func inline(_ text: ProseText) -> Markup {
         switch text {
-        case .text(let literal): "\(substitute(literal))"
-        case .code(let literal): "<code>\(substitute(literal))</code>"
+        case .text(let literal): names.markup(substitute(literal))
+        case .code(let literal): inlineCode(substitute(literal))
         case .softBreak: " "
         case .lineBreak: "<br>"
         case .emphasis(let inner): "<em>\(inner.map(inline))</em>"

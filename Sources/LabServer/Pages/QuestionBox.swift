@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
+import Wording
 
 /// A question with its options or a field, and the result of the last answer.
 struct QuestionBox {
@@ -14,8 +15,8 @@ struct QuestionBox {
         let state = answers.indices.contains(quiz.number - 1) ? answers[quiz.number - 1] : .open
         let text = quiz.text
         let fieldset: Markup = """
-            <fieldset id="question-\(quiz.number)">
-              <legend>\(if: quiz.predict, "Make a prediction: ")\(Markup.prose(page.replaced(text.lead)))</legend>
+            <fieldset class="question" id="question-\(quiz.number)">
+              <legend>\(if: quiz.predict, "<span class=\"tag on\">Predict</span> ")\(Markup.prose(page.replaced(text.lead)))</legend>
               \(if: !text.body.isEmpty, page.prose(text.body))
               \(state == .open && isCurrent ? controls(quiz) : result(quiz, state))
             </fieldset>
@@ -25,20 +26,23 @@ struct QuestionBox {
 
     private func controls(_ quiz: QuizPlan) -> Markup {
         let label = page.live.session.step.quizzes.count == 1 ? "Answer" : "Answer question \(quiz.number)"
+        let cost = page.live.session.costOfWrongAnswer(quiz: quiz.number)
+        let field: Markup = """
+            <input id="value-\(quiz.number)" name="value" aria-label="Your answer" autocomplete="off">
+            """
+        let options: [QuizOption]? = if case .options(let options) = quiz.response { options } else { nil }
         return """
-            \(inputs(quiz))
+            \(options.map { choices($0, of: quiz) })
             \(mistake(in: quiz.number))
-            <button name="do" value="answer" aria-label="\(label)"\(page.disabledOnCopy)>Answer</button>
+            <div class="answer" id="answer-\(quiz.number)">
+              \(if: options == nil, field)
+              <button name="do" value="answer" aria-label="\(label)"\(page.disabledOnCopy)>Answer</button>
+              \(if: cost > 0, "<span class=\"dim\">A wrong answer costs \(counted(cost, "point")).</span>")
+            </div>
             """
     }
 
-    private func inputs(_ quiz: QuizPlan) -> Markup {
-        guard case .options(let options) = quiz.response else {
-            return """
-                <label for="value-\(quiz.number)">Your answer </label>
-                <input id="value-\(quiz.number)" name="value" autocomplete="off" size="16">
-                """
-        }
+    private func choices(_ options: [QuizOption], of quiz: QuizPlan) -> Markup {
         let checkboxes = zip(1..., options).map { number, option -> Markup in
             """
             <label class="option">
@@ -56,25 +60,31 @@ struct QuestionBox {
         switch (quiz.response, state) {
         case (.options(let options), .right): return "\(options.map(marked))"
         case (.options(let options), _):
-            let rows: [Markup] = options.map { "<p class=\"option\">\(Markup.prose($0.text))</p>" }
+            let rows: [Markup] = options.map { "<p class=\"option other\">\(Markup.prose($0.text))</p>" }
             return "\(rows)\(if: state != .open, pending)"
         case (_, .waiting(let text)): return "<p>You predicted \(text).</p>\(pending)"
-        case (_, .right): return "<p class=\"done\">Correct.</p>"
+        case (_, .right): return "<p class=\"option right\">\(Markup.tick)Correct.</p>"
         case (_, .open): return ""
         }
     }
 
     private func marked(_ option: QuizOption) -> Markup {
-        option.right
-            ? "<p class=\"option yes\">\u{2713} correct: \(Markup.prose(option.text))</p>"
-            : "<p class=\"option dim\">\(Markup.prose(option.text))</p>"
+        let text: Markup = "<span>\(Markup.prose(option.text))</span>"
+        return option.right
+            ? "<p class=\"option right\">\(Markup.tick)<span class=\"visually-hidden\">Correct: </span>\(text)</p>"
+            : "<p class=\"option other\">\(text)</p>"
     }
 
     /// Why the last answer was wrong.
     private func mistake(in question: Int) -> Markup? {
         for exchange in page.live.exchanges.reversed() {
             for case .answered(question, false, let explanations) in exchange.effects.reversed() {
-                return "<div class=\"mistake\"><p class=\"error\">Incorrect.</p>\(explanations.map(page.prose))</div>"
+                return """
+                    <div class="mistake" id="mistake-\(exchange.number)" data-feedback>
+                      <p class="error">Incorrect.</p>
+                      \(explanations.map(page.prose))
+                    </div>
+                    """
             }
         }
         return nil

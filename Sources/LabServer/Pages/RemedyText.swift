@@ -1,5 +1,4 @@
 import LabEngine
-import LabShell
 
 extension Refusal {
     /// The message and its remedy, worded for a page.
@@ -20,13 +19,5 @@ extension Remedy {
         case .undo: "Press Undo once for each input."
         case .quit, .rereadStep, .chooseOptions: nil
         }
-    }
-}
-
-extension Comparison {
-    /// For a reader who does not see the assertion. Nil unless the numbers differ: other values make no sense without it.
-    var pageText: String? {
-        guard left.isNumber, right.isNumber, left != right else { return nil }
-        return "Found \(left.text), compared with \(right.text)."
     }
 }

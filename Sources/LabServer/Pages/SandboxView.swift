@@ -55,19 +55,12 @@ struct SandboxView {
                 <button name="do" value="leave-copy">Back to your sandbox</button>
                 """
         }
-        if session.plan.mode == .demo {
-            return session.nextDemonstrated == nil
-                ? "End of the demonstration."
-                : #"<button name="do" value="demonstrate" class="main">\#(Self.demonstrateLabel)</button>"#
-        }
         let goal = page.address.path("", [("show", "goal")])
         return """
             \(if: session.offersSolvedState, "<a href=\"\(goal)\">See the goal</a>")
             <button name="do" value="copy">Try on a copy</button>
             """
     }
-
-    static let demonstrateLabel = "Show what comes next"
 
     /// What the pictures show, as text, and why ranges moved.
     private func details(_ cluster: ClusterPicture, _ migrations: [MigrationPicture], _ axis: LiveAxis) -> Markup? {

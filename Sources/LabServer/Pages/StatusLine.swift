@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabShell
+import LabViews
 import Wording
 
 /// One line that says what the last input led to; screen readers read it out.
@@ -10,7 +11,12 @@ struct StatusLine {
 
     private static let maxLength = 160
 
-    var text: String {
+    /// It is visible only if the rest of the page does not say the same.
+    func markup() -> Markup {
+        "<p id=\"status\" role=\"status\"\(class: page.running != nil || page.problem != nil ? "shown" : "")>\(text)</p>"
+    }
+
+    private var text: String {
         if let running = page.running { return "Running: \(Self.short(running))" }
         if let problem = page.problem { return problem }
         if let reply = page.reply { return Self.short(reply.output.lines.first ?? "Done.") }
@@ -40,11 +46,11 @@ struct StatusLine {
             if session.wouldRaiseScore(with: verdicts) {
                 return "Your result has improved: press Check to get the points."
             }
-            return isLast ? "" : "Press Next for step \(session.stepNumber + 1)."
+            return isLast ? "Press Finish." : "Press Next for step \(session.stepNumber + 1)."
         }
         guard !verdicts.isEmpty else { return isLast ? "This step has no tasks." : "Read this step, then press Next." }
-        let isReady = verdicts.allSatisfy { $0.holds || $0.part == .goal } && session.plan.mode != .demo
-        return "\(Self.tasksDone(verdicts))\(isReady ? ": press Check" : "")."
+        let isReady = page.live.isReadyToCheck && session.plan.mode != .demo
+        return "Tasks: \(verdicts.count(where: \.holds)) of \(verdicts.count) done.\(isReady ? " Press Check." : "")"
     }
 
     /// Nil for effects that other effects of the same input say more about.
@@ -61,18 +67,17 @@ struct StatusLine {
         case .undone(let inputs): short("Undone: \(inputs.joined(separator: ", ")).")
         case .hint(let number, let count, _, _): "Hint \(number) of \(count)."
         case .revealed(let blank, _, _): "Filled in blank \(blank)."
-        case .solution: "The solution is shown below the tasks."
+        case .solution: "The solution is shown below the step's text."
         case .output, .echo, .verdicts, .points, .filled: nil
         }
     }
 
     /// The output itself, if it is short.
     private static func output(of exchange: Exchange) -> String {
-        let texts = exchange.effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
-        guard let text = texts.last else { return "Done." }
+        guard let text = exchange.outputs.last else { return "Done." }
         let isShort = text.dropFirst(maxLength).isEmpty && text.split(separator: "\n").count == 1
         guard isShort else { return "See the output in the shell." }
-        return text.last.map { ".!?".contains($0) } == true ? text : text + "."
+        return text.last.map { ".!?".contains($0) } == true ? text : "Output: \(text)."
     }
 
     private static func short(_ text: String) -> String {
@@ -82,5 +87,5 @@ struct StatusLine {
 }
 
 extension Exchange {
-    fileprivate var isCheck: Bool { effects.contains { if case .verdicts = $0 { true } else { false } } }
+    var isCheck: Bool { effects.contains { if case .verdicts = $0 { true } else { false } } }
 }

@@ -27,13 +27,28 @@ struct StepCode {
         }
         guard isCurrent else { return "<li><div class=\"line\"><code>\(pieces)</code></div></li>" }
         let number = command.number
+        let session = page.live.shown.session
+        let hasRun = session.hasRun(line: number)
+        let isNext = !hasRun && (1..<number).allSatisfy { session.hasRun(line: $0) } && session.predictionToMake == nil
         let form = page.form(
-            number: number, style: "line",
+            number: number, style: hasRun ? "line ran" : "line",
             """
-            <code>\(pieces)</code>
-            <button name="do" value="play" aria-label="Play line \(number)" class="play">\u{25B6}</button>
+            <code translate="no">\(pieces)</code>
+            <span class="buttons">
+              <button name="do" value="play" class="small\(if: isNext, " next")"
+                aria-label="Run line \(number)"\(if: hasRun, " title=\"This line has run. Press to run it again.\"")>
+                \(if: hasRun, .tick)Run</button>
+              <a class="button small edit" href="\(editPath(command))#command" aria-label="Edit line \(number)">Edit</a>
+            </span>
             """)
         return "<li id=\"line-\(number)\">\(form)\(LineAnswer(page: page).markup(below: number))</li>"
+    }
+
+    /// The page with a line in its command field.
+    private func editPath(_ command: ShownCommand) -> String {
+        var entered = page.live.shown.session.state.entered
+        for blank in command.blanks where entered[blank] == nil { entered[blank] = "___" }
+        return page.address.path("", [("line", command.text(entered: entered))])
     }
 
     func file(_ fill: FillPlan) -> Markup {
@@ -44,7 +59,7 @@ struct StepCode {
             case .value: "..."
             }
         }
-        let file: Markup = "<p class=\"file\">\(fill.file)</p><pre><code>\(pieces)</code></pre>"
+        let file: Markup = "<p class=\"file\">\(fill.file)</p><pre translate=\"no\"><code>\(pieces)</code></pre>"
         guard isCurrent else { return file }
         let button: Markup = #"<button name="do" value="fill" aria-label="Save \#(fill.file)">Save</button>"#
         return "\(page.form(style: "document", "\(file)\(button)"))\(fill.blanks.map(help))"
@@ -72,7 +87,7 @@ struct StepCode {
             number: blank.number, style: "blank",
             """
             \(hint)
-            <button name="do" value="reveal"\(page.disabledOnCopy)
+            <button name="do" value="reveal" class="small"\(page.disabledOnCopy)
               aria-label="Show blank \(blank.number)\(cost)">Show it\(cost)</button>
             """)
     }

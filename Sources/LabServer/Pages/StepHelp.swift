@@ -2,21 +2,44 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
-import Wording
 
-/// The hints and the solution that a learner has asked for, and what more help costs.
+/// What follows the text of the current step: requested hints and solutions, and the explanation once it has passed.
 struct StepHelp {
     let page: LabPage
 
     private var session: Session { page.live.session }
+    private var hasPassed: Bool { session.hasPassed(step: session.stepNumber) }
 
     func markup() -> Markup {
-        let hints: [Markup] = session.hintsShown.map { "<li>\(page.prose($0))</li>" }
+        let hints = zip(1..., session.hintsShown).map { number, text in
+            callout("Hint \(number) of \(session.step.hints.count)", id: "hint-\(number)", page.prose(text))
+        }
+        let solutions = zip(1..., shownSolutions).map { number, solution in
+            let title = solution.name.isEmpty ? "Solution" : "Solution: \(solution.name)"
+            return callout(title, id: "solution-\(number)", ProseMarkup.code(solution.text))
+        }
+        return "<div id=\"feedback\">\(hints)\(solutions)\(if: hasPassed, debrief)</div>"
+    }
+
+    /// Folded, so that no stray click halves the points.
+    var solutionOffer: Markup? {
+        guard session.plan.mode.counts, !hasPassed, !session.step.isReading else { return nil }
         return """
-            \(if: !hints.isEmpty, "<section class=\"hints\" aria-label=\"Hints so far\"><ol>\(hints)</ol></section>")
-            \(shownSolutions.map(solution))
-            \(costs)
+            <details id="solution">
+              <summary>Stuck?</summary>
+              <p>Showing the solution halves the points for this step.</p>
+              \(page.form("<button name=\"do\" value=\"solution\"\(page.disabledOnCopy)>Show the solution</button>"))
+            </details>
             """
+    }
+
+    private var debrief: Markup {
+        let title = session.isFinished ? "Lab complete" : "Step \(session.stepNumber) passed"
+        return callout(title, id: "debrief", style: "callout debrief", session.closingText.map(page.prose) ?? "")
+    }
+
+    private func callout(_ title: String, id: String, style: String = "callout", _ content: Markup) -> Markup {
+        "<div class=\"\(style)\" id=\"\(id)\" data-feedback><h3>\(title)</h3>\(content)</div>"
     }
 
     private var shownSolutions: [NamedSolution] {
@@ -24,24 +47,5 @@ struct StepHelp {
             for case .solution(let solutions) in exchange.effects.reversed() { return solutions }
         }
         return []
-    }
-
-    private func solution(_ solution: NamedSolution) -> Markup {
-        "<h3>Solution\(if: !solution.name.isEmpty, ": \(solution.name)")</h3>\(ProseMarkup.code(solution.text))"
-    }
-
-    private var costs: Markup? {
-        guard session.plan.mode.counts, !session.hasPassed(step: session.stepNumber), !session.step.isReading else {
-            return nil
-        }
-        let hasHints = session.step.hints.count > session.hintsShown.count
-        let hint = hasHints ? "A hint costs \(counted(session.costs.hint, "point"))." : "There are no more hints."
-        return """
-            <details id="solution">
-              <summary>Stuck? What hints and the solution cost</summary>
-              <p>\(hint) Showing the solution halves the points for this step.</p>
-              \(page.form("<button name=\"do\" value=\"solution\"\(page.disabledOnCopy)>Show the solution</button>"))
-            </details>
-            """
     }
 }

@@ -17,16 +17,20 @@ struct StepText {
 
     func markup() -> Markup {
         let step = step
-        let points = step.points == 0 ? "reading" : counted(step.points, "point")
+        let help = isCurrent ? StepHelp(page: page) : nil
+        let notices: [Markup] = page.live.notices.map { "<p>\($0)</p>" }
+        let minutes: Markup = step.minutes > 0 ? " · about \(step.minutes) min" : ""
         return """
-            <article id="text">
-              <h2 id="step" tabindex="-1">Step \(number): \(page.replaced(step.title))</h2>
-              <p class="dim">\(points)\(if: step.minutes > 0, ", about \(step.minutes) min")</p>
+            <article id="text" tabindex="0" aria-labelledby="step">
+              \(if: !notices.isEmpty, "<div class=\"notice\" id=\"notice\">\(notices)</div>")
+              <h2 id="step" tabindex="-1">
+                <span class="dim">Step \(number) of \(plan.steps.count)\(minutes)</span> \(page.replaced(step.title))
+              </h2>
               \(if: number == 1, introduction)
               \(Self.predictionsFirst(step.nodes).map(node))
               \(if: !step.words.isEmpty, methods)
-              \(furtherReading)
-              \(terms)
+              \(help?.markup())
+              <div class="extras" id="extras">\(help?.solutionOffer)\(furtherReading)\(terms)</div>
             </article>
             """
     }
@@ -55,7 +59,7 @@ struct StepText {
         case .prose(let text): page.prose(text.markdown)
         case .code(let block): ProseMarkup.code(page.replaced(block.text))
         case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
-        case .given(let text, _): "<p class=\"dim\">Already defined in your shell:</p>\(ProseMarkup.code(text))"
+        case .given(let source, let summary): given(source, summary: summary)
         case .fill(let fill): StepCode(page: page, isCurrent: isCurrent).file(fill)
         case .quiz(let quiz): QuestionBox(page: page, isCurrent: isCurrent).markup(quiz)
         case .picture(let block): picture(block)
@@ -63,28 +67,36 @@ struct StepText {
         }
     }
 
-    /// Tells newcomers what to do first.
-    private func guide(_ shell: ShellPlan) -> Markup? {
-        guard isCurrent, number == 1, page.live.session.journal.lines.isEmpty else { return nil }
-        let action =
-            if plan.mode == .demo {
-                "press \u{201C}\(SandboxView.demonstrateLabel)\u{201D} and watch your sandbox."
-            } else if shell.commands.isEmpty {
-                "solve the tasks below by typing your own commands in the shell."
-            } else {
-                (shell.blanks.isEmpty ? "" : "fill in the yellow fields and ")
-                    + "press \u{25B6} to run the lines one by one in your sandbox."
-            }
-        let mustPredict = plan.mode != .demo && page.live.session.predictionToMake != nil
-        return
-            "<p class=\"guide\">\(mustPredict ? "Answer the question first. Then " + action : capitalised(action))</p>"
+    private func given(_ source: String, summary: String?) -> Markup {
+        let summary = Markup.prose(page.replaced(summary ?? "Already defined in your shell"))
+        return "<details class=\"given\"><summary>\(summary)</summary>\(ProseMarkup.code(source))</details>"
     }
 
+    private var firstShell: ShellPlan? {
+        for case .shell(let shell) in step.nodes { return shell }
+        return nil
+    }
+
+    /// Tells newcomers what to do first, where the buttons do not.
+    private func guide(_ shell: ShellPlan) -> Markup? {
+        guard isCurrent, number == 1, page.live.session.journal.lines.isEmpty, shell == firstShell else { return nil }
+        let action: String? =
+            if plan.mode == .demo {
+                "Press \(StepButtons.demonstrateLabel) and watch the scene."
+            } else if shell.commands.isEmpty {
+                "Solve the tasks by typing your own commands in the shell."
+            } else if !shell.blanks.isEmpty {
+                "Fill in the yellow fields, then run the lines one by one."
+            } else {
+                nil
+            }
+        return action.map { "<p class=\"guide\" id=\"guide\">\($0)</p>" }
+    }
+
+    /// Other pictures than charts and tables are covered by the scene.
     private func picture(_ block: ViewBlock) -> Markup {
+        guard block.kind == .chart || block.kind == .table, let metric = block["series"] else { return "" }
         let title = page.replaced(block.title)
-        guard block.kind == .chart || block.kind == .table, let metric = block["series"] else {
-            return "<p class=\"dim here\">\(title): see <a href=\"#sandbox\">your sandbox</a></p>"
-        }
         let form = block["type"].flatMap(ChartData.Form.init) ?? .line
         let charts = SandboxCharts(page.live.session.state.sandbox)
         let data = charts.metric(metric, title: title, last: block["last"], form: form)
@@ -93,10 +105,14 @@ struct StepText {
 
     /// The methods that the solution uses, without their arguments.
     private var methods: Markup {
-        """
-        <h3>You will need</h3>
-        <dl class="words">\(step.words.map { "<dt><code>\($0.call)</code></dt><dd>\($0.summary)</dd>" })</dl>
-        """
+        let names = step.words.map { "`\($0.call.prefix { $0 != "(" })`" }
+        let rows: [Markup] = step.words.map { "<dt><code>\($0.call)</code></dt><dd>\($0.summary)</dd>" }
+        return """
+            <details id="methods">
+              <summary>You will need \(Markup.prose(listed(names))).</summary>
+              <dl class="words">\(rows)</dl>
+            </details>
+            """
     }
 
     private var furtherReading: Markup? {

@@ -1,88 +1,113 @@
 import LabEngine
 import LabFormat
 import LabHosting
-import LabShell
 import LabViews
 import Wording
 
-/// The step's tasks, each with what is still missing, and the buttons that act on the step.
+/// The step's tasks and buttons, which stay in view below its text.
 struct TaskList {
     let page: LabPage
 
     private var session: Session { page.live.session }
-    private var hasPassed: Bool { session.hasPassed(step: session.stepNumber) }
+    private var verdicts: [Verdict] { page.live.currentVerdicts }
 
     func markup() -> Markup {
-        let tasks = page.live.currentVerdicts.map(task)
-        let debrief = hasPassed ? session.closingText : nil
+        let buttons = StepButtons(page: page).markup()
+        guard page.earlierStep == nil, !verdicts.isEmpty else { return "<div id=\"tasks\">\(buttons)</div>" }
+        // There is room for one piece of advice. The shell lists all of it after a check.
+        let advised = session.showsAdvice ? verdicts.first { $0.advice != nil }?.id : nil
+        let tasks = verdicts.map { task($0, showsAdvice: $0.id == advised) }
         return """
             <section id="tasks" aria-labelledby="tasks-head">
-              <h2 id="tasks-head">Tasks</h2>
-              \(if: tasks.isEmpty, "<p>This step has no tasks.</p>")
-              \(if: !tasks.isEmpty, "<ul role=\"list\" aria-labelledby=\"tasks-head\">\(tasks)</ul>")
-              \(debrief.map { "<div class=\"debrief\">\(page.prose($0))</div>" })
-              \(if: session.plan.mode != .demo, buttons)
-              \(if: session.isFinished, conclusion)
-              \(StepHelp(page: page).markup())
+              <header>
+                <h2 id="tasks-head">Tasks</h2>
+                <p class="dim">\(verdicts.count(where: \.holds)) of \(verdicts.count) done</p>
+                \(state)
+              </header>
+              <ul id="task-list" role="list" aria-labelledby="tasks-head" tabindex="0">\(tasks)</ul>
+              \(buttons)
             </section>
             """
     }
 
-    private func task(_ verdict: Verdict) -> Markup {
-        let mark =
-            verdict.holds ? "\u{2713} done:" : verdict.state == .waiting ? "\u{2026} pending:" : "\u{25CB} to do:"
-        let points = verdict.holds || verdict.points > 0 ? "\(verdict.points)/\(verdict.of)" : "\(verdict.of)"
-        // Before the learner has done anything there is nothing to explain.
-        let reason = page.live.exchanges.isEmpty || verdict.holds ? nil : verdict.reasons.first
+    private var state: Markup? {
+        guard session.plan.mode.counts else { return nil }
+        if session.hasPassed(step: session.stepNumber) {
+            let earned = session.points(ofStep: session.stepNumber)
+            return "<p class=\"tag good\">Passed, \(earned.points) of \(counted(earned.of, "point"))</p>"
+        }
+        if page.live.isReadyToCheck { return #"<p class="tag on">Ready to check</p>"# }
+        return page.live.exchanges.last?.isCheck == true ? #"<p class="tag warn">Not passed yet</p>"# : nil
+    }
+
+    private func task(_ verdict: Verdict, showsAdvice: Bool) -> Markup {
+        let (style, word): (String, String) =
+            switch verdict.state {
+            case .holds: ("holds", "Done")
+            case .waiting: ("waiting", "Pending")
+            case .fails: ("open", "To do")
+            }
+        let isPartial = verdict.points != verdict.of && (verdict.points > 0 || verdict.holds && verdict.part == .quiz)
+        let points: Markup = """
+            <span class="points">\(if: isPartial, "\(verdict.points)/")\(verdict.of)<span
+              class="visually-hidden"> \(inflected("point", for: verdict.of))</span></span>
+            """
+        let advice = (showsAdvice ? verdict.advice : nil).map { text -> Markup in
+            "<p class=\"advice\" id=\"advice-\(verdict.id)\" data-feedback>\(Markup.prose(text))</p>"
+        }
         return """
-            <li>
-              <div class="task">
-                <span class="mark \(verdict.holds ? "yes" : "no")">\(mark)</span>
-                <span>\(if: verdict.part == .quiz, "Question: ")\(Markup.prose(verdict.title))</span>
-                \(if: verdict.of > 0, "<span class=\"points\">\(points)</span>")
-              </div>
-              \(reason.map { explanation($0, of: verdict) })
+            <li class="task \(style)" id="task-\(verdict.id)">
+              <span class="mark" role="img" aria-label="\(word)">\(if: verdict.holds, .tick)</span>
+              \(title(of: verdict))
+              \(if: verdict.of > 0, points)
+              \(verdict.quantity.map(quantity) ?? note(on: verdict))
+              \(advice)
             </li>
             """
     }
 
-    /// What is missing and what to do. The assertion itself is shown only if there is nothing else to say.
-    private func explanation(_ reason: Reason, of verdict: Verdict) -> Markup {
-        func findings(_ texts: [String]) -> Markup {
-            "\(texts.filter { !$0.isEmpty }.map { "<p class=\"found\">\(Markup.code($0))</p>" })"
-        }
-        guard let message = reason.message, !message.isEmpty else {
-            return findings(reason.details.isEmpty ? [reason.assertion] : reason.details)
-        }
-        let isAssertion = verdict.part == .check || verdict.part == .keep
-        return """
-            <p class="advice">\(Markup.prose(message))</p>
-            \(findings(isAssertion ? reason.comparisons.compactMap(\.pageText) : reason.details))
-            """
+    private func question(of verdict: Verdict) -> Int? {
+        verdicts.filter { $0.part == .quiz }.firstIndex { $0.id == verdict.id }.map { $0 + 1 }
     }
 
-    private var buttons: Markup {
-        let isOver = hasPassed && session.stepNumber == session.plan.steps.count
-        let disabled = page.disabledOnCopy
-        let next: Markup =
-            #"<button name="do" value="next"\#(class: hasPassed ? "main" : "")\#(disabled)>Next</button>"#
-        return page.form(
-            style: "actions",
-            """
-            <button name="do" value="check"\(class: hasPassed ? "" : "main")\(disabled)>Check</button>
-            <button name="do" value="hint"\(disabled)>Hint</button>
-            <button name="do" value="undo">Undo</button>
-            \(if: !isOver, next)
-            """)
+    private func title(of verdict: Verdict) -> Markup {
+        let title = Markup.prose(verdict.title)
+        guard let number = question(of: verdict) else { return "<span class=\"title\">\(title)</span>" }
+        return "<a class=\"title\" href=\"#question-\(number)\">\(title)</a>"
     }
 
-    private var conclusion: Markup {
-        let points: Markup = " You earned \(session.points) of \(counted(session.plan.points, "point"))."
-        return """
-            <p class="finished">
-              Lab complete.\(if: session.plan.mode.counts, points)
-              \(page.next.map { " Next lab: <a href=\"\($0.address.path())\">\($0.title)</a>" })
-            </p>
+    private func quantity(_ quantity: Quantity) -> Markup {
+        let meter = quantity.progress.map { progress -> Markup in
             """
+            <progress class="meter\(if: quantity.isMet, " met")" max="100" value="\(Int(progress * 100))"
+              aria-hidden="true"></progress>
+            """
+        }
+        return "<div class=\"quantity\">\(quantity.sentence)\(meter)</div>"
     }
+
+    /// The findings of a check are never shown: its inner values mean nothing to a learner, and can give answers away.
+    private func note(on verdict: Verdict) -> Markup? {
+        switch (verdict.part, verdict.state) {
+        case (_, .holds), (.check, _), (.keep, _): return nil
+        case (.quiz, .waiting): return #"<p class="where">Check compares your prediction with the result</p>"#
+        case (.quiz, .fails): return #"<p class="where">Question in the text</p>"#
+        case (.fill, _), (.goal, _):
+            guard let note = verdict.reasons.first?.details.first else { return nil }
+            return "<p>\(verdict.part == .goal ? "Optional: " + note : capitalised(note))</p>"
+        }
+    }
+}
+
+extension Verdict {
+    /// What the author says about the first mistake.
+    var advice: String? {
+        guard !holds, part != .goal, let message = reasons.first?.message, !message.isEmpty else { return nil }
+        return message
+    }
+}
+
+extension LiveAttempt {
+    /// Whether only a check is missing.
+    var isReadyToCheck: Bool { currentVerdicts.allSatisfy { $0.holds || $0.part == .goal } }
 }

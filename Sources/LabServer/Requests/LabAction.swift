@@ -26,6 +26,9 @@ struct LabAction: Sendable {
     /// What the form's page showed; nil if the form does not say.
     private var version: PageVersion? { fields["n"].map { PageVersion(number: Int($0) ?? 0) } }
 
+    /// The number of inputs that the form's page showed, if `live` continues from there.
+    func shownInputs(of live: LiveAttempt) -> Int { version?.inputs(continuedBy: live.pageVersion) ?? 0 }
+
     func perform() async throws(HostingError) -> Outcome {
         switch kind {
         case .line: try await type(fields["line"] ?? "")
@@ -54,8 +57,9 @@ struct LabAction: Sendable {
         case .play: "#line-\(number)"
         case .answer: "#question-\(number)"
         case .fill, .reveal: "#text"
-        case .check, .hint, .undo, .solution: "#tasks"
-        case .line: "#shell"
+        case .check, .hint, .solution: "#feedback"
+        case .undo: "#tasks"
+        case .line: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
         case .next, .again, .resume, .replay, nil: ""
         }

@@ -14,11 +14,12 @@ extension Response {
             status: status, headers: [.contentType: type], body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
     }
 
-    /// A style sheet, script or icon. Its address changes with its contents, so browsers may cache it.
-    static func file(named name: String) throws -> Response {
+    /// A style sheet, script or icon. Browsers may cache it if its address has the current version.
+    static func file(named name: String, version: String? = nil) throws -> Response {
         guard let file = PageFiles.all[name] else { throw SiteError(.notFound, "File not found.") }
+        let caching = version == PageFiles.version ? "public, max-age=31536000, immutable" : "no-cache"
         return Response(
-            status: .ok, headers: [.contentType: file.type, .cacheControl: "public, max-age=31536000, immutable"],
+            status: .ok, headers: [.contentType: file.type, .cacheControl: caching],
             body: ResponseBody(byteBuffer: ByteBuffer(bytes: file.bytes)))
     }
 

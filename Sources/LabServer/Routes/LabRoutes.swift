@@ -49,6 +49,7 @@ struct LabRoutes: Sendable {
                 page.running = view.running
                 page.shownStep = step
                 page.goal = goal
+                page.draft = query["line"] ?? ""
             }
         } catch {
             guard case .attempt(.offersReplay(let offer)) = error else { throw error }
@@ -61,10 +62,14 @@ struct LabRoutes: Sendable {
         do throws(HostingError) {
             let outcome = try await action.perform()
             // The page's script takes the new page directly. Without it, the browser is redirected there.
-            guard request.headers.contains(Self.fetched) || outcome.reply != nil else {
+            let isFetched = request.headers.contains(Self.fetched)
+            guard isFetched || outcome.reply != nil else {
                 return .seeOther(visit.address.path() + action.fragment)
             }
-            return await page(outcome.live, visit) { $0.reply = outcome.reply }
+            return await page(outcome.live, visit) { page in
+                page.reply = outcome.reply
+                if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
+            }
         } catch {
             guard let live = await state(after: error, of: visit.attempt) else { throw error }
             let problem = SiteError(error)
@@ -89,8 +94,11 @@ struct LabRoutes: Sendable {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
         let markup = await host.pages.run(for: learner) {
             let catalogue = if case .library(let labs) = host.source { labs.catalogue() } else { Catalogue() }
-            let next = live.session.isFinished ? CourseLink(after: address, in: catalogue) : nil
-            let page = LabPage(live: live, address: address, learner: learner, next: next)
+            let page = LabPage(live: live, address: address, learner: learner)
+            let course =
+                catalogue.course(address.course)
+                ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
+            page.course = course?.title
             page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
             page.personalLink = visit.personalLink
             configure(page)
@@ -118,7 +126,6 @@ struct LabRoutes: Sendable {
     private func output(_ visit: Visit, number: Int?) async throws -> Response {
         guard let exchange = try await visit.attempt.view().live.shown.exchanges.last(where: { $0.number == number })
         else { throw SiteError(.notFound, "This output is no longer available. Run the command again.") }
-        let texts = exchange.effects.compactMap { if case .output(let text, _) = $0 { text } else { nil } }
-        return .text(texts.joined(separator: "\n"))
+        return .text(exchange.outputs.joined(separator: "\n"))
     }
 }

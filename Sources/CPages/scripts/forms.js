@@ -1,0 +1,79 @@
+// Sends the page's forms in the background, one after the other.
+import { addToHistory, putBack, saveDraft, setUnanswered, shownCommand } from './command-field.js'
+import { closeMenu } from './menu.js'
+import { show } from './page.js'
+import { appendStatus, setStatus } from './status.js'
+
+const field = document.getElementById('command')
+const content = document.getElementById('content')
+
+// Inputs that have no response yet, in order. The first one is in flight.
+const queue = []
+
+document.addEventListener('submit', (event) => {
+  const form = event.target
+  if (form.method !== 'post' || event.defaultPrevented) return
+  event.preventDefault()
+  const data = new URLSearchParams(new FormData(form, event.submitter))
+  // The page's version is added when the input is sent.
+  data.delete('n')
+  const typed = form === field.form ? field.value : undefined
+  if (typed?.trim() === '') return
+  if (typed === undefined && queue.some((input) => `${input.data}` === `${data}`)) return setStatus('Still running.')
+  const command = form.classList.contains('line') ? shownCommand(form) : data.get('line')
+  if (command) addToHistory(command)
+  if (typed !== undefined) field.value = ''
+  if (form.closest('#menu')) closeMenu()
+  queue.push({ action: form.action, data, typed })
+  queueChanged()
+  if (queue.length === 1) sendQueue()
+  else setStatus('Running. Your next input is queued.')
+})
+
+function queueChanged() {
+  setUnanswered(queue.map((input) => input.typed))
+  saveDraft()
+}
+
+async function sendQueue() {
+  document.body.classList.add('busy')
+  while (queue.length) {
+    const before = currentContext()
+    const isAccepted = await send(queue[0])
+    if (isAccepted) queue.shift()
+    // The remaining inputs were meant for the page as it was.
+    if (!isAccepted || currentContext() !== before) cancelQueue(queue.length - (isAccepted ? 0 : 1))
+    queueChanged()
+  }
+  document.body.classList.remove('busy')
+}
+
+// The attempt, the step and the sandbox to which an input applies.
+function currentContext() {
+  return `${content.dataset.attempt} ${content.dataset.step} ${document.getElementById('side').className}`
+}
+
+// Returns whether the server accepted the input.
+async function send({ action, data, typed }) {
+  const notice = setTimeout(() => { if (queue.length === 1) setStatus('Running…') }, 700)
+  const body = new URLSearchParams([...data, ['n', content.dataset.version]])
+  try {
+    const response = await fetch(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })
+    if (!show(await response.text())) return false
+    // A reload must not return to an earlier step or fill the command field again.
+    if (location.href !== action) history.replaceState(null, '', action)
+    // On a phone the page scrolls.
+    if (response.ok && typed !== undefined) document.getElementById('shell').scrollIntoView({ block: 'nearest' })
+    return response.ok
+  } catch {
+    setStatus('The server is not responding. Try again when it is back: your input will not run twice.')
+    return false
+  } finally {
+    clearTimeout(notice)
+  }
+}
+
+function cancelQueue(unsentCount) {
+  putBack(queue.splice(0).map((input) => input.typed))
+  if (unsentCount > 0) appendStatus('Queued inputs were not sent.')
+}

@@ -1,0 +1,103 @@
+// Shows the server's responses, and keeps focus, scroll positions and typed text.
+import { copyAttributes, morphChanged, track } from './morph.js'
+import { setStatus } from './status.js'
+import { closeSuggestions } from './suggestions.js'
+
+const byId = (id) => document.getElementById(id)
+const content = byId('content')
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+
+// The stage updates itself on the event `page:update`.
+const parts = ['bar', 'reading', 'shell', 'places'].map(byId).filter(Boolean)
+for (const part of parts) track(part)
+
+// Returns false if the text is not a lab's page.
+export function show(text) {
+  const page = new DOMParser().parseFromString(text, 'text/html')
+  if (!page.getElementById('shell')) {
+    setStatus(page.querySelector('main p')?.textContent ?? 'The request failed. Reload the page.')
+    return false
+  }
+  const fresh = page.getElementById('content')
+  const isNewStep = ['attempt', 'step'].some((key) => content.dataset[key] !== fresh.dataset[key])
+  const focusPath = ancestorIds(document.activeElement)
+  const isTyping = document.activeElement === byId('command') && byId('command').value !== ''
+  const feedback = new Set(feedbackParts().map((part) => part.id))
+  const lastEntry = byId('entries').lastElementChild
+  closeSuggestions()
+  copyAttributes(content, fresh)
+  copyAttributes(byId('side'), page.getElementById('side'))
+  if (isNewStep) byId('text').remove()
+  for (const part of parts) morphChanged(part, page.getElementById(part.id))
+  const status = page.getElementById('status')
+  setStatus(status.textContent, status.classList.contains('shown'))
+  document.title = page.title
+  document.body.classList.add('updated')
+  if (isNewStep) {
+    scrollTo(0, 0)
+    if (!isTyping) byId('step').focus({ preventScroll: true })
+  } else {
+    if (document.activeElement === document.body) focusFirst(focusPath)
+    for (const part of feedbackParts()) if (!feedback.has(part.id)) reveal(part)
+  }
+  if (byId('entries').lastElementChild !== lastEntry) showLastEntry()
+  pollRunningInput()
+  document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page } }))
+  return true
+}
+
+// Hints, advice and explanations, which are scrolled into view when they appear.
+const feedbackParts = () => [...byId('reading').querySelectorAll('[data-feedback]')]
+
+function reveal(part) {
+  const block = part.closest('#text') && part.offsetHeight > byId('text').clientHeight - 44 ? 'start' : 'nearest'
+  part.scrollIntoView({ block, behavior: reducedMotion.matches ? 'instant' : 'smooth' })
+}
+
+// The ids of an element and of its ancestors, the nearest first.
+function ancestorIds(element) {
+  const ids = []
+  for (let node = element; node && node !== content; node = node.parentElement) if (node.id) ids.push(node.id)
+  return ids
+}
+
+// When the focused button was removed, the focus moves to its nearest remaining ancestor.
+function focusFirst(ids) {
+  const part = ids.map(byId).find(Boolean)
+  if (!part) return
+  if (part.tabIndex < 0) part.tabIndex = -1
+  part.focus({ preventScroll: true })
+}
+
+// Scrolls the log to its end, or to the start of the last entry if that is taller than the log. A chart comes first.
+function showLastEntry() {
+  const log = byId('log')
+  const entry = byId('entries').lastElementChild
+  if (!entry) return
+  log.scrollTop = 0
+  const top = (entry.querySelector('.chart') ?? entry).getBoundingClientRect().top
+  log.scrollTop = Math.min(top - log.getBoundingClientRect().top - 2, 0)
+}
+
+const fetchPage = async () => (await fetch(location.href)).text()
+
+// After a reload, the page may show the state before an input that is still running.
+function pollRunningInput() {
+  if (!content.dataset.running) return
+  setTimeout(async () => {
+    try {
+      if (!document.body.classList.contains('busy') && !show(await fetchPage())) pollRunningInput()
+    } catch {
+      pollRunningInput()
+    }
+  }, 500)
+}
+
+// The page of `shardlab preview`, which shows this one in a frame, sends this event when the lab has changed.
+document.addEventListener('refresh', async function refresh() {
+  if (document.body.classList.contains('busy')) return setTimeout(refresh, 50)
+  if (!show(await fetchPage())) location.reload()
+})
+
+showLastEntry()
+pollRunningInput()

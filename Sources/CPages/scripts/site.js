@@ -1,0 +1,3 @@
+// The entry point of every page. All pages also work without scripts.
+import './menu.js'
+import './personal-link.js'

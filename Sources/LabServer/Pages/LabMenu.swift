@@ -1,0 +1,77 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabViews
+import Wording
+
+/// The menu of a lab's page: results, other modes and attempts, shortcuts.
+struct LabMenu {
+    let page: LabPage
+
+    private var session: Session { page.live.session }
+
+    func markup() -> Markup {
+        let modes = page.modes.filter { $0 != page.address.mode }.map(link)
+        return """
+            <details id="menu" class="menu">
+              <summary class="button small">Menu</summary>
+              <div>
+                <p><b translate="no">\(page.learner)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
+                <ul role="list">\(links)</ul>
+                \(if: !modes.isEmpty, "<ul role=\"list\">\(modes)</ul>")
+                \(restart)
+                \(if: !page.live.otherAttempts.isEmpty, otherAttempts)
+                <div id="keys" data-keep></div>
+              </div>
+            </details>
+            """
+    }
+
+    private var links: Markup {
+        let address = page.address
+        let canSubmit = session.plan.mode.counts && address.seed == nil && address.start == nil
+        // The personal link is a secret. On a compressed page that reflects input, the length would reveal it.
+        return """
+            <li><a href="\(address.path("finish"))">Results</a></li>
+            \(if: canSubmit, "<li><a href=\"\(address.path("submission"))\">Download your submission</a></li>")
+            \(if: page.personalLink != nil, "<li><a href=\"/#personal-link\">Your personal link</a></li>")
+            """
+    }
+
+    private func link(to mode: Mode) -> Markup {
+        """
+        <li>
+          <a href="\(page.address.with(mode: mode).path())">\(capitalised(mode.rawValue)) mode <span
+            class="dim">\(capitalised(mode.summary))</span></a>
+        </li>
+        """
+    }
+
+    /// Expands to a question, which needs no script.
+    private var restart: Markup {
+        let consequence =
+            session.plan.mode.counts
+            ? "You will start at step 1 with 0 points and different values. You can resume this attempt from this menu."
+            : "You will start at step 1."
+        return """
+            <details id="restart">
+              <summary>Start this lab over</summary>
+              <p>Start a new attempt? \(consequence)</p>
+              \(page.form("<button name=\"do\" value=\"again\">Yes, start over</button>"))
+            </details>
+            """
+    }
+
+    private var otherAttempts: Markup {
+        let (steps, points) = (counted(session.plan.steps.count, "step"), counted(session.plan.points, "point"))
+        let rows = page.live.otherAttempts.map { attempt in
+            page.form(
+                """
+                <input type="hidden" name="attempt" value="\(attempt.id)">
+                <span>Attempt \(attempt.number): \(attempt.passedSteps) of \(steps), \(attempt.points) of \(points)</span>
+                <button name="do" value="resume" class="small" aria-label="Resume attempt \(attempt.number)">Resume</button>
+                """)
+        }
+        return "<div id=\"attempts\"><p class=\"dim\">Your other attempts</p>\(rows)</div>"
+    }
+}

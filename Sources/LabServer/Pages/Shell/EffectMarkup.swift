@@ -1,0 +1,63 @@
+import LabEngine
+import LabShell
+import LabViews
+import Wording
+
+/// The response to an input as HTML.
+struct EffectMarkup {
+    let page: LabPage
+    /// The input's number, by which a long output can be fetched in full.
+    let inputNumber: Int
+
+    func markup(_ effect: Effect) -> Markup {
+        switch effect {
+        case .output(let text, let briefs):
+            OutputMarkup(fullOutputPath: page.address.path("output", [("n", String(inputNumber))]))
+                .markup(text, briefs: briefs)
+        case .error(let error, let source):
+            "<pre class=\"error\" translate=\"no\">\(error.rendered(source: source))</pre>"
+        case .failed(let text): "<p class=\"error\">\(text)</p>"
+        case .refused(let refusal): "<p class=\"error\">\(refusal.pageText)</p>"
+        case .echo(let text): "<pre class=\"value\" translate=\"no\">\(Markup.highlighted(text))</pre>"
+        case .verdicts(let verdicts): "<p>\(StatusLine.tasksDone(verdicts)).</p>\(verdicts.map(advice))"
+        case .points(let points): "<p>\(points.points) of \(counted(points.of, "point")) in this step.</p>"
+        case .hint(let number, let count, let text, _):
+            "<p><strong>Hint \(number) of \(count)</strong></p>\(page.prose(text))"
+        case .solution(let solutions): "\(solutions.map(solution))"
+        case .filled(let blank, _, let file): "<p>Filled in blank \(blank).\(file.map { " Saved \($0)." })</p>"
+        case .revealed(let blank, let answer, _): "<p>Blank \(blank): <code>\(answer)</code></p>"
+        case .answered(_, let isCorrect, let explanations): "\(verdict(isCorrect))\(explanations.map(page.prose))"
+        case .broken(let title, let reasons):
+            """
+            <p class="error">Requirement no longer met: \(title). Press Undo to revert the last input.</p>
+            \(reasons.compactMap(\.message).map { "<p>\($0)</p>" })
+            """
+        case .undone(let inputs): "\(inputs.map { "<p>Undone: \($0)</p>" })"
+        // The author's explanation is shown below the step's text.
+        case .passed(let step, _): "<p class=\"done\">Step \(step) passed.</p>"
+        case .entered(let step): "<p>Started step \(step).</p>"
+        case .finished: "<p class=\"done\">Lab complete.</p>"
+        }
+    }
+
+    /// A check that fails is a mistake, so its advice may be shown.
+    private func advice(_ verdict: Verdict) -> Markup {
+        guard let advice = verdict.advice else { return "" }
+        return "<p class=\"open-task\"><b>\(Markup.prose(verdict.title)):</b> \(Markup.prose(advice))</p>"
+    }
+
+    private func solution(_ solution: NamedSolution) -> Markup {
+        """
+        <p><strong>Solution\(if: !solution.name.isEmpty, ": \(solution.name)")</strong></p>
+        <pre class="value" translate="no">\(Markup.highlighted(solution.text))</pre>
+        """
+    }
+
+    private func verdict(_ isCorrect: Bool?) -> Markup {
+        switch isCorrect {
+        case true?: "<p class=\"done\">Correct.</p>"
+        case false?: "<p class=\"error\">Incorrect.</p>"
+        case nil: "<p>Prediction saved. Check will compare it with the result.</p>"
+        }
+    }
+}

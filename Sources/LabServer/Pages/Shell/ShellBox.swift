@@ -1,0 +1,99 @@
+import CloudPlatform
+import LabEngine
+import LabHosting
+import LabSandbox
+import LabViews
+
+/// The shell: what was typed with its output, and the field for the next command.
+struct ShellBox {
+    let page: LabPage
+
+    func markup() -> Markup {
+        let charts = LoggedCharts(page.live.shown)
+        let entries = listed.map { entry($0, chart: charts.markup(below: $0)) }
+        return """
+            <section id="shell" aria-labelledby="shell-head">
+              <h2 id="shell-head" class="visually-hidden">Shell</h2>
+              <div id="log" role="log" aria-label="Shell" tabindex="0">
+                <ol id="entries" role="list">\(entries)\(page.reply.map(reply))\(page.running.map(running))</ol>
+              </div>
+              \(prompt)
+            </section>
+            """
+    }
+
+    /// Every input, except for blanks whose values are visible in the line that was run right after them.
+    private var listed: [Exchange] {
+        var precedesLine = false
+        return page.live.shown.exchanges.reversed().filter { exchange in
+            if exchange.effects.count == 1, case .filled(_, _, nil) = exchange.effects[0] { return !precedesLine }
+            precedesLine = exchange.echo != nil
+            return true
+        }.reversed()
+    }
+
+    private func entry(_ exchange: Exchange, chart: Markup?) -> Markup {
+        // A chart follows the sandbox, so it is sent again.
+        guard exchange.number > page.knownInputs || chart != nil else {
+            return "<li id=\"exchange-\(exchange.number)\" data-keep></li>"
+        }
+        let effects = exchange.effects.dropFirst(exchange.echo == nil ? 0 : 1)
+        return """
+            <li id="exchange-\(exchange.number)">
+              \(typed(exchange.command))
+              \(effects.map(EffectMarkup(page: page, inputNumber: exchange.number).markup))
+              \(chart)
+            </li>
+            """
+    }
+
+    private func typed(_ text: String) -> Markup {
+        "<pre class=\"typed\" translate=\"no\">\(text.first == ":" ? Markup.text(text) : .highlighted(text))</pre>"
+    }
+
+    private func reply(_ reply: UnrecordedReply) -> Markup {
+        let (style, text) = (reply.output.hasFailed ? "error" : "output", reply.output.lines.joined(separator: "\n"))
+        return """
+            <li>
+              \(if: !reply.text.isEmpty, typed(reply.text))
+              <pre class="\(style)" translate="no">\(text)</pre>
+            </li>
+            """
+    }
+
+    private func running(_ text: String) -> Markup {
+        "<li>\(typed(text))<p>Running. The output will appear here.</p></li>"
+    }
+
+    private var prompt: Markup {
+        let state = page.live.shown.session.state
+        let placeholder =
+            state.sandbox.platform.hasCluster
+            ? "Type a command, or help. Database: \(state.database)" : "Type a command, or help"
+        return page.form(
+            style: "prompt",
+            """
+            <label for="command" class="visually-hidden">Command</label>
+            <div class="command">
+              <textarea id="command" name="line" rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
+                placeholder="\(placeholder)"\(if: note != nil, " aria-describedby=\"command-help\"")>\(page.draft)</textarea>
+              <button name="do" value="line" class="small">Run</button>
+            </div>
+            \(note.map { "<p id=\"command-help\">\($0)</p>" })
+            """)
+    }
+
+    private var note: String? {
+        if page.isOnCopy { return "You are on a copy. Nothing here affects your sandbox or your points." }
+        return page.live.session.predictionToMake == nil
+            ? nil : "Make your prediction first. Until then, only commands that read will run."
+    }
+}
+
+extension Exchange {
+    /// The text of the step's line that this input ran.
+    fileprivate var echo: String? { if case .echo(let command)? = effects.first { command } else { nil } }
+
+    /// A line of the step is listed with its text, not as `:run 2`.
+    var command: String { echo ?? text }
+}

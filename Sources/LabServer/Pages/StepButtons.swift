@@ -1,0 +1,60 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabViews
+import Wording
+
+/// The buttons below the tasks. The main one is Check, then Next, and after the last step Finish.
+struct StepButtons {
+    let page: LabPage
+
+    static let demonstrateLabel = "Continue"
+
+    private var session: Session { page.live.session }
+    private var hasPassed: Bool { session.hasPassed(step: session.stepNumber) }
+    private var isLastStep: Bool { session.stepNumber == session.plan.steps.count }
+
+    func markup() -> Markup { page.form(style: "actions", buttons) }
+
+    private var buttons: Markup {
+        if page.earlierStep != nil { return link("Back to step \(session.stepNumber)", to: page.address.path()) }
+        if session.plan.mode == .demo {
+            return session.isFinished ? finish(isMain: true) : button(Self.demonstrateLabel, .demonstrate, isMain: true)
+        }
+        let isCheckDue =
+            hasPassed ? session.wouldRaiseScore(with: page.live.currentVerdicts) : !session.step.isReading || isLastStep
+        let onward = isLastStep ? finish(isMain: !isCheckDue) : button("Next", .next, isMain: !isCheckDue)
+        return """
+            \(if: !session.step.isReading, hint)
+            <button name="do" value="undo">Undo</button>
+            \(if: hasPassed || !isCheckDue, onward)
+            \(if: isCheckDue, button("Check", .check, isMain: true))
+            """
+    }
+
+    /// The cost is the button's description, not a part of its name.
+    private var hint: Markup {
+        let cost = session.step.hints.count > session.hintsShown.count ? session.costs.hint : 0
+        guard cost > 0 else { return button("Hint", .hint, isMain: false) }
+        return """
+            <button name="do" value="hint" aria-describedby="hint-cost"\(page.disabledOnCopy)>Hint<span id="hint-cost"
+              aria-hidden="true">, \(counted(cost, "point"))</span></button>
+            """
+    }
+
+    private func button(_ label: String, _ action: LabAction.Kind, isMain: Bool) -> Markup {
+        """
+        <button name="do" value="\(action.rawValue)"\(if: isMain, #" id="main-button" class="main""#)
+          \(page.disabledOnCopy)>\(label)</button>
+        """
+    }
+
+    private func finish(isMain: Bool) -> Markup {
+        let path = page.address.path("finish")
+        return isMain ? link("Finish", to: path) : "<a class=\"button\" href=\"\(path)\">Finish</a>"
+    }
+
+    private func link(_ label: String, to path: String) -> Markup {
+        "<a id=\"main-button\" class=\"button main\" href=\"\(path)\">\(label)</a>"
+    }
+}
