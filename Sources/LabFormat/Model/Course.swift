@@ -24,6 +24,7 @@ package struct Course: Sendable, Hashable {
     package let id: String
     package let path: String
     package var title: String = ""
+    package var subtitle: String = ""
     package var labs: [Entry] = []
     package var modes: [Mode] = []
     package var audience: String = ""

@@ -2,7 +2,9 @@ import Wording
 
 /// Reads a document into a course.
 enum CourseReader {
-    private static let keys = ["title", "labs", "modes", "audience", "story", "resources", "questions", "place"]
+    private static let keys = [
+        "title", "subtitle", "labs", "modes", "audience", "story", "resources", "questions", "place",
+    ]
 
     static func read(_ document: Document, id: String) -> Course {
         var course = Course(id: id, path: document.source.path)
@@ -16,6 +18,7 @@ enum CourseReader {
             course.modes = fields.choices("modes", of: Mode.self) ?? []
         }
         course.place = fields.count("place", atLeast: 1)
+        course.subtitle = fields.text("subtitle")?.text ?? ""
         course.audience = fields.text("audience")?.text ?? ""
         course.story = fields.text("story")?.text ?? ""
         if let entry = fields.entry("resources") {

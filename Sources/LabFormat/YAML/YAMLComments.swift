@@ -3,7 +3,7 @@ import Wording
 extension Fields {
     /// Keys whose values are read by people, so that even a single word may be the start of a sentence.
     private static let proseKeys: Set<String> = [
-        "title", "ask", "text", "why", "term", "means", "audience", "story", "reason", "section", "source",
+        "title", "subtitle", "ask", "text", "why", "term", "means", "audience", "story", "reason", "section", "source",
     ]
 
     /// Reports an unquoted text that is cut off by ` #`, which starts a comment in YAML.
