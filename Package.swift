@@ -64,6 +64,7 @@ let package = Package(
         .systemLibrary(name: "CCMark", pkgConfig: "libcmark", providers: [.apt(["libcmark-dev"])]),
         .systemLibrary(name: "CEditLine", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
         .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
+        .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         // Without pkg-config, which would link it: the program loads it when it reads an archive.
         .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
         .target(name: "CPeerHeap"),
@@ -94,8 +95,8 @@ let package = Package(
         module("LabTerminal", ["LabLibrary", "LabViews", "CEditLine"]),
         module("Grading", ["LabLibrary", "LabViews", "CArchive"]),
         module("Evidence", ["Grading", "LabTerminal"]),
-        module("LabHosting", ["LabLibrary", "LabViews"]),
-        module("LabServer", ["LabHosting", "LabScenes", "LabTerminal", "Authoring", "CPages"] + web),
+        module("LabHosting", ["LabLibrary", "LabScenes"]),
+        module("LabServer", ["LabHosting", "LabTerminal", "Authoring", "Grading", "CPages", "CZlib"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
             name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", "CBuildInfo", arguments],

@@ -17,6 +17,8 @@ static const struct page_file files[] = {
         #embed "styles/shell.css" suffix(,)
         #embed "styles/charts.css" suffix(,)
         #embed "styles/stage.css" suffix(,)
+        #embed "styles/exercises.css" suffix(,)
+        #embed "styles/sandbox.css" suffix(,)
         #embed "styles/catalogue.css" suffix(,)
         #embed "styles/phone.css" suffix(,)
     0}},

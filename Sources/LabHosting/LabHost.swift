@@ -58,6 +58,18 @@ package final class LabHost: Sendable {
         return HostedAttempt(key: key, slot: slot, host: self)
     }
 
+    /// Runs a job that may take seconds, such as a replay. One learner's jobs wait for each other, so that they cannot
+    /// fill the pool.
+    package func runSerially<Value: Sendable>(
+        for learner: String, _ body: @escaping @Sendable () -> Value
+    ) async throws(HostingError) -> Value {
+        // No lab has an empty id, so this slot is only used for its lock.
+        let slot = attempt(AttemptKey(learner: learner, lab: "")).slot
+        guard await slot.lock.acquire() else { throw .busy }
+        defer { slot.lock.release() }
+        return await inputs.run(for: learner, body)
+    }
+
     /// The number of slots, how many of them hold something, and their estimated bytes.
     var usage: (slots: Int, attempts: Int, bytes: Int) {
         state.withLock { state in

@@ -33,6 +33,9 @@ package struct LabSite: Sendable {
             host: host, authenticator: authenticator, forms: forms,
             views: ViewCommands(library: labs.library, isPreview: false)
         ).add(to: router)
+        FinishRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
+        SubmissionRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
+        PictureRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
         return router
     }
 }
@@ -42,11 +45,15 @@ extension Router<BasicRequestContext> {
     static func site(_ access: LabSite.Access) -> Router {
         let router = Router(context: BasicRequestContext.self, options: .autoGenerateHeadEndpoints)
         router.add(middleware: SecurityHeadersMiddleware())
+        router.add(middleware: CompressionMiddleware())
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
-        router.get("/files/:name") { _, context in try Response.file(named: context.parameters.get("name") ?? "") }
-        router.get("/files/:version/:name") { _, context in
-            try Response.file(named: context.parameters.get("name") ?? "", version: context.parameters.get("version"))
+        router.get("/files/:name") { request, context in
+            try Response.file(named: context.parameters.get("name") ?? "", for: request)
+        }
+        router.get("/files/:version/:name") { request, context in
+            try Response.file(
+                named: context.parameters.get("name") ?? "", version: context.parameters.get("version"), for: request)
         }
         return router
     }

@@ -56,7 +56,7 @@ import Testing
 
     @Test(arguments: [
         ("LabFormat", "CCMark"), ("Grading", "CArchive"), ("Benchmarks", "CPeerHeap"),
-        ("LabLibrary", "CLabs"),
+        ("LabLibrary", "CLabs"), ("LabServer", "CZlib"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {
         let files = try imports(of: module).filter { $0.module == library }

@@ -21,7 +21,7 @@ def two_learners(world: World):
         for person, other in ((ada, "Bo"), (bo, "Ada")):
             person.type("db.items.distinct('_id')")
             person.page.locator("#menu > summary").click()
-            expect(person.sees(person.page.get_by_role("link", name="/me/")), "The menu does not have the personal link.")
+            expect(person.sees(person.page.get_by_role("link", name="Your personal link")), "The menu does not have the personal link.")
             expect(f"'{other}'" not in person.text, f"A learner sees the work of {other}.")
         expect(own_link(ada) != own_link(bo), "Two learners have the same link.")
 

@@ -55,7 +55,7 @@ struct AttemptTests {
     func courseRules() async throws {
         let site = try siteWithCourse()
         defer { site.remove() }
-        let rows = try overview(site).sections[0].rows
+        let rows = try overview(site).sections[0].labs
         let (shop, store) = (rows[0].address.path(), rows[1].address.path())
         #expect(shop == "\(Self.shop)?mode=challenge&course=retail")
         #expect(rows.map(\.requires) == [[], ["The Shop"]])
@@ -66,10 +66,10 @@ struct AttemptTests {
         #expect(locked.body.contains("Finish &quot;The Shop&quot; first."))
         #expect(try await site.post(store, ["do": "again"]).status == 403)
         let done = try await type("db.items.insertOne({})", ":check", on: site, at: shop)
-        #expect(done.body.contains(store.replacing("&", with: "&amp;")))
+        #expect(try await site.get(rows[0].address.path("finish")).link("Next lab") == store)
         #expect(!done.body.contains("mode=demo"))
         #expect(try await site.get(store).status == 200)
-        let after = try overview(site).sections[0].rows
+        let after = try overview(site).sections[0].labs
         #expect(after.map(\.requires) == [[], []])
         #expect(after[0].best?.points == 4)
     }
@@ -85,13 +85,13 @@ struct AttemptTests {
         #expect(!second.body.contains("let a"))
         #expect(try await site.post(Self.shop, ["do": "again", "n": first.version]).status == 409)
         #expect(try site.host.store.summaries().count == 2)
-        #expect(try overview(site).continuation == nil)
+        #expect(try await site.get("/").link("Continue") == nil)
         let others = try await site.host.attempt(AttemptKey(learner: "Ann", lab: "sample/shop")).view().live
         #expect(others.otherAttempts.map(\.id) == [id])
 
         let resumed = try await site.post(Self.shop, ["do": "resume", "attempt": "\(id)", "n": second.version])
         #expect(resumed.version == first.version)
-        let link = try #require(try overview(site).continuation).address.path()
+        let link = try #require(await site.get("/").link("Continue"))
         #expect(try await site.get(link).body.contains("let a"))
 
         #expect(try await site.post(Self.shop, ["do": "again"]).status == 200)

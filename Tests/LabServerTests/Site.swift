@@ -23,7 +23,9 @@ struct Site {
     struct Answer: Sendable {
         let status: Int
         let headers: HTTPFields
-        let body: String
+        let bytes: [UInt8]
+
+        var body: String { String(decoding: bytes, as: UTF8.self) }
 
         /// The number by which the forms of a lab's page say what it shows.
         var version: String { body.firstMatch(of: /name="n" value="(\d+)"/).map { String($0.1) } ?? "" }
@@ -63,13 +65,16 @@ struct Site {
         try await send(.get, path, headers, RequestBody(buffer: ByteBuffer()))
     }
 
-    /// Sends a form as a page's script does, which gets the new page at once.
-    func post(_ path: String, _ fields: [String: String], headers: [String: String] = [:]) async throws -> Answer {
+    /// Sends a form as a page's script does, which gets the new page at once, or else as a browser does.
+    func post(
+        _ path: String, _ fields: [String: String], headers: [String: String] = [:], isFetched: Bool = true
+    ) async throws -> Answer {
         let allowed = CharacterSet.alphanumerics
         let body = fields.map { "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: allowed) ?? "")" }
             .joined(separator: "&")
         return try await send(
-            .post, path, ["X-Fetched": "1"].merging(headers) { $1 }, RequestBody(buffer: ByteBuffer(string: body)))
+            .post, path, (isFetched ? ["X-Fetched": "1"] : [:]).merging(headers) { $1 },
+            RequestBody(buffer: ByteBuffer(string: body)))
     }
 
     func send(
@@ -89,7 +94,7 @@ struct Site {
         let collector = Collector()
         try await response.body.write(collector)
         return Answer(
-            status: response.status.code, headers: response.headers, body: String(buffer: collector.buffer))
+            status: response.status.code, headers: response.headers, bytes: Array(buffer: collector.buffer))
     }
 
     private final class Collector: ResponseBodyWriter {

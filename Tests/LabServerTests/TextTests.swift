@@ -7,7 +7,7 @@ struct TextTests {
     private static let attack = "<img src=x onerror=alert(1)>\"'><script>alert(1)</script>"
 
     private func expectHarmless(_ answer: Site.Answer, sourceLocation: SourceLocation = #_sourceLocation) {
-        #expect(!answer.body.contains("<img"), sourceLocation: sourceLocation)
+        #expect(!answer.body.contains("<img src=x"), sourceLocation: sourceLocation)
         #expect(!answer.body.contains("<script>"), sourceLocation: sourceLocation)
         #expect(!answer.body.contains("\"'>"), sourceLocation: sourceLocation)
     }

@@ -55,7 +55,17 @@ package struct LearnerWork {
         }
     }
 
+    /// Whether the learner has an attempt on the lab with this id that counts.
+    package func hasWork(on lab: String) throws(GradingError) -> Bool {
+        try GradingError.wrapping { try summaries(on: lab).contains(where: counts) }
+    }
+
     /// The labs of the course on which the learner has work that counts, in the course's order.
+    package func startedCourseLabs() throws(GradingError) -> [String] {
+        try GradingError.wrapping { try (course?.labs ?? []).map(\.lab.name).filter(hasWork) }
+    }
+
+    /// Like `startedCourseLabs`, but throws an error with advice if there are none.
     package func courseLabs() throws(GradingError) -> [String] {
         try GradingError.wrapping {
             guard let course else {
@@ -64,7 +74,7 @@ package struct LearnerWork {
                 throw GradingError("There is no course \"\(courseName)\". Specify a lab instead.")
             }
             let names = course.labs.map(\.lab.name)
-            let labs = try names.filter { try summaries(on: $0).contains(where: counts) }
+            let labs = try startedCourseLabs()
             guard labs.isEmpty else { return labs }
             let advice =
                 try claimAdvice(for: names) ?? "Start with: \(RunCall(learner: learner, course: courseName).text)"

@@ -41,6 +41,11 @@ package struct PreparedSubmission {
 
     package var lab: String { session.plan.lab.id }
 
+    /// Such as `ada-scale-out-overview.submission`. From 2, `number` tells files with the same name apart.
+    package func fileName(number: Int = 1) -> String {
+        OutputFile.name(of: [learner, lab]) + (number > 1 ? "-\(number)" : "") + ".submission"
+    }
+
     /// Such as "scale-out/overview, 25 of 25 points, 3 of 3 steps passed."
     package var summary: String {
         "\(lab), \(session.points) of \(counted(session.plan.points, "point")), \(session.passedSteps) of \(session.plan.steps.count) steps passed."

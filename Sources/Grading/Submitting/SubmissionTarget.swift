@@ -46,14 +46,13 @@ package enum SubmissionTarget {
             if !force, let conflict = Conflict(at: path, with: submission) { throw conflict.error(path) }
             return Written(path: path, remark: nil)
         case .folder(let folder):
-            let stem = folder + OutputFile.name(of: [submission.learner, submission.lab])
-            var (path, number) = (stem + ".submission", 1)
+            var (path, number) = (folder + submission.fileName(), 1)
             var remark: String?
             while let conflict = Conflict(at: path, with: submission), !force || conflict.isOthersWork {
                 if case .notASubmission = conflict { throw conflict.error(path) }
                 remark = remark ?? "Kept \(path), which \(conflict.text)."
                 number += 1
-                path = "\(stem)-\(number).submission"
+                path = folder + submission.fileName(number: number)
             }
             return Written(path: path, remark: remark)
         }

@@ -27,7 +27,9 @@ package struct AttemptKey: Sendable, Hashable {
         self.start = start
     }
 
-    var isStored: Bool { PersistedSession.isStored(mode: mode, startsAtStep: start != nil) }
+    var isStored: Bool {
+        PersistedSession.isStored(mode: mode, startsAtStep: start != nil) && StartingPoint.hosted(as: lab) == nil
+    }
 
     package var identity: SessionIdentity {
         SessionIdentity(course: course, lab: lab, learner: learner, practiceSeed: practiceSeed)

@@ -49,6 +49,9 @@ extension HostedAttempt {
             return (try practice(key, isStartingOver ? nil : slot.state.withLock { $0.live }), nil)
         case .library(let labs):
             guard key.start == nil else { throw .notFound("Only shardlab preview can start a lab at a later step.") }
+            if let point = StartingPoint.hosted(as: key.lab) {
+                return (try openUnstored(point.edition(), key.identity, isStartingOver), nil)
+            }
             let lab = try labs.lab(key.lab)
             let identity = try identity(isStartingOver: isStartingOver && key.isStored)
             guard key.isStored else { return (try openUnstored(lab.edition, identity, isStartingOver), nil) }

@@ -21,13 +21,4 @@ package struct Catalogue: Sendable {
     package var otherLabs: [String] {
         Set(labs.keys).subtracting(courses.flatMap { $0.labs.map(\.lab.name) }).sorted()
     }
-
-    /// The lab that follows another one in the named course, or else in the first course that has both.
-    package func next(after id: String, inCourse name: String) -> (lab: Lab, course: Course)? {
-        for course in course(name).map({ [$0] }) ?? courses {
-            let following = course.labs.drop { $0.lab.name != id }.dropFirst().first
-            if let following, let lab = labs[following.lab.name] { return (lab, course) }
-        }
-        return nil
-    }
 }

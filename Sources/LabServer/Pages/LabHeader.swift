@@ -11,18 +11,24 @@ struct LabHeader {
     private var session: Session { page.live.session }
 
     func markup(title: String) -> Markup {
+        """
+        <header class="bar" id="bar">
+          \(Logo.markup(showsName: false))
+          \(page.course.map { "<a class=\"crumb\" href=\"\($0.pagePath())\">\($0.title)</a>" })
+          <h1>\(title)</h1>
+          \(page.address.isSandbox ? "<p class=\"facts end\">Not graded</p>" : progress)
+          \(LabMenu(page: page).markup())
+        </header>
+        """
+    }
+
+    private var progress: Markup {
         let points: Markup = """
             \(session.points) of \(counted(session.plan.points, "point"))<span class="saved"> · saved</span>
             """
         return """
-            <header class="bar" id="bar">
-              \(Logo.markup(showsName: false))
-              \(page.course.map { "<a class=\"crumb\" href=\"/\">\($0)</a>" })
-              <h1>\(title)</h1>
-              <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
-              <p class="facts end">\(session.plan.mode.counts ? points : "Demonstration")</p>
-              \(LabMenu(page: page).markup())
-            </header>
+            <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
+            <p class="facts end">\(session.plan.mode.counts ? points : "Demonstration")</p>
             """
     }
 

@@ -11,19 +11,25 @@ struct LabMenu {
     private var session: Session { page.live.session }
 
     func markup() -> Markup {
+        """
+        <details id="menu" class="menu">
+          <summary class="button small">Menu</summary>
+          <div>
+            \(page.address.isSandbox ? "<ul role=\"list\"><li><a href=\"/\">All labs</a></li></ul>" : labItems)
+            <div id="keys" data-keep></div>
+          </div>
+        </details>
+        """
+    }
+
+    private var labItems: Markup {
         let modes = page.modes.filter { $0 != page.address.mode }.map(link)
         return """
-            <details id="menu" class="menu">
-              <summary class="button small">Menu</summary>
-              <div>
-                <p><b translate="no">\(page.learner)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
-                <ul role="list">\(links)</ul>
-                \(if: !modes.isEmpty, "<ul role=\"list\">\(modes)</ul>")
-                \(restart)
-                \(if: !page.live.otherAttempts.isEmpty, otherAttempts)
-                <div id="keys" data-keep></div>
-              </div>
-            </details>
+            <p><b translate="no">\(page.learner)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
+            <ul role="list">\(links)</ul>
+            \(if: !modes.isEmpty, "<ul role=\"list\">\(modes)</ul>")
+            \(restart)
+            \(if: !page.live.otherAttempts.isEmpty, otherAttempts)
             """
     }
 

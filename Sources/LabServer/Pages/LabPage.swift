@@ -10,8 +10,7 @@ final class LabPage {
     let live: LiveAttempt
     let address: LabAddress
     let learner: String
-    /// The title of the lab's course.
-    var course: String?
+    var course: Course?
     /// The modes that the learner may choose.
     var modes: [Mode]
     /// An input that is being computed; the page shows the state before it.
@@ -21,6 +20,8 @@ final class LabPage {
     /// The sandbox after the author's solution.
     var goal: SessionState?
     var reply: UnrecordedReply?
+    /// What the learner has entered in the exercises of the further reading.
+    var exerciseAnswers: FormFields?
     /// Why the last input was rejected.
     var problem: String?
     /// Nil on a server with a single learner.
@@ -57,7 +58,7 @@ final class LabPage {
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
               <div id="reading">
                 \(StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup())
-                \(TaskList(page: self).markup())
+                \(address.isSandbox ? SandboxPanel(page: self).markup() : TaskList(page: self).markup())
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>
                 \(SandboxView(page: self).markup())
@@ -75,7 +76,7 @@ final class LabPage {
         return """
             <nav class="places" id="places" aria-label="Sections of this page">
               <a href="#text">Text</a>
-              <a href="#tasks">To do\(if: !verdicts.isEmpty, count)</a>
+              <a href="#tasks">\(address.isSandbox ? "Start" : "To do")\(if: !verdicts.isEmpty, count)</a>
               <a href="#shell">Shell</a>
             </nav>
             """

@@ -2,29 +2,30 @@ import LabViews
 
 /// A page with one message, for what cannot be shown or done.
 enum MessagePage {
-    static func markup(_ text: String) -> String {
-        PageFrame.page(
-            "ShardLab",
+    static func markup(_ text: String, title: String = "ShardLab") -> String {
+        page(
+            title,
             """
-            <main id="content">
-              <h1>ShardLab</h1>
-              <p role="alert">\(text)</p>
-              <p><a href="/">All labs</a></p>
-            </main>
+            <p class="lead" role="alert">\(text)</p>
+            <p class="buttons"><a class="button main" href="/">All labs</a></p>
             """)
     }
 
     /// Offers to continue work that an earlier version recorded.
     static func replay(_ offer: String, at path: String) -> String {
-        PageFrame.page(
+        page(
             "Continue your work",
             """
-            <main id="content">
-              <h1>Continue your work</h1>
-              <p>\(offer)</p>
-              <form method="post" action="\(path)"><button name="do" value="replay">Replay and continue</button></form>
-              <p><a href="/">Not now</a></p>
-            </main>
+            <p class="lead">\(offer)</p>
+            <form class="buttons" method="post" action="\(path)">
+              <button class="main" name="do" value="replay">Replay and continue</button>
+              <a class="button" href="/">Not now</a>
+            </form>
             """)
+    }
+
+    private static func page(_ title: String, _ content: Markup) -> String {
+        SiteFrame.page(
+            title, learner: nil, style: "single", "<div class=\"dialog card\"><h1>\(title)</h1>\(content)</div>")
     }
 }

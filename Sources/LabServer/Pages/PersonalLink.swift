@@ -1,6 +1,6 @@
 import LabViews
 
-/// The link that opens a learner's work in any browser.
+/// The link that opens a learner's work in any browser. A page that shows it must be sent as `Response.secretPage`.
 struct PersonalLink: Sendable {
     let host: String
     let path: String
@@ -8,8 +8,8 @@ struct PersonalLink: Sendable {
     /// The page's script adds a Copy button, and corrects the origin to the one that the browser uses.
     func markup() -> Markup {
         """
-        <p class="own">
-          This link opens your work in any browser. Save it, and keep it private:
+        <p class="own card" id="personal-link">
+          <span>This link opens your work in any browser. Save it, and keep it private:</span>
           <a href="\(path)" id="own-link">http://\(host)\(path)</a>
         </p>
         """

@@ -40,6 +40,7 @@ struct StatusLine {
 
     /// How far the step is, and what to do when nothing is missing.
     private var progress: String {
+        guard !page.address.isSandbox else { return "" }
         let (session, verdicts) = (page.live.session, page.live.currentVerdicts)
         let isLast = session.stepNumber == session.plan.steps.count
         if session.plan.mode != .demo, session.hasPassed(step: session.stepNumber) {

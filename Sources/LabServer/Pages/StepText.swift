@@ -17,14 +17,16 @@ struct StepText {
 
     func markup() -> Markup {
         let step = step
-        let help = isCurrent ? StepHelp(page: page) : nil
+        let help = isCurrent && !page.address.isSandbox ? StepHelp(page: page) : nil
         let notices: [Markup] = page.live.notices.map { "<p>\($0)</p>" }
         let minutes: Markup = step.minutes > 0 ? " · about \(step.minutes) min" : ""
+        let position: Markup =
+            page.address.isSandbox ? "Starting point" : "Step \(number) of \(plan.steps.count)\(minutes)"
         return """
             <article id="text" tabindex="0" aria-labelledby="step">
               \(if: !notices.isEmpty, "<div class=\"notice\" id=\"notice\">\(notices)</div>")
               <h2 id="step" tabindex="-1">
-                <span class="dim">Step \(number) of \(plan.steps.count)\(minutes)</span> \(page.replaced(step.title))
+                <span class="dim">\(position)</span> \(page.replaced(step.title))
               </h2>
               \(if: number == 1, introduction)
               \(Self.predictionsFirst(step.nodes).map(node))

@@ -41,8 +41,10 @@ package struct PreviewSite: Sendable {
         router.get("/preview") { request, _ in await page(request) }
         router.post("/preview") { request, _ in try await restart(request) }
         router.get("/preview/version") { request, _ in await version(request) }
+        let authenticator = Authenticator(.owner, host: host)
+        FinishRoutes(host: host, labs: nil, authenticator: authenticator).add(to: router)
         LabRoutes(
-            host: host, authenticator: Authenticator(.owner, host: host), forms: forms,
+            host: host, authenticator: authenticator, forms: forms,
             views: ViewCommands(library: library, isPreview: true)
         ).add(to: router)
         return router

@@ -15,7 +15,16 @@ struct ErrorPageMiddleware: RouterMiddleware {
         } catch {
             let error = Self.siteError(error)
             error.log(to: context.logger)
-            return .page(MessagePage.markup(error.message), status: error.status)
+            return .page(MessagePage.markup(error.message, title: Self.title(for: error.status)), status: error.status)
+        }
+    }
+
+    private static func title(for status: HTTPResponse.Status) -> String {
+        switch status {
+        case .notFound: "Not found"
+        case .unauthorized: "Sign in"
+        case .forbidden: "Not available"
+        default: status.kind == .serverError ? "Server error" : "That did not work"
         }
     }
 

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabTerminal
 
 /// What a form on a lab's page asks for.
 struct LabAction: Sendable {
@@ -10,11 +11,17 @@ struct LabAction: Sendable {
         case copy
         case leaveCopy = "leave-copy"
         case again, resume, replay
+        case exercise
     }
 
     struct Outcome {
         let live: LiveAttempt
         var reply: UnrecordedReply?
+        /// The form with the exercises of an enhancement, which the page judges.
+        var exerciseAnswers: FormFields?
+
+        /// Whether the attempt holds the result, so that a redirect to its page shows it.
+        var isRecorded: Bool { reply == nil && exerciseAnswers == nil }
     }
 
     let fields: FormFields
@@ -47,6 +54,7 @@ struct LabAction: Sendable {
         case .again: Outcome(live: try await attempt.startOver(version: version))
         case .resume: Outcome(live: try await attempt.resume(Int64(fields["attempt"] ?? "") ?? 0, version: version))
         case .replay: Outcome(live: try await attempt.view(replaying: true).live)
+        case .exercise: Outcome(live: try await attempt.view().live, exerciseAnswers: fields)
         case nil: try await reject("Unknown action.")
         }
     }
@@ -61,13 +69,17 @@ struct LabAction: Sendable {
         case .undo: "#tasks"
         case .line: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
-        case .next, .again, .resume, .replay, nil: ""
+        case .next, .again, .resume, .replay, .exercise, nil: ""
         }
     }
 
     private func type(_ line: String) async throws(HostingError) -> Outcome {
         let shown = try await attempt.lastKnown().shown
-        switch TypedLine(line, quizzes: shown.session.step.quizzes.count, openQuiz: shown.session.openQuiz) {
+        let typed = TypedLine(line, quizzes: shown.session.step.quizzes.count, openQuiz: shown.session.openQuiz)
+        guard shown.session.hasLab || !typed.needsLab else {
+            return try await reject("This command is only available in a lab. Type :help for a list.", typed: line)
+        }
+        switch typed {
         case .empty: return Outcome(live: try await attempt.view().live)
         case .problem(let message): return try await reject(message, typed: line)
         case .input(let input): return try await submit([TypedInput(input, text: line)])

@@ -10,6 +10,10 @@ struct LabAddress: Sendable, Hashable {
     var seed: UInt64?
     var start: PracticeStart?
 
+    /// The routes of a lab's page and of the free sandbox.
+    static let route = "/labs/:topic/:name"
+    static let sandboxPath = "/sandbox"
+
     private static let maxCourseLength = 200
 
     init(lab: String) {
@@ -18,8 +22,8 @@ struct LabAddress: Sendable, Hashable {
 
     init(_ request: Request, _ context: BasicRequestContext) throws(SiteError) {
         let parts = ["topic", "name"].compactMap { context.parameters.get($0) }
-        lab = parts.joined(separator: "/")
         let query = request.query
+        lab = parts.isEmpty ? try Self.sandbox(named: query["start"]) : parts.joined(separator: "/")
         if let text = query["mode"] {
             guard let mode = Mode(rawValue: text) else {
                 throw SiteError(
@@ -40,6 +44,18 @@ struct LabAddress: Sendable, Hashable {
         }
     }
 
+    /// Whether this is the free sandbox, whose address names its starting point instead of a lab.
+    var isSandbox: Bool { startingPoint != nil }
+    var startingPoint: StartingPoint? { StartingPoint.hosted(as: lab) }
+
+    private static func sandbox(named name: String?) throws(SiteError) -> String {
+        guard let name else { return StartingPoint.shards.labID }
+        guard let point = StartingPoint.named(name) else {
+            throw SiteError(.notFound, "The free sandbox has no starting point \"\(name)\".")
+        }
+        return point.labID
+    }
+
     func key(_ learner: String) -> AttemptKey {
         AttemptKey(learner: learner, lab: lab, course: course, mode: mode, practiceSeed: seed, start: start)
     }
@@ -47,12 +63,13 @@ struct LabAddress: Sendable, Hashable {
     /// The page's path; `part` is a page below it, such as `film`.
     func path(_ part: String = "", _ parameters: [(String, String)] = []) -> String {
         var query: [(String, String)] = []
+        if let startingPoint { query.append(("start", startingPoint.name)) }
         if mode != .lab { query.append(("mode", mode.rawValue)) }
         if !course.isEmpty { query.append(("course", course)) }
         if let seed { query.append(("seed", "\(seed)")) }
         if let start { query += start.query }
         let texts = (query + parameters).map { "\($0)=\(Self.encoded($1))" }
-        return "/labs/\(lab)" + (part.isEmpty ? "" : "/\(part)")
+        return (isSandbox ? Self.sandboxPath : "/labs/\(lab)") + (part.isEmpty ? "" : "/\(part)")
             + (texts.isEmpty ? "" : "?\(texts.joined(separator: "&"))")
     }
 

@@ -15,12 +15,10 @@ extension Response {
     }
 
     /// A style sheet, script or icon. Browsers may cache it if its address has the current version.
-    static func file(named name: String, version: String? = nil) throws -> Response {
+    static func file(named name: String, version: String? = nil, for request: Request) throws -> Response {
         guard let file = PageFiles.all[name] else { throw SiteError(.notFound, "File not found.") }
         let caching = version == PageFiles.version ? "public, max-age=31536000, immutable" : "no-cache"
-        return Response(
-            status: .ok, headers: [.contentType: file.type, .cacheControl: caching],
-            body: ResponseBody(byteBuffer: ByteBuffer(bytes: file.bytes)))
+        return file.response(to: request, cacheControl: caching)
     }
 
     static func seeOther(_ path: String, setting cookie: Cookie? = nil) -> Response {

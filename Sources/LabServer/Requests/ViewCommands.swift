@@ -2,6 +2,7 @@ import LabEngine
 import LabLibrary
 import LabTerminal
 import LabViews
+import Progress
 import SystemIO
 
 /// Shell output that is not part of the attempt: that of a view command, or why a line was rejected.
@@ -14,6 +15,8 @@ struct UnrecordedReply: Sendable {
 struct ViewOutput: Sendable {
     let lines: [String]
     var hasFailed = false
+    /// A link below the lines, to a page below the lab's.
+    var link: (title: String, part: String)?
 
     static func failure(_ message: String) -> ViewOutput { ViewOutput(lines: [message], hasFailed: true) }
 }
@@ -28,7 +31,13 @@ struct ViewCommands: Sendable {
     func output(_ word: String, _ argument: String, in session: Session) -> ViewOutput {
         switch word {
         case "quit":
-            ViewOutput(lines: [isPreview ? "You can close this page." : "Your work is saved. You can close this page."])
+            ViewOutput(lines: ["\(isPreview || !session.hasLab ? "" : "Your work is saved. ")You can close this page."])
+        case "help" where argument.isEmpty:
+            ViewOutput(lines: SessionHelp(session: session, surface: Self.surface).browserLines())
+        case "submit" where !isPreview && session.journal.header.isGraded:
+            ViewOutput(
+                lines: ["To hand in your work, give this file to your instructor. It holds your best attempt."],
+                link: ("Download submission", SubmissionRoutes.labPart))
         case "clear": ViewOutput(lines: ["The shell is cleared when the next step starts."])
         case "text" where argument.isEmpty: ViewOutput(lines: ["The step's text is on this page."])
         case "svg": .failure(":svg writes files, so it only works in shardlab run.")

@@ -23,7 +23,10 @@ struct LabRoutes: Sendable {
     private static let maxCompletions = 50
 
     func add(to router: Router<BasicRequestContext>) {
-        let path = "/labs/:topic/:name"
+        for path in [LabAddress.route, LabAddress.sandboxPath] { add(to: router, at: path) }
+    }
+
+    private func add(to router: Router<BasicRequestContext>, at path: String) {
         router.get("\(path)") { try await show(visit($0, $1), query: $0.query) }
         router.post("\(path)") { try await act(visit($0, $1), $0, $1) }
         router.get("\(path)/film") { try await film(visit($0, $1)) }
@@ -63,11 +66,13 @@ struct LabRoutes: Sendable {
             let outcome = try await action.perform()
             // The page's script takes the new page directly. Without it, the browser is redirected there.
             let isFetched = request.headers.contains(Self.fetched)
-            guard isFetched || outcome.reply != nil else {
+            guard isFetched || !outcome.isRecorded else {
                 return .seeOther(visit.address.path() + action.fragment)
             }
             return await page(outcome.live, visit) { page in
                 page.reply = outcome.reply
+                page.exerciseAnswers = outcome.exerciseAnswers
+                page.shownStep = outcome.exerciseAnswers?.number("step")
                 if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
             }
         } catch {
@@ -98,7 +103,7 @@ struct LabRoutes: Sendable {
             let course =
                 catalogue.course(address.course)
                 ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
-            page.course = course?.title
+            page.course = course
             page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
             page.personalLink = visit.personalLink
             configure(page)

@@ -8,7 +8,7 @@ package enum ClusterShell {
 
     /// Words of a session that need a lab.
     static let labWords: Set<Substring> = [
-        "1", "check", "next", "hint", "fill", "reveal", "answer", "solution", "text", "status", "wrong",
+        "1", "check", "next", "hint", "fill", "reveal", "answer", "solution", "text", "status", "submit", "wrong",
     ]
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.
@@ -46,13 +46,13 @@ package enum ClusterShell {
 }
 
 extension Session {
-    /// False in `shardlab shell`.
-    var hasLab: Bool { !ClusterShell.holds(self) }
+    /// False in `shardlab shell` and in the free sandbox.
+    package var hasLab: Bool { !ClusterShell.holds(self) }
 }
 
 extension TypedLine {
     /// Whether the line asks for something that only a lab has.
-    var needsLab: Bool {
+    package var needsLab: Bool {
         switch self {
         case .input(.command), .input(.undo), .empty, .problem: false
         case .input: true

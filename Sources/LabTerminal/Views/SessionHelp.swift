@@ -1,11 +1,16 @@
-import LabEngine
+package import LabEngine
 import LabFormat
-import LabViews
+package import LabViews
 
 /// `:help`: the session's own words, one per line, and the terms of the lab.
-struct SessionHelp {
+package struct SessionHelp {
     let session: Session
     let surface: Surface
+
+    package init(session: Session, surface: Surface) {
+        self.session = session
+        self.surface = surface
+    }
 
     private static let words: [(call: String, what: String)] = [
         (":1", "run the step's first command (:2 the second, and so on)"),
@@ -26,33 +31,46 @@ struct SessionHelp {
         (":explain QUERY", "show the plan of a query such as db.items.find({ _id: 1 })"),
         (":svg FILE VIEW", "save a view to a file: :svg week.svg timeline 1h"),
         (":help [NAME]", "show this list, or explain a term (shard key) or a method (load.start)"),
+        (":submit", "show how to hand in your work"),
         (":quit", "exit; your work is saved"),
     ]
 
+    /// Commands that make no sense in a browser.
+    private static let terminalWords: Set<Substring> = ["svg", "quit"]
+
     /// Without a lab, only what concerns the cluster.
     func lines() -> [String] {
+        commands(except: [])
+            + surface.sentence("Ctrl-C interrupts a running command or discards an incomplete input.")
+            + (session.hasLab ? terms + otherAttempts : [])
+    }
+
+    package func browserLines() -> [String] { commands(except: Self.terminalWords) + terms }
+
+    private func commands(except omitted: Set<Substring>) -> [String] {
         let hasLab = session.hasLab
+        let omitted = hasLab ? omitted : omitted.union(ClusterShell.labWords)
         let words = Self.words
-            .filter { hasLab || !ClusterShell.labWords.contains($0.call.prefix { $0 != " " }.dropFirst()) }
+            .filter { !omitted.contains($0.call.prefix { $0 != " " }.dropFirst()) }
             .map { hasLab ? $0 : (call: $0.call, what: $0.what.replacing("; your work is saved", with: "")) }
         let width = words.map(\.call.count).max() ?? 0
         let rows = words.map { "\($0.call.padded(to: width))  \($0.what)" }
         return HelpLines.broken(rows, on: surface)
-            + [
-                "Anything else is run in the shell. Type help to list its namespaces.",
-                "Ctrl-C interrupts a running command or discards an incomplete input.",
-            ].flatMap { surface.sentence($0) } + (hasLab ? lab : [])
+            + surface.sentence("Anything else is run in the shell. Type help to list its namespaces.")
     }
 
-    private var lab: [String] {
+    private var terms: [String] {
         let terms = TermHelp.terms(of: session).joined(separator: ", ")
+        return terms.isEmpty ? [] : surface.sentence("Terms that :help explains: \(terms).")
+    }
+
+    private var otherAttempts: [String] {
         let id = session.plan.lab.id
         let modes = session.plan.lab.modes.filter { $0 != session.plan.mode }.map {
             "--mode \($0.rawValue) \($0.summary)"
         }
         let other = modes.isEmpty ? "" : "Other modes: \(modes.joined(separator: "; "))."
-        return (terms.isEmpty ? [] : surface.sentence("Terms that :help explains: \(terms)."))
-            + surface.invitation("To start over with different values:", "shardlab run \(id) --again")
+        return surface.invitation("To start over with different values:", "shardlab run \(id) --again")
             + (other.isEmpty ? [] : surface.sentence(other))
     }
 }

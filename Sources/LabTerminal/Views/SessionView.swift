@@ -2,6 +2,7 @@ package import LabEngine
 import LabFormat
 package import LabLibrary
 package import LabViews
+import Progress
 import SimKernel
 import SystemIO
 
@@ -27,9 +28,18 @@ package struct SessionView {
         case "timeline": TimelinePage(session: session, surface: surface).lines(argument)
         case "explain": ExplainPage(session: session, surface: surface).lines(argument)
         case "svg": PictureFile(session: session, surface: surface).lines(argument)
+        case "submit": .success(submitting)
         case "help": help(argument)
         default: .failure(TerminalError("Unknown command \":\(word)\". Type :help for a list."))
         }
+    }
+
+    private var submitting: [String] {
+        let header = session.journal.header
+        guard header.isGraded else {
+            return ["Demonstrations and practice are not graded, so there is nothing to submit."]
+        }
+        return surface.invitation("To write your submission file, type :quit and run:", "shardlab submit \(header.lab)")
     }
 
     /// A term of the lab, a name of the shell, or both; else a term of another lab.

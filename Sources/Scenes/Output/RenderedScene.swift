@@ -38,7 +38,8 @@ package struct RenderedScene: Sendable {
         if options.showsText { HeadlineColumn(scene.headlines, goals: options.goals).draw(on: canvas) }
         (parts, texts, content) = (canvas.parts, canvas.texts, canvas.markup)
         kind = scene.kind
-        label = "\(scene.title). \(scene.caption)"
+        // A thumbnail shows a solved step, so its caption could give an answer away.
+        label = options.showsText ? "\(scene.title). \(scene.caption)" : scene.title
         self.options = options
     }
 

@@ -1,0 +1,63 @@
+import LabEngine
+import LabFormat
+
+/// A prepared sandbox to experiment in. It is hosted as a lab with one step and no tasks, and is never stored.
+package struct StartingPoint: Sendable {
+    /// The kind of its scene, which is also its name in addresses.
+    package let name: String
+    package let title: String
+    /// As in a lab's front matter.
+    var sandbox = "{ shards: 1, replicas: 3, tier: M10, region: US_EAST_1 }"
+    /// Commands that have run when the learner arrives.
+    let setup: String
+    /// Markdown with `shell` blocks to try.
+    let text: String
+
+    /// Folders whose names start with a dot are not searched for labs, so no lab has such an id.
+    private static let topic = ".sandbox/"
+
+    package var labID: String { Self.topic + name }
+
+    package static func named(_ name: String) -> StartingPoint? { all.first { $0.name == name } }
+
+    /// Nil for the id of an ordinary lab.
+    package static func hosted(as labID: String) -> StartingPoint? {
+        labID.hasPrefix(topic) ? named(String(labID.dropFirst(topic.count))) : nil
+    }
+
+    /// An empty path marks a session without a lab, as in `shardlab shell`.
+    func edition() throws(HostingError) -> LabEdition {
+        let parsed = parseLab(text: source, path: "")
+        guard let lab = parsed.lab, parsed.isPlayable else {
+            throw .invalidFile("Starting point \(name): \(parsed.diagnostics.map(\.rendered).joined(separator: " "))")
+        }
+        return LabEdition(lab: lab, enhancements: [])
+    }
+
+    private var source: String {
+        """
+        ---
+        title: Free sandbox
+        difficulty: beginner
+        minutes: 1
+        modes: [lab]
+        sandbox: \(sandbox)
+        database: shop
+        scene: \(name)
+        ---
+
+        ```shell setup
+        \(setup)
+        ```
+
+        ## \(title)
+
+        ```step
+        minutes: 1
+        points: 0
+        ```
+
+        \(text)
+        """
+    }
+}

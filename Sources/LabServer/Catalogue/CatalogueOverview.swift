@@ -1,0 +1,71 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabLibrary
+import Progress
+
+/// The courses with one learner's progress, and what to do next.
+struct CatalogueOverview {
+    /// The lab at the top of the home page.
+    enum Suggestion {
+        /// The unfinished lab that was worked on last, at this step.
+        case resume(ListedLab, step: Int)
+        /// The next lab of a course, or the first of all for a newcomer.
+        case start(ListedLab, in: CourseSection)
+    }
+
+    /// In the recommended order. Labs that are in no course come last.
+    let sections: [CourseSection]
+    /// Whether the learner has not done any graded work yet.
+    var isNewcomer: Bool { recent.isEmpty }
+
+    /// The attempts that have inputs, the most recent first.
+    private let recent: [AttemptSummary]
+    private let catalogue: Catalogue
+
+    init(_ labs: LabProvider, learner: String) throws(HostingError) {
+        let catalogue = labs.catalogue()
+        let (attempts, courses) = try labs.progress(of: learner, in: catalogue.courses)
+        let started = attempts.filter { $0.attempt.header.isGraded && $0.inputs > 0 }
+        let startedLabs = Set(started.map(\.attempt.header.lab))
+        let others = catalogue.otherLabs.compactMap { catalogue.labs[$0] }.map { ListedLab($0, attempts: started) }
+        sections =
+            courses.map { CourseSection($0, catalogue: catalogue, startedLabs: startedLabs) }
+            + (others.isEmpty ? [] : [CourseSection(labs: others)])
+        recent = started.sorted { ($0.last?.clock ?? 0, $0.attempt.id) > ($1.last?.clock ?? 0, $1.attempt.id) }
+        self.catalogue = catalogue
+    }
+
+    /// Nil if every lab is done.
+    var suggestion: Suggestion? {
+        if let resumed = recent.lazy.filter(\.isCurrent).compactMap(resumption).first { return resumed }
+        let last = recent.first?.attempt.header
+        let current = last.flatMap { section(of: $0.lab, course: $0.course) }
+        return next(after: last?.lab, in: current).map { .start($0.lab, in: $0.section) }
+    }
+
+    /// The named course if it has the lab; otherwise the first one that has it, preferably an unfinished one.
+    func section(of lab: String, course: String) -> CourseSection? {
+        let containing = sections.filter { $0.labs.contains { $0.id == lab } }
+        return containing.first { $0.course?.id == course } ?? containing.first { !$0.isDone } ?? containing.first
+    }
+
+    /// The next unfinished lab that can be opened: in `section` if it has one, or else in another course.
+    func next(after lab: String?, in section: CourseSection?) -> (lab: ListedLab, section: CourseSection)? {
+        for section in [section].compactMap(\.self) + sections {
+            if let next = section.next(after: lab) { return (next, section) }
+        }
+        return nil
+    }
+
+    /// Nil for a finished attempt, or one whose lab is not listed.
+    private func resumption(of summary: AttemptSummary) -> Suggestion? {
+        let header = summary.attempt.header
+        guard let lab = catalogue.labs[header.lab] else { return nil }
+        var address = LabAddress(lab: lab.id)
+        address.mode = summary.mode
+        address.course = header.course
+        let listed = ListedLab(lab, address: address)
+        return summary.passedSteps < listed.steps ? .resume(listed, step: summary.last?.record.step ?? 1) : nil
+    }
+}

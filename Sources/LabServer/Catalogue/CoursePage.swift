@@ -1,0 +1,96 @@
+import LabFormat
+import LabViews
+import Wording
+
+/// A course with its story, labs and reading list. Once all labs are done, it is the course's closing view.
+struct CoursePage {
+    let course: Course
+    let section: CourseSection
+    let overview: CatalogueOverview
+    let learner: String
+
+    func markup() -> String {
+        SiteFrame.page(
+            course.title, learner: learner,
+            """
+            \(summary)
+            <section class="course">
+              <div class="course-head"><h2>Labs</h2>\(LabCards.progress(in: section))</div>
+              \(LabCards.grid(section.labs))
+            </section>
+            \(section.isDone ? nextCourse : nil)
+            <div class="panels">\(section.isDone ? questions : about)\(resources)</div>
+            """)
+    }
+
+    private var summary: Markup {
+        let labs = section.labs
+        let facts = "Course \u{B7} \(counted(labs.count, "lab")) \u{B7} \(labs.reduce(0) { $0 + $1.minutes }) min"
+        let score = ScoreRing(
+            points: labs.reduce(0) { $0 + ($1.best?.points ?? 0) }, total: labs.reduce(0) { $0 + $1.points })
+        return """
+            <section class="feature card result">
+              <div>
+                <p class="kicker\(if: section.isDone, " complete")">\(section.isDone ? "\u{2713} Course complete" : facts)</p>
+                <h1>\(course.title)</h1>
+                \(if: !course.story.isEmpty, "<p class=\"lead\">\(Markup.prose(course.story))</p>")
+                <p class="buttons">\(nextLab)\(if: section.hasWork, download)</p>
+                \(if: section.hasWork, "<p class=\"note\">A zip file with one submission for each lab that you have started.</p>")
+              </div>
+              \(if: section.hasWork, score.markup())
+            </section>
+            """
+    }
+
+    private var nextLab: Markup? {
+        section.next(after: nil).map { lab in
+            let action = lab.best == nil ? "Start" : "Continue"
+            return "<a class=\"button main\" href=\"\(lab.address.path())\">\(action): \(lab.title)</a>"
+        }
+    }
+
+    private var download: Markup {
+        """
+        <a class="button\(if: section.isDone, " main")"
+          href="\(course.pagePath(SubmissionRoutes.coursePart))">Download submissions</a>
+        """
+    }
+
+    private var nextCourse: Markup? {
+        overview.next(after: nil, in: nil).map { lab, section in
+            LabCards.feature(
+                lab, kicker: "Next course: \(section.title)", action: lab.best == nil ? "Start" : "Continue",
+                isMain: false)
+        }
+    }
+
+    private var about: Markup? {
+        let prose = ProseMarkup { $0 }
+        let parts = course.nodes.flatMap { node -> [Markup] in
+            switch node {
+            case .prose(let text): prose.parts(text.markdown)
+            case .code(let block): [ProseMarkup.code(block.text)]
+            default: []
+            }
+        }
+        let audience: Markup = "\(if: !course.audience.isEmpty, "<p><b>For:</b> \(Markup.prose(course.audience))</p>")"
+        return SiteFrame.panel("About this course", "\(audience)\(parts)")
+    }
+
+    /// Only after the labs, because the answers would give some of their solutions away.
+    private var questions: Markup? {
+        let rows: [Markup] = course.questions.map {
+            "<details><summary>\(Markup.prose($0.ask))</summary><p>\(Markup.prose($0.answer))</p></details>"
+        }
+        return rows.isEmpty ? about : SiteFrame.panel("Can you answer these?", "\(rows)")
+    }
+
+    private var resources: Markup? {
+        let rows = course.resources.map { resource -> Markup in
+            let isWeb = resource.url.hasPrefix("https://") || resource.url.hasPrefix("http://")
+            let link: Markup = "<a href=\"\(resource.url)\" rel=\"noreferrer\" target=\"_blank\">\(resource.title)</a>"
+            return "<dt>\(isWeb ? link : .text(resource.title))</dt><dd>\(Markup.prose(resource.reason))</dd>"
+        }
+        return rows.isEmpty ? nil : SiteFrame.panel("Further reading", "<dl>\(rows)</dl>")
+    }
+}

@@ -1,0 +1,47 @@
+import LabFormat
+import LabHosting
+import LabLibrary
+
+/// A course with one learner's progress in each of its labs.
+struct CourseSection {
+    /// Nil for the labs that are in no course.
+    var course: Course?
+    let labs: [ListedLab]
+
+    var title: String { course?.title ?? "More labs" }
+    var doneLabs: Int { labs.count(where: \.isDone) }
+    var isDone: Bool { !labs.isEmpty && labs.allSatisfy(\.isDone) }
+    var hasWork: Bool { labs.contains { $0.best != nil } }
+
+    /// The first unfinished lab that can be opened, searching from the one after `id` and wrapping around.
+    func next(after id: String?) -> ListedLab? {
+        let start = labs.firstIndex { $0.id == id } ?? 0
+        return (labs[start...] + labs[..<start]).first { $0.id != id && !$0.isDone && $0.requires.isEmpty }
+    }
+}
+
+extension CourseSection {
+    init(_ progress: CourseProgress, catalogue: Catalogue, startedLabs: Set<String>) {
+        course = progress.course
+        labs = progress.labs.compactMap { state -> ListedLab? in
+            guard let lab = catalogue.labs[state.lab] else { return nil }
+            var listed = ListedLab(lab, address: LabAddress(lab, in: progress.course))
+            if let steps = state.steps, let points = state.of, startedLabs.contains(lab.id) {
+                (listed.steps, listed.points) = (steps, points)
+                listed.best = ListedLab.Result(passedSteps: state.passed, points: state.points, isDone: state.isDone)
+            }
+            let mode = listed.address.mode
+            if case .prerequisiteNotDone = progress.refusal(toOpen: lab.id, mode: mode, isGraded: mode.counts) {
+                listed.requires = progress.missing(for: lab.id).map { catalogue.title(ofLab: $0.lab) }
+            }
+            return listed
+        }
+    }
+}
+
+extension Course {
+    /// The path of the course's page, or of a page below it.
+    func pagePath(_ part: String = "") -> String {
+        "/courses/\(LabAddress.encoded(id))" + (part.isEmpty ? "" : "/\(part)")
+    }
+}

@@ -1,0 +1,67 @@
+import LabFormat
+import LabViews
+import Wording
+
+/// Labs as cards with a thumbnail, a description and the learner's progress.
+enum LabCards {
+    static func grid(_ labs: [ListedLab]) -> Markup { "<ol class=\"lab-cards\" role=\"list\">\(labs.map(card))</ol>" }
+
+    /// A wide card for the lab to do next. `kicker` is the line above its title.
+    static func feature(
+        _ lab: ListedLab, kicker: String, action: String, picture: String? = nil, isMain: Bool = true
+    ) -> Markup {
+        """
+        <section class="feature card continue" aria-labelledby="feature-title">
+          <div>
+            <p class="kicker">\(kicker)</p>
+            <h2 id="feature-title">\(lab.title)</h2>
+            \(if: !lab.description.isEmpty, "<p class=\"lead\">\(Markup.prose(lab.description))</p>")
+            <a class="button\(if: isMain, " main")" href="\(lab.address.path())"
+              aria-describedby="feature-title">\(action)</a>
+          </div>
+          <img src="\(picture ?? lab.thumbnailPath)" alt="">
+        </section>
+        """
+    }
+
+    /// Such as "2 of 7 labs", with a bar.
+    static func progress(in section: CourseSection) -> Markup {
+        let text = "\(section.doneLabs) of \(counted(section.labs.count, "lab"))"
+        return """
+            <p class="course-progress\(if: section.isDone, " complete")">
+              <span>\(if: section.isDone, "\u{2713} ")\(text)</span>
+              \(bar(section.doneLabs, of: section.labs.count))
+            </p>
+            """
+    }
+
+    /// Repeats a figure that stands next to it, so screen readers skip it.
+    static func bar(_ value: Int, of total: Int) -> Markup {
+        "<progress class=\"meter\" value=\"\(value)\" max=\"\(max(total, 1))\" aria-hidden=\"true\"></progress>"
+    }
+
+    private static func card(_ lab: ListedLab) -> Markup {
+        let isLocked = !lab.requires.isEmpty
+        let title: Markup = isLocked ? "\(lab.title)" : "<a href=\"\(lab.address.path())\">\(lab.title)</a>"
+        let prerequisites = listed(lab.requires.map { "\u{201C}\($0)\u{201D}" })
+        return """
+            <li class="card\(if: isLocked, " locked")">
+              <img src="\(lab.thumbnailPath)" alt="" loading="lazy">
+              <h3>\(title)</h3>
+              \(if: !lab.description.isEmpty, "<p>\(Markup.prose(lab.description))</p>")
+              <p class="lab-facts">
+                \(if: isLocked, "<span class=\"requires\">Finish \(prerequisites) first.</span>")
+                \(if: !isLocked, "<span>\(lab.minutes) min \u{B7} \(lab.difficulty.rawValue)</span>\(tag(lab))")
+              </p>
+            </li>
+            """
+    }
+
+    private static func tag(_ lab: ListedLab) -> Markup? {
+        guard let best = lab.best else { return nil }
+        guard best.isDone else {
+            return "<span class=\"tag on\">step \(min(best.passedSteps + 1, lab.steps)) of \(lab.steps)</span>"
+        }
+        return "<span class=\"tag good\">\u{2713} \(best.points) of \(counted(lab.points, "point"))</span>"
+    }
+}

@@ -1,0 +1,53 @@
+import LabEngine
+import LabFormat
+import Progress
+
+/// A lab in the catalogue, with one learner's progress.
+struct ListedLab {
+    struct Result {
+        let passedSteps: Int
+        let points: Int
+        let isDone: Bool
+    }
+
+    let title: String
+    let description: String
+    let minutes: Int
+    let difficulty: Difficulty
+    let address: LabAddress
+    var steps: Int
+    var points: Int
+    /// Of the best attempt that counts; nil if the lab has not been started.
+    var best: Result?
+    /// The titles of unfinished prerequisites. The lab is locked while there are any.
+    var requires: [String] = []
+
+    var id: String { address.lab }
+    var isDone: Bool { best?.isDone == true }
+    /// The same in every course and mode, so that a browser loads it once.
+    var thumbnailPath: String { LabAddress(lab: id).path(Thumbnails.fileName) }
+
+    /// Steps and points are those of `mode`, by default the address's.
+    init(_ lab: Lab, address: LabAddress, mode: Mode? = nil) {
+        let played = lab.steps(in: mode ?? address.mode)
+        title = lab.withoutValues(lab.title)
+        description = lab.withoutValues(lab.description ?? "")
+        (minutes, difficulty, self.address) = (lab.minutes, lab.difficulty, address)
+        steps = played.count
+        points = played.reduce(0) { $0 + $1.points }
+    }
+
+    /// For a lab that is in no course.
+    init(_ lab: Lab, attempts: [AttemptSummary]) {
+        let own = attempts.filter { $0.attempt.header.lab == lab.id }
+        let summary = own.best(by: AttemptScore.init)
+        self.init(lab, address: LabAddress(lab, in: nil), mode: summary?.mode)
+        let isDone = own.contains { $0.passedSteps >= lab.steps(in: $0.mode).count }
+        best = summary.map { Result(passedSteps: $0.passedSteps, points: $0.last?.record.points ?? 0, isDone: isDone) }
+    }
+}
+
+extension AttemptSummary {
+    var mode: Mode { Mode(rawValue: attempt.header.mode) ?? .lab }
+    var passedSteps: Int { last?.record.passed ?? 0 }
+}

@@ -1,0 +1,25 @@
+import HTTPTypes
+import Hummingbird
+import NIOCore
+
+/// Content that is sent many times, and so is compressed only once.
+struct StaticFile: Sendable {
+    let type: String
+    let plain: ByteBuffer
+    private let gzipped: ByteBuffer?
+
+    init(type: String, bytes: some Sequence<UInt8>) {
+        self.type = type
+        plain = ByteBuffer(bytes: bytes)
+        gzipped = Deflate.compress(plain, as: .gzip, level: .smallest)
+    }
+
+    func response(to request: Request, cacheControl: String) -> Response {
+        var headers: HTTPFields = [
+            .contentType: type, .cacheControl: cacheControl, .vary: HTTPField.Name.acceptEncoding.rawName,
+        ]
+        let compressed = request.acceptsGzip ? gzipped : nil
+        if compressed != nil { headers[.contentEncoding] = "gzip" }
+        return Response(status: .ok, headers: headers, body: ResponseBody(byteBuffer: compressed ?? plain))
+    }
+}

@@ -1,0 +1,132 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabScenes
+import LabViews
+import Progress
+import Scenes
+import Wording
+
+/// The closing view of a lab: points, the final scene, what was learned, the submission and the next lab.
+///
+/// Before the last step has passed, it shows the results so far.
+struct FinishPage {
+    let live: LiveAttempt
+    let address: LabAddress
+    let learner: String
+    /// Nil in a preview, which stores no work and has no other labs.
+    let overview: CatalogueOverview?
+
+    private var session: Session { live.session }
+    private var plan: LabPlan { live.session.plan }
+    private var canSubmit: Bool { overview != nil && session.journal.header.isGraded }
+
+    func markup() -> String {
+        let title = plan.replaced(plan.lab.title)
+        let section = overview?.section(of: address.lab, course: address.course)
+        return SiteFrame.page(
+            title, learner: overview == nil ? nil : learner,
+            """
+            \(summary(title, in: section))
+            <div class="panels">\(scene)\(steps)</div>
+            \(session.isFinished ? whatComesNext(in: section) : nil)
+            \(session.isFinished ? concepts : nil)
+            """)
+    }
+
+    private func summary(_ title: String, in section: CourseSection?) -> Markup {
+        let state =
+            session.isFinished
+            ? "\u{2713} Lab complete" : "\(session.passedSteps) of \(counted(plan.steps.count, "step")) passed"
+        let note = note(best: section?.labs.first { $0.id == address.lab }?.best)
+        return """
+            <section class="feature card result">
+              <div>
+                <p class="kicker\(if: session.isFinished, " complete")">\(state)</p>
+                <h1>\(title)</h1>
+                \(plan.lab.description.map { "<p class=\"lead\">\(Markup.prose(plan.replaced($0)))</p>" })
+                <p class="buttons">\(buttons)</p>
+                <p class="note">\(note)</p>
+              </div>
+              \(if: plan.mode.counts && plan.points > 0, ScoreRing(points: session.points, total: plan.points).markup())
+            </section>
+            """
+    }
+
+    private var buttons: Markup {
+        let download: Markup = """
+            <a class="button\(if: session.isFinished, " main")"
+              href="\(address.path(SubmissionRoutes.labPart))">Download submission</a>
+            """
+        guard session.isFinished else {
+            return "<a class=\"button main\" href=\"\(address.path())\">Continue</a>\(if: canSubmit, download)"
+        }
+        return "\(if: canSubmit, download)<a class=\"button\" href=\"\(address.path())\">Back to the lab</a>"
+    }
+
+    private func note(best: ListedLab.Result?) -> String {
+        guard overview != nil else { return "Learners can download their submission here, and see the next lab." }
+        guard canSubmit else { return "\(plan.mode.counts ? "Practice" : "A demonstration") is not graded." }
+        if let best, best.points > session.points {
+            return "The file holds your best attempt, which has \(counted(best.points, "point"))."
+        }
+        let tasks = live.currentVerdicts.filter { $0.part != .goal }
+        if !session.hasPassed(step: session.stepNumber), !tasks.isEmpty, tasks.allSatisfy(\.holds) {
+            return "Step \(session.stepNumber) is done, but it does not count until you press Check."
+        }
+        return "To hand in your work, give this file to your instructor. It carries your name."
+    }
+
+    private var scene: Markup? {
+        let stage = Stage(session, verdicts: live.currentVerdicts)
+        return SiteFrame.panel(
+            session.isFinished ? "Your sandbox at the end" : "Your sandbox",
+            "<figure>\(stage.rendered(RenderOptions()).markup)<figcaption>\(stage.scene.caption)</figcaption></figure>")
+    }
+
+    private var steps: Markup? {
+        SiteFrame.panel("Steps", "<ol class=\"step-results\" role=\"list\">\(plan.steps.map(step))</ol>")
+    }
+
+    private func step(_ step: StepPlan) -> Markup {
+        let (number, title) = (step.number, plan.replaced(step.title))
+        let hasPassed = session.hasPassed(step: number)
+        let mark: Markup = hasPassed ? "<i role=\"img\" aria-label=\"Passed\">\u{2713}</i>" : "<i>\(number)</i>"
+        let link: Markup = "<a href=\"\(address.path("", [("step", String(number))]))\">\(title)</a>"
+        let earned = session.points(ofStep: number).points
+        let points: Markup = "<span>\(earned) of \(step.points)</span>\(LabCards.bar(earned, of: step.points))"
+        return """
+            <li\(class: hasPassed ? "complete" : "")>
+              \(mark)
+              <p>\(number <= session.stepNumber ? link : .text(title))</p>
+              \(if: plan.mode.counts && step.points > 0, points)
+            </li>
+            """
+    }
+
+    private var concepts: Markup? {
+        let rows: [Markup] = plan.lab.concepts.map {
+            "<div><dt>\($0.term)</dt><dd>\(Markup.prose(plan.replaced($0.means)))</dd></div>"
+        }
+        return rows.isEmpty ? nil : SiteFrame.panel("What you learned", "<dl class=\"learned\">\(rows)</dl>")
+    }
+
+    private func whatComesNext(in section: CourseSection?) -> Markup? {
+        if let section, section.isDone, let course = section.course {
+            return """
+                <section class="feature card course-done">
+                  <div>
+                    <p class="kicker complete">\u{2713} Course complete</p>
+                    <h2>\(course.title)</h2>
+                    <p class="lead">You have finished every lab of this course.</p>
+                  </div>
+                  <a class="button main" href="\(course.pagePath())">See course results</a>
+                </section>
+                """
+        }
+        return overview?.next(after: address.lab, in: section).map { lab, section in
+            let progress = "\(section.doneLabs) of \(counted(section.labs.count, "lab")) done in \(section.title)"
+            return LabCards.feature(lab, kicker: "Up next \u{B7} \(progress)", action: "Next lab")
+        }
+    }
+}

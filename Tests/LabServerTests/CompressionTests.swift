@@ -1,0 +1,68 @@
+import Foundation
+import HTTPTypes
+import LabHosting
+import Progress
+import Testing
+
+@testable import LabServer
+
+@Suite("Compressed responses")
+struct CompressionTests {
+    private static let gzip = ["Accept-Encoding": "gzip, deflate, br"]
+    private static let shop = "/labs/sample/shop"
+
+    /// Decompressed by another program than the one under test.
+    private func gunzip(_ answer: Site.Answer, on site: Site) throws -> String {
+        try #require(answer.headers[.contentEncoding] == "gzip")
+        #expect(answer.headers[.contentLength] == String(answer.bytes.count))
+        #expect(answer.headers[.vary] == "Accept-Encoding")
+        let file = site.folder.appending(path: "body")
+        try Data(answer.bytes).write(to: file.appendingPathExtension("gz"))
+        let process = try Process.run(URL(filePath: "/usr/bin/env"), arguments: ["gzip", "-df", file.path + ".gz"])
+        process.waitUntilExit()
+        return try String(contentsOf: file, encoding: .utf8)
+    }
+
+    @Test("Pages, files and large bodies arrive unchanged")
+    func roundTrip() async throws {
+        let site = try Site()
+        defer { site.remove() }
+        try await site.type("for (let i = 0; i < 900; i++) { print('x'.repeat(90), i) }", at: Self.shop)
+        let output = Self.shop + "/output?n=1"
+        #expect(try await site.get(output).bytes.count > 64 << 10)
+        for path in ["/", Self.shop, output, PageFiles.address("site.css"), Self.shop + "/thumbnail.svg"] {
+            let plain = try await site.get(path)
+            #expect(plain.headers[.contentEncoding] == nil)
+            #expect(try gunzip(await site.get(path, headers: Self.gzip), on: site) == plain.body, "\(path)")
+        }
+    }
+
+    @Test(
+        "Only if the browser accepts it",
+        arguments: [
+            ("GZIP", true), ("br;q=1, gzip ; q=0.5", true), ("*", true), ("gzip;q=0", false), ("gzip;q=0, *", false),
+            ("br, identity", false), ("", false), (";,;q=", false), ("gzip;q=x", false),
+        ])
+    func negotiation(header: String, isCompressed: Bool) async throws {
+        let site = try Site()
+        defer { site.remove() }
+        for path in ["/", PageFiles.address("site.css")] {
+            let answer = try await site.get(path, headers: ["Accept-Encoding": header])
+            #expect((answer.headers[.contentEncoding] != nil) == isCompressed)
+        }
+    }
+
+    @Test("No compressed page contains the personal link")
+    func secrets() async throws {
+        let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
+        defer { site.remove() }
+        let cookie = try await site.join("Ann")
+        let token = try site.host.store.token(of: "Ann", clock: 0)
+        let headers = cookie.merging(Self.gzip) { $1 }
+        let catalogue = try await site.get("/", headers: headers)
+        #expect(catalogue.body.contains(token) && catalogue.headers[.cacheControl] == "no-store, no-transform")
+        for path in [Self.shop + "?line=guess", Self.shop + "/finish", "/courses/shops", "/sandbox"] {
+            #expect(try !gunzip(await site.get(path, headers: headers), on: site).contains(token), "\(path)")
+        }
+    }
+}

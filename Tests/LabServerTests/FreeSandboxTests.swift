@@ -1,0 +1,79 @@
+import LabEngine
+import Progress
+import Scenes
+import Testing
+
+@testable import LabHosting
+@testable import LabServer
+
+@Suite("The free sandbox")
+struct FreeSandboxTests {
+    @Test("Every scene has a starting point")
+    func scenes() {
+        #expect(Set(StartingPoint.all.map(\.name)) == Set(SceneRegistry.all.map { $0.kind }))
+    }
+
+    @Test("Each starting point shows its scene, and its lines run", arguments: StartingPoint.all.map(\.name))
+    func startingPoint(name: String) async throws {
+        let site = try Site()
+        defer { site.remove() }
+        let path = "/sandbox?start=\(name)"
+        let page = try await site.get(path)
+        #expect(page.body.contains("data-scene=\"\(name)\""))
+        let lab = try #require(StartingPoint.named(name)).labID
+        var session = try await site.host.attempt(AttemptKey(learner: "Ann", lab: lab)).view().live.session
+        #expect(!session.step.commands.isEmpty)
+        for command in session.step.commands {
+            for effect in session.handle(.runShown(command.number)) {
+                switch effect {
+                case .error, .failed, .refused: Issue.record("Line \(command.number): \(effect)")
+                default: break
+                }
+            }
+        }
+    }
+
+    @Test("It belongs to one learner, can be undone and reset, and leaves no trace in the store or the catalogue")
+    func isolation() async throws {
+        let site = try Site(learner: nil, access: .personalLinks(hostNames: []))
+        defer { site.remove() }
+        let (ann, bob) = (try await site.join("Ann"), try await site.join("Bob"))
+        let (path, count) = ("/sandbox?start=cloud", "'found ' + files.list().length * 1001")
+        func found(_ headers: [String: String]) async throws -> Substring? {
+            try await site.type(count, at: path, headers: headers).body.matches(of: /found (\d+)/).last?.1
+        }
+        let before = try #require(await found(ann))
+        try await site.type("files.write('a.txt', 'a')", at: path, headers: ann)
+        #expect(try await found(ann) != before)
+        #expect(try await found(bob) == before)
+        try await site.type(":undo", at: path, headers: ann)
+        #expect(try await found(ann) == before)
+        try await site.type("files.write('a.txt', 'a')", at: path, headers: ann)
+        _ = try await site.post(path, ["do": "again"], headers: ann)
+        #expect(try await found(ann) == before)
+        #expect(try site.host.store.summaries().isEmpty)
+        #expect(try await site.get("/", headers: ann).link("Continue") == nil)
+    }
+
+    @Test("It is replayed after it was evicted from memory")
+    func eviction() async throws {
+        let site = try Site()
+        defer { site.remove() }
+        try await site.type("const kept = 4321", at: "/sandbox?start=cloud")
+        let lab = try #require(StartingPoint.named("cloud")).labID
+        #expect(site.host.attempt(AttemptKey(learner: "Ann", lab: lab)).slot.evict() > 0)
+        #expect(try await site.type("'is ' + (kept + 1)", at: "/sandbox?start=cloud").body.contains("is 4322"))
+    }
+
+    @Test("It has no tasks, points or submission")
+    func noLab() async throws {
+        let site = try Site()
+        defer { site.remove() }
+        let page = try await site.type(":check", at: "/sandbox?start=cloud")
+        #expect(page.body.contains("only available in a lab"))
+        for text in ["value=\"check\"", "value=\"next\"", "0 points", "/submission", "/finish"] {
+            #expect(!page.body.contains(text), "\(text)")
+        }
+        #expect(try await site.get("/sandbox?start=nothing").status == 404)
+    }
+}
