@@ -67,7 +67,7 @@ test test-all: lint build-tests
 # Regenerate the files that the tests compare against: the shell's reference, diagnostics, outputs, transcripts and pictures.
 record: setup
 	SHARDLAB_WRITE_DOCS=1 SHARDLAB_RECORD=1 swift test \
-		--filter 'ReferenceTests|SpecificationTests|ScriptTests|TranscriptTests|WrongAnswerTests|LabViewsTests|CarriedLabsTests'
+		--filter 'ReferenceTests|SpecificationTests|ScriptTests|TranscriptTests|WrongAnswerTests|LabViewsTests|ScenesTests|CarriedLabsTests'
 	git status --short
 
 lint:

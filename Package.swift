@@ -119,6 +119,7 @@ let package = Package(
         tests("LabViewsTests", ["LabViews"], reading: ["Golden"]),
         tests("ScenesTests", ["Scenes", "LabShell"], reading: ["Golden"]),
         tests("LabEngineTests", ["LabEngine"]),
+        tests("LabScenesTests", ["LabScenes"]),
         tests("ProgressTests", ["Progress", grdb]),
         tests("LabLibraryTests", ["LabLibrary"]),
         tests("AuthoringTests", ["Authoring"]),

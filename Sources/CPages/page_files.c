@@ -52,8 +52,14 @@ static const struct page_file files[] = {
     {"panes.js", JS, (text){
         #embed "scripts/panes.js" suffix(, 0)
     }},
+    {"part-menus.js", JS, (text){
+        #embed "scripts/part-menus.js" suffix(, 0)
+    }},
     {"personal-link.js", JS, (text){
         #embed "scripts/personal-link.js" suffix(, 0)
+    }},
+    {"player.js", JS, (text){
+        #embed "scripts/player.js" suffix(, 0)
     }},
     {"preview.js", JS, (text){
         #embed "scripts/preview.js" suffix(, 0)
@@ -72,6 +78,9 @@ static const struct page_file files[] = {
     }},
     {"suggestions.js", JS, (text){
         #embed "scripts/suggestions.js" suffix(, 0)
+    }},
+    {"tween.js", JS, (text){
+        #embed "scripts/tween.js" suffix(, 0)
     }},
 };
 

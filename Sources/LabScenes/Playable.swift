@@ -49,10 +49,12 @@ package struct Playable: Sendable {
         return (effects, Playable(number: session.journal.lines.count, runs: runs, before: before, input: input))
     }
 
+    package func run(at index: Int) -> Run? { runs.indices.contains(index) ? runs[index] : nil }
+
     /// Costs about as much as the input itself.
     package func playback(of run: Run, on stage: Stage) -> Playback {
         let recorder = PlaybackRecorder(
-            type(of: stage.scene), focus: stage.focus, span: run.seconds, goals: goals(on: stage))
+            type(of: stage.scene), focus: stage.focus, span: run.seconds, goals: goals(of: run, on: stage))
         var forksEnded = 0
         var result: Playback?
         if run.fork == nil { recorder.note(before.state.sandbox) }
@@ -70,7 +72,7 @@ package struct Playable: Sendable {
         return result ?? recorder.finish(session.state.sandbox)
     }
 
-    private func goals(on stage: Stage) -> (Sandbox) -> [SceneGoal] {
+    private func goals(of run: Run, on stage: Stage) -> (Sandbox) -> [SceneGoal] {
         let withoutValues = stage.goals.map { goal -> SceneGoal in
             var goal = goal
             (goal.figure, goal.isMet) = (nil, false)
@@ -78,10 +80,11 @@ package struct Playable: Sendable {
         }
         var spent = Duration.zero
         return { [before] sandbox in
-            guard !withoutValues.isEmpty, spent < Self.maxGoalTime else { return withoutValues }
+            guard !withoutValues.isEmpty, spent < Self.maxGoalTime else { return run.fork == nil ? withoutValues : [] }
             let start = ContinuousClock.now
             defer { spent += ContinuousClock.now - start }
-            return before.quantities(in: sandbox).map(SceneGoal.init)
+            // A check often has no value on a copy, and the scene's own figures then say more.
+            return before.quantities(in: sandbox).filter { run.fork == nil || $0.value != nil }.map(SceneGoal.init)
         }
     }
 }

@@ -15,7 +15,7 @@ enum SceneChoice {
         for line in session.journal.lines.suffix(maxRecentInputs).reversed() {
             if case .command(let text) = line.input, let scene = bestMatch(text, among: available) { return scene }
         }
-        return available.first ?? SceneRegistry.all[SceneRegistry.all.count - 1]
+        return available.first ?? SceneRegistry.scene(named: "shards") ?? SceneRegistry.all[0]
     }
 
     /// The step's `parts`, or else the subjects that its code names, and in both cases those created during the step.

@@ -13,8 +13,6 @@ final class Classroom {
     }
 
     let learners: [Learner]
-    /// Bytes.
-    private(set) var firstPages: [Int] = []
     private var tokens: [String] = []
 
     /// `lines` gets the lab as each learner does, since values are drawn for everyone.
@@ -51,7 +49,7 @@ final class Classroom {
     func work(program: URL, data: URL, seconds: Double) throws -> (times: [Double], failures: Int) {
         let server = try ServeProcess(program: program, data: data)
         defer { server.stop() }
-        let outcome = Mutex<(times: [Double], failures: Int, pages: [Int])>(([], 0, []))
+        let outcome = Mutex<(times: [Double], failures: Int)>(([], 0))
         let clients = try learners.map { learner in
             let client = try ServeClient(port: server.port)
             tokens.append(try client.join(learner.name))
@@ -69,23 +67,21 @@ final class Classroom {
                 outcome.withLock { outcome in
                     outcome.times += found.times
                     outcome.failures += found.failures
-                    outcome.pages += found.page.map { [$0] } ?? []
                 }
                 group.leave()
             }
         }
         group.wait()
-        let (times, failures, pages) = outcome.withLock { $0 }
-        firstPages = pages
+        let (times, failures) = outcome.withLock { $0 }
         guard !times.isEmpty else { throw BenchError("The benchmarked server answered no request.", kind: .bug) }
         return (times.sorted(), failures)
     }
 
     private static func work(
         _ learner: Learner, _ client: ServeClient, until end: ContinuousClock.Instant
-    ) -> (times: [Double], failures: Int, page: Int?) {
+    ) -> (times: [Double], failures: Int) {
         let path = "/labs/\(learner.lab)"
-        var (times, failures, page): ([Double], Int, Int?) = ([], 0, nil)
+        var (times, failures): ([Double], Int) = ([], 0)
         var version = "0"
         var lines = learner.lines[...]
         var number = 0
@@ -106,10 +102,9 @@ final class Classroom {
             times.append(answer.seconds)
             number += 1
             version = answer.version ?? version
-            page = page ?? answer.body.count
             Thread.sleep(forTimeInterval: 1)
         }
-        return (times, failures, page)
+        return (times, failures)
     }
 
     /// Asks a new server for everyone's page. Returns the times, sorted.

@@ -28,9 +28,6 @@ extension Benchmark {
                 "serve-solving", try solving.work(program: program, data: second, seconds: 15),
                 of: "the labs' solutions, with their long waits", wanted: nil),
             .replay("serve-solved", try solving.returnTimes(program: program, data: second), wanted: 0.05),
-            .size(
-                "serve-page", bytes: ordinary.firstPages.max() ?? 0, wanted: 60_000,
-                conditions: "the largest first page of all labs, uncompressed"),
         ]
     }
 
@@ -40,7 +37,14 @@ extension Benchmark {
         // Few enough that a server evicts none of them.
         let few = try ServeCost.memory(program: program, attempts: 40 * labs)
         let many = try ServeCost.memory(program: program, attempts: 5_000)
+        let sizes = try ServeCost.compressedBytes(program: program, data: folder.appending(path: "sizes"))
         return [
+            .size(
+                "serve-page", bytes: sizes.page, wanted: 80_000,
+                conditions: "the largest first page of all labs with its styles and scripts, compressed"),
+            .size(
+                "serve-playback", bytes: sizes.playback, wanted: 300_000,
+                conditions: "the largest playback in the solutions of all labs, compressed"),
             .time(
                 "serve-cpu", seconds: cpu.seconds, wanted: 0.002,
                 conditions: Conditions.with(

@@ -20,6 +20,8 @@ final class ServeClient {
     private let descriptor: Int32
     private var cookie = ""
     private var rest: [UInt8] = []
+    /// Whether to ask for gzip, as browsers do. Bodies then stay compressed.
+    var acceptsGzip = false
 
     init(port: Int) throws(BenchError) {
         self.port = port
@@ -71,6 +73,7 @@ final class ServeClient {
     private func send(_ request: String, _ body: String) throws(BenchError) -> Answer {
         let text =
             "\(request) HTTP/1.1\r\nHost: 127.0.0.1:\(port)\r\nX-Fetched: 1\r\nCookie: \(cookie)\r\n"
+            + (acceptsGzip ? "Accept-Encoding: gzip\r\n" : "")
             + "Content-Length: \(body.utf8.count)\r\n\r\n\(body)"
         let start = ContinuousClock.now
         var sent = Array(text.utf8)[...]

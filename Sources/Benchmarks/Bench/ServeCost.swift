@@ -12,6 +12,7 @@ enum ServeCost {
         let server = try ServeProcess(program: program, data: data)
         defer { server.stop() }
         let client = try ServeClient(port: server.port)
+        client.acceptsGzip = true
         let tokens = try classroom.learners.map { learner in
             let token = try client.join(learner.name)
             _ = try client.get("/labs/\(learner.lab)")
@@ -27,6 +28,44 @@ enum ServeCost {
             }
         }
         return ((server.cpuSeconds - start) / Double(inputs), inputs)
+    }
+
+    /// The largest first page with its styles and scripts, and the largest playback in the solutions of all labs.
+    static func compressedBytes(program: URL, data: URL) throws -> (page: Int, playback: Int) {
+        let classroom = try Classroom(learners: LabsFolder.bundled.ids().count, lines: Classroom.solution)
+        let server = try ServeProcess(program: program, data: data)
+        defer { server.stop() }
+        let client = try ServeClient(port: server.port)
+        var (page, playback, files) = (0, 0, 0)
+        for learner in classroom.learners {
+            let path = "/labs/\(learner.lab)"
+            _ = try client.join(learner.name)
+            if files == 0 { files = try compressedBytes(ofFilesIn: path, client) }
+            client.acceptsGzip = true
+            page = max(page, try client.get(path).body.count)
+            for (number, line) in learner.lines.enumerated() {
+                try client.type(line, on: path, version: number)
+                if !line.hasPrefix(":") { playback = max(playback, try client.get("\(path)/film").body.count) }
+            }
+        }
+        return (page + files, playback)
+    }
+
+    /// The files that a page links to, and the modules that they import.
+    private static func compressedBytes(ofFilesIn page: String, _ client: ServeClient) throws -> Int {
+        func text(_ path: String) throws -> String {
+            client.acceptsGzip = false
+            return String(decoding: try client.get(path).body, as: UTF8.self)
+        }
+        var pending = try text(page).matches(of: /"(\/files\/[^"]+)"/).map { String($0.1) }
+        var sizes: [String: Int] = [:]
+        while let path = pending.popLast() {
+            guard sizes[path] == nil, let slash = path.lastIndex(of: "/") else { continue }
+            pending += try text(path).matches(of: /'\.(\/[a-z-]+\.js)'/).map { String(path[..<slash] + $0.1) }
+            client.acceptsGzip = true
+            sizes[path] = try client.get(path).body.count
+        }
+        return sizes.values.reduce(0, +)
     }
 
     /// Opens practice attempts on all labs in turn, each with one input.

@@ -21,6 +21,8 @@ final class AttemptSlot: Sendable {
 
     /// Held while the attempt is opened or changed.
     let lock = AsyncLock()
+    /// Held while a playback is computed, so that an attempt has one at a time and its inputs do not wait for it.
+    let playbackLock = AsyncLock()
     let state = Mutex(State())
     /// Whether eviction has to keep the journal, because nothing else can restore the attempt.
     private let keepsJournal: Bool

@@ -50,10 +50,11 @@ package struct HostedAttempt: Sendable {
         return await host.pages.run(for: key.learner) { body(live) }
     }
 
-    /// The state after the author's solution of the current step; nil if there is none to show.
-    package func solved() async throws(HostingError) -> SessionState? {
-        let live = try await view().live
-        return await host.inputs.run(for: key.learner) { live.session.solvedState }
+    /// Runs inputs again without storing them, as a playback or the step's goal does. This may take seconds.
+    package func rerun<Value: Sendable>(_ body: @escaping @Sendable () -> Value) async throws(HostingError) -> Value {
+        guard await slot.playbackLock.acquire() else { throw .busy }
+        defer { slot.playbackLock.release() }
+        return await host.inputs.run(for: key.learner, body)
     }
 
     /// The next input of a demonstration; nil at its end. Finding it can mean playing a solution.

@@ -1,4 +1,5 @@
 package import LabEngine
+package import LabScenes
 
 /// A snapshot of an attempt with everything that its page shows. A page can be rendered while the next input runs.
 package struct LiveAttempt: Sendable {
@@ -19,9 +20,14 @@ package struct LiveAttempt: Sendable {
 
     package var session: Session { own.session }
     package var exchanges: [Exchange] { own.exchanges }
-    package var film: Film? { own.film }
     /// The copy if there is one, otherwise the learner's own workspace.
     package var shown: Workspace { trial ?? own }
+
+    /// The scene of the shown workspace; `kind` is one that the learner has chosen instead of the step's.
+    package func stage(kind: String?) -> Stage {
+        guard let copy = trial?.session else { return Stage(session, verdicts: currentVerdicts, kind: kind) }
+        return Stage(copy, quantities: copy.quantities(in: copy.state.sandbox), kind: kind)
+    }
 
     /// The number that a page sends with its forms.
     package var version: Int { pageVersion.number }

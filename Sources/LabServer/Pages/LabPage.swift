@@ -1,7 +1,9 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabScenes
 import LabViews
+import Scenes
 
 /// The page on which a learner works: the step's text and tasks beside the scene and the shell.
 ///
@@ -19,6 +21,8 @@ final class LabPage {
     var shownStep: Int?
     /// The sandbox after the author's solution.
     var goal: SessionState?
+    /// A frame of the playback, to be shown instead of the present.
+    var still: Still?
     var reply: UnrecordedReply?
     /// What the learner has entered in the exercises of the further reading.
     var exerciseAnswers: FormFields?
@@ -61,7 +65,7 @@ final class LabPage {
                 \(address.isSandbox ? SandboxPanel(page: self).markup() : TaskList(page: self).markup())
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>
-                \(SandboxView(page: self).markup())
+                \(StageView(page: self).markup())
                 \(ShellBox(page: self).markup())
               </div>
             </main>
@@ -84,7 +88,12 @@ final class LabPage {
 
     // MARK: For the parts of the page
 
-    private lazy var proseMarkup = ProseMarkup(names: PartNames()) { [plan = live.session.plan] in
+    private(set) lazy var stage: Stage = live.stage(kind: address.scene)
+
+    private(set) lazy var renderedScene: RenderedScene =
+        still.map { stage.rendered($0.frame, .interactive) } ?? stage.rendered(.interactive, solved: goal)
+
+    private lazy var proseMarkup = ProseMarkup(names: PartNames(renderedScene.parts)) { [plan = live.session.plan] in
         plan.replaced($0)
     }
 

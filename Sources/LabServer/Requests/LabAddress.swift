@@ -1,14 +1,17 @@
 import Hummingbird
 import LabFormat
 import LabHosting
+import Scenes
 
-/// The address of a lab's page: `/labs/topic/name`, with `mode`, `course` and `seed` unless they have their default values.
+/// The address of a lab's page: `/labs/topic/name`, with `mode`, `course`, `seed` and `scene` unless they have their default values.
 struct LabAddress: Sendable, Hashable {
     var lab: String
     var mode = Mode.lab
     var course = ""
     var seed: UInt64?
     var start: PracticeStart?
+    /// The scene that the learner has chosen instead of the step's.
+    var scene: String?
 
     /// The routes of a lab's page and of the free sandbox.
     static let route = "/labs/:topic/:name"
@@ -38,6 +41,7 @@ struct LabAddress: Sendable, Hashable {
             self.seed = seed
         }
         start = PracticeStart(step: query["from"], answer: query["play"])
+        scene = query["scene"].flatMap { SceneRegistry.scene(named: $0)?.kind }
         course = query["course"] ?? ""
         guard course.count <= Self.maxCourseLength else {
             throw SiteError(.badRequest, "The course name is longer than \(Self.maxCourseLength) characters.")
@@ -60,14 +64,19 @@ struct LabAddress: Sendable, Hashable {
         AttemptKey(learner: learner, lab: lab, course: course, mode: mode, practiceSeed: seed, start: start)
     }
 
-    /// The page's path; `part` is a page below it, such as `film`.
-    func path(_ part: String = "", _ parameters: [(String, String)] = []) -> String {
+    var query: [(String, String)] {
         var query: [(String, String)] = []
         if let startingPoint { query.append(("start", startingPoint.name)) }
         if mode != .lab { query.append(("mode", mode.rawValue)) }
         if !course.isEmpty { query.append(("course", course)) }
         if let seed { query.append(("seed", "\(seed)")) }
         if let start { query += start.query }
+        if let scene { query.append(("scene", scene)) }
+        return query
+    }
+
+    /// The page's path; `part` is a page below it, such as `film`.
+    func path(_ part: String = "", _ parameters: [(String, String)] = []) -> String {
         let texts = (query + parameters).map { "\($0)=\(Self.encoded($1))" }
         return (isSandbox ? Self.sandboxPath : "/labs/\(lab)") + (part.isEmpty ? "" : "/\(part)")
             + (texts.isEmpty ? "" : "?\(texts.joined(separator: "&"))")

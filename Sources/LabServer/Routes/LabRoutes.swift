@@ -3,6 +3,7 @@ import Hummingbird
 import LabEngine
 import LabFormat
 import LabHosting
+import LabScenes
 import Progress
 
 /// A lab's page, its forms, and what its script loads.
@@ -29,7 +30,7 @@ struct LabRoutes: Sendable {
     private func add(to router: Router<BasicRequestContext>, at path: String) {
         router.get("\(path)") { try await show(visit($0, $1), query: $0.query) }
         router.post("\(path)") { try await act(visit($0, $1), $0, $1) }
-        router.get("\(path)/film") { try await film(visit($0, $1)) }
+        router.get("\(path)/film") { try await film(visit($0, $1), run: $0.query.number("run") ?? 0) }
         router.get("\(path)/complete") { try await complete(visit($0, $1), line: $0.query["line"] ?? "") }
         router.get("\(path)/output") { try await output(visit($0, $1), number: $0.query.number("n")) }
     }
@@ -47,11 +48,13 @@ struct LabRoutes: Sendable {
         let showsGoal = query["show"] == "goal"
         do throws(HostingError) {
             let view = try await visit.attempt.view()
-            let goal = showsGoal ? try await visit.attempt.solved() : nil
+            let goal = showsGoal ? try await visit.attempt.rerun { view.live.session.solvedState } : nil
+            let still = try await still(of: view.live, visit, query: query)
             return await page(view.live, visit) { page in
                 page.running = view.running
                 page.shownStep = step
                 page.goal = goal
+                page.still = still
                 page.draft = query["line"] ?? ""
             }
         } catch {
@@ -112,9 +115,26 @@ struct LabRoutes: Sendable {
         return .page(markup, status: status)
     }
 
-    private func film(_ visit: Visit) async throws -> Response {
-        let frames = try await visit.attempt.read { $0.shown.film.map { FilmView(film: $0).frames } }
-        guard let frames else { throw SiteError(.notFound, "There is no animation for the last input.") }
+    /// The frame that the query asks for; nil if it asks for none.
+    private func still(of live: LiveAttempt, _ visit: Visit, query: FormFields) async throws(HostingError) -> Still? {
+        guard let playable = live.shown.playable, let run = query.number("run").flatMap(playable.run) else {
+            return nil
+        }
+        return try await visit.attempt.rerun {
+            let playback = playable.playback(of: run, on: live.stage(kind: visit.address.scene))
+            return Still(playback, run: run, frame: query.number("frame"), seconds: query["at"].flatMap { Double($0) })
+        }
+    }
+
+    private func film(_ visit: Visit, run: Int) async throws -> Response {
+        let live = try await visit.attempt.view().live
+        guard let playable = live.shown.playable, let run = playable.run(at: run) else {
+            throw SiteError(.notFound, "There is no animation for the last input.")
+        }
+        let frames = try await visit.attempt.rerun {
+            let stage = live.stage(kind: visit.address.scene)
+            return PlaybackDocument(playback: playable.playback(of: run, on: stage), stage: stage).source()
+        }
         return .page(frames)
     }
 

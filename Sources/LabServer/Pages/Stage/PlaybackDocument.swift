@@ -1,0 +1,49 @@
+import LabScenes
+import LabViews
+import Scenes
+
+/// The time chart and all frames of a playback, for the page's script.
+struct PlaybackDocument {
+    let playback: Playback
+    let stage: Stage
+
+    /// gzip finds repetitions only within 32 kB, so larger frames hardly compress and there must be fewer of them.
+    private static let largeFrameBytes = 24_000
+    private static let maxBytes = 1_800_000
+    private static let maxBytesOfLargeFrames = 1_200_000
+
+    func source() -> String {
+        let frames = playback.frames.map(markup)
+        let largest = frames.map(\.utf8.count).max() ?? 1
+        let count = (largest > Self.largeFrameBytes ? Self.maxBytesOfLargeFrames : Self.maxBytes) / largest
+        let chart = TimeChart(playback, goals: stage.goals).markup(at: playback.start)
+        return Markup.lines([chart] + selection(of: max(count, 4)).map { frames[$0] }).source
+    }
+
+    /// The indices of at most `count` frames, of which up to half are events.
+    private func selection(of count: Int) -> [Int] {
+        let all = Array(playback.frames.indices)
+        guard all.count > count else { return all }
+        let events = all.filter { playback.frames[$0].event != nil }.evenSample(count / 2)
+        return Set(events + all.evenSample(count - events.count)).sorted()
+    }
+
+    private func markup(_ frame: Playback.Frame) -> Markup {
+        let event = frame.event.map { #" data-event="\#($0.isFailure ? "failure" : "normal")""# as Markup }
+        return """
+            <div class="frame" data-time="\(Figure.decimal(frame.time))"
+              data-clock="\(Figure.clock(seconds: Int64(frame.time)))"
+              data-caption="\(frame.event?.sentence ?? frame.scene.caption)"\(event)>
+              \(stage.rendered(frame, .interactive).markup)
+            </div>
+            """
+    }
+}
+
+extension RenderOptions {
+    static var interactive: RenderOptions {
+        var options = RenderOptions()
+        options.isInteractive = true
+        return options
+    }
+}

@@ -1,0 +1,87 @@
+import LabEngine
+import LabHosting
+import LabScenes
+import LabViews
+import Scenes
+
+/// One frame of a playback, shown as a page of its own. This is how playback works without a script.
+struct Still: Sendable {
+    let playback: Playback
+    let run: Playable.Run
+    let index: Int
+
+    var frame: Playback.Frame { playback.frames[index] }
+
+    /// The last frame at or before `seconds` into the run, unless the query names a frame.
+    init(_ playback: Playback, run: Playable.Run, frame: Int?, seconds: Double?) {
+        self.playback = playback
+        self.run = run
+        let byTime = seconds.flatMap { seconds in playback.frames.lastIndex { $0.time - playback.start <= seconds } }
+        index = min(max(frame ?? byTime ?? 0, 0), playback.frames.count - 1)
+    }
+}
+
+/// The controls of the playback. They are links and a form, which the page's script takes over.
+struct PlayerView {
+    let page: LabPage
+
+    func markup() -> Markup {
+        guard let playable = page.live.shown.playable else {
+            return #"<div id="player"><p class="idle">Time only passes when you wait.</p></div>"#
+        }
+        let still = page.still
+        let run = still.flatMap { playable.runs.firstIndex(of: $0.run) } ?? 0
+        func link(frame: Int, run: Int = run) -> String {
+            page.address.path("", [("run", "\(run)"), ("frame", "\(frame)")]) + "#sandbox"
+        }
+        let frames = still?.playback.frames ?? []
+        let index = still?.index ?? -1
+        let previous = frames.prefix(max(index, 0)).lastIndex { $0.event != nil } ?? 0
+        let next = frames.dropFirst(index + 1).firstIndex { $0.event != nil } ?? max(frames.count - 1, 0)
+        let runs = playable.runs.enumerated().map { number, other -> Markup in
+            """
+            <a class="tool\(if: number == run, " on")" data-run="\(number)"\(if: other.fork != nil, " data-fork")
+              href="\(link(frame: 0, run: number))" aria-label="Run \(number + 1)">\(number + 1)</a>
+            """
+        }
+        let session = page.live.shown.session
+        let key = "\(session.identity.attempt)-\(page.isOnCopy ? "copy-" : "")\(playable.number)"
+        let isNew = playable.number == session.journal.lines.count
+        let idle = playable.runs[run].fork == nil ? "Play the last wait." : "Play what happened on the copy."
+        return """
+            <div id="player" data-input="\(key)" data-source="\(page.address.path("film"))"\(if: isNew, " data-new")>
+              <div class="transport" role="group" aria-label="Playback">
+                <a class="tool" id="previous-event" href="\(link(frame: previous))" aria-label="Previous event"
+                  title="Previous event">\(Self.icon("M3 2v10M12 2.5v9L5.5 7z"))</a>
+                <a class="tool" id="play" href="\(link(frame: index + 1))">
+                  \(Self.icon("M3.5 2v10L12 7z"))
+                  <span>\(still == nil ? "Play" : "Step")</span>
+                </a>
+                <a class="tool" id="next-event" href="\(link(frame: next))" aria-label="Next event"
+                  title="Next event">\(Self.icon("M11 2v10M2 2.5v9L8.5 7z"))</a>
+                <span class="runs"\(if: runs.count == 1, " hidden")>\(runs)</span>
+                <a class="tool" id="now" href="\(page.address.path())"\(if: still == nil, " hidden")>Now</a>
+              </div>
+              <div id="timeline">\(still.map { slider($0, run: run) } ?? "<p class=\"idle\">\(idle)</p>")</div>
+            </div>
+            """
+    }
+
+    private static func icon(_ path: String) -> Markup {
+        #"<svg viewBox="0 0 14 14" aria-hidden="true"><path d="\#(path)"/></svg>"#
+    }
+
+    private func slider(_ still: Still, run: Int) -> Markup {
+        let fields = (page.address.query + [("run", "\(run)")]).map { name, value -> Markup in
+            #"<input type="hidden" name="\#(name)" value="\#(value)">"#
+        }
+        let chart = TimeChart(still.playback, goals: page.stage.goals)
+        return """
+            <form method="get" action="\(page.address.path())">
+              \(fields)
+              \(chart.markup(at: still.frame.time))
+              <button class="tool">Show</button>
+            </form>
+            """
+    }
+}

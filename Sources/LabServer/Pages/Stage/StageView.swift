@@ -1,0 +1,118 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabSandbox
+import LabScenes
+import LabViews
+import Scenes
+import SimKernel
+
+/// The scene with its caption, menus and controls.
+struct StageView {
+    let page: LabPage
+
+    private var session: Session { page.live.shown.session }
+
+    func markup() -> Markup {
+        let rendered = page.renderedScene
+        let frame = page.still?.frame
+        let scene = frame?.scene ?? page.stage.scene
+        let seconds = frame?.time ?? session.state.now.inSeconds
+        let caption = page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption
+        return """
+            <section id="sandbox" aria-label="\(page.isOnCopy ? "A copy of your sandbox" : "Your sandbox")">
+              <div class="stage-bar">
+                <span id="clock" translate="no">\(Figure.clock(seconds: Int64(seconds)))</span>
+                <span id="on-fork" class="tag warn"\(if: page.still?.run.fork == nil, " hidden")>on a copy</span>
+                <p id="caption"\(class: frame?.event?.isFailure == true ? "failure" : "")>\(caption)</p>
+                <div id="stage-tools">\(chooser)\(goalLink)\(copyButton)\(table(of: scene))</div>
+              </div>
+              <div id="scene" translate="no" tabindex="0" role="group" aria-label="Scene">\(rendered.markup)</div>
+              <div id="part-menus">\(rendered.parts.map(menu))</div>
+              <div class="stage-controls">\(PlayerView(page: page).markup())\(waitButtons)</div>
+            </section>
+            """
+    }
+
+    private static let goalCaption = "The dashed outlines show where the solution leads."
+
+    /// Only where the lab leaves the choice open.
+    private var chooser: Markup? {
+        guard session.step.scene == nil else { return nil }
+        let current = page.stage.scene.kind
+        let scenes = SceneRegistry.available(in: session.state.sandbox)
+        guard scenes.contains(where: { $0.kind != current }) else { return nil }
+        let links = scenes.map { scene -> Markup in
+            var address = page.address
+            address.scene = scene.kind
+            let mark: Markup = scene.kind == current ? #" aria-current="true""# : ""
+            return "<li><a href=\"\(address.path())\"\(mark)>\(scene.title)</a></li>"
+        }
+        return """
+            <details id="scene-chooser">
+              <summary class="tool">Scene</summary>
+              <ul role="list" class="popup">\(links)</ul>
+            </details>
+            """
+    }
+
+    private var goalLink: Markup? {
+        if page.goal != nil {
+            return "<a id=\"goal-link\" class=\"tool on\" href=\"\(page.address.path())\">Hide goal</a>"
+        }
+        guard session.offersSolvedState, !page.isOnCopy else { return nil }
+        return "<a id=\"goal-link\" class=\"tool\" href=\"\(page.address.path("", [("show", "goal")]))\">Goal</a>"
+    }
+
+    private var copyButton: Markup? {
+        if page.isOnCopy {
+            return page.form(#"<button name="do" value="leave-copy" class="tool on">Back to your sandbox</button>"#)
+        }
+        guard session.plan.mode != .demo else { return nil }
+        return page.form(
+            """
+            <button name="do" value="copy" class="tool"
+              title="Nothing you do on a copy affects your sandbox or your points.">Try on a copy</button>
+            """)
+    }
+
+    private func table(of scene: any Scene) -> Markup {
+        let headlines: [Markup] = scene.headlines.map { "<li><b>\($0.figure)</b> \($0.label)</li>" }
+        return """
+            <details id="scene-table">
+              <summary class="tool">Table</summary>
+              <div class="scene-tables" tabindex="0" role="group" aria-label="The scene as tables">
+                \(if: !headlines.isEmpty, "<ul role=\"list\">\(headlines)</ul>")
+                \(scene.tableMarkup)
+              </div>
+            </details>
+            """
+    }
+
+    /// Without a script, a part links to its menu, and an entry loads the page with the command field filled in.
+    private func menu(_ part: Part) -> Markup {
+        guard !part.commands.isEmpty else { return "" }
+        let entries = part.commands.map { command -> Markup in
+            let link = page.address.path("", [("line", command.code)])
+            return
+                #"<li><a href="\#(link)#command">\#(command.title)<code translate="no">\#(command.code)</code></a></li>"#
+        }
+        return """
+            <div id="menu-\(part.id)" class="part-menu popup" role="group" aria-label="\(part.label)" tabindex="-1">
+              <ul role="list">\(entries)</ul>
+              <a class="close" href="#\(part.id)">Close</a>
+            </div>
+            """
+    }
+
+    private var waitButtons: Markup? {
+        guard session.plan.mode != .demo else { return nil }
+        let buttons = [("10s", "10 s"), ("1m", "1 min"), ("15m", "15 min")].map { span, label -> Markup in
+            """
+            <button name="line" value="wait(&quot;\(span)&quot;)" class="tool"
+              title="Let \(label) pass">+\(label)</button>
+            """
+        }
+        return page.form(style: "waits", "<input type=\"hidden\" name=\"do\" value=\"line\">\(buttons)")
+    }
+}

@@ -1,0 +1,79 @@
+import Foundation
+import LabEngine
+import LabFormat
+import LabScenes
+import Scenes
+import Testing
+
+@Suite struct PlayableTests {
+    private func play(_ code: String, in session: inout Session, run: Int = 0) throws -> Playback {
+        let playable = try #require(Playable.handle(.command(code), in: &session).playable)
+        return playable.playback(of: playable.runs[run], on: session.stage)
+    }
+
+    @Test func aQueryHasNothingToPlay() throws {
+        var session = try session("Look.")
+        #expect(Playable.handle(.command("db.orders.countDocuments()"), in: &session).playable == nil)
+    }
+
+    @Test func aShortFaultInALongWaitIsAnEventAtItsTime() throws {
+        var session = try session(sandbox: "{ shards: 1 }", step: "scene: replicas", "Look.")
+        let playback = try play("wait('8m'); faults.kill('shard-01-b', '4s'); wait('7m')", in: &session)
+        let failure = try #require(playback.frames.first { $0.event?.isFailure == true })
+        #expect((480...482).contains(failure.time - playback.start))
+        #expect(playback.frames.last?.scene.isEqual(to: session.stage.scene) == true)
+    }
+
+    @Test func eachForkIsARunOfItsOwn() throws {
+        var session = try session(step: "scene: shards", shell(#"sh.addShard("c")"#) + threeShards)
+        let code = "fork(() => wait('10s')); fork(() => { sh.addShard('c'); fork(() => wait('1h')); wait('20s') })"
+        let playback = try play(code, in: &session, run: 1)
+        #expect((20...22).contains(playback.end - playback.start))
+        #expect([playback.frames.first, playback.frames.last].map { $0?.goals.first?.figure } == ["2", "3"])
+        #expect(session.stage.goals.first?.figure == "2")
+    }
+
+    @Test func manyEventsDoNotMakeManyFrames() throws {
+        var session = try session(sandbox: "{ shards: 1 }", step: "scene: replicas", "Look.")
+        let playback = try play(
+            "for (let i = 0; i < 150; i++) { faults.kill('shard-01-b', '3s'); wait('8s') }", in: &session)
+        #expect(playback.frames.count <= PlaybackRecorder.maxFrames)
+        #expect(playback.frames.count { $0.event != nil } >= 20)
+        #expect((1_200...1_210).contains(playback.end - playback.start))
+    }
+
+    @Test func anInputThatWasRefusedForAnOpenPredictionCannotBePlayed() throws {
+        let question =
+            "```quiz points=1\npredict: true\nask: How many shards will there be?\nanswer: cluster.shards().length\n```"
+        var session = try session(shell(#"sh.addShard("c")"#) + question)
+        #expect(Playable.handle(.command("sh.addShard('c'); wait('1m')"), in: &session).playable == nil)
+    }
+
+    private static let labs = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        .deletingLastPathComponent().appending(path: "labs")
+
+    private static let shipped = ((try? Library.load(root: labs.path))?.labs ?? []).compactMap(\.lab)
+
+    @Test(arguments: shipped.map(\.id))
+    func everyPlaybackOfALabIsReadableAndEndsInThePresent(id: String) throws {
+        let lab = try #require(Self.shipped.first { $0.id == id })
+        var session = try Session(lab, identity: SessionIdentity(lab: id, learner: "ann", practiceSeed: 7))
+        for step in session.plan.steps {
+            for move in session.demonstration {
+                guard let input = session.input(for: move),
+                    let playable = Playable.handle(input, in: &session).playable
+                else { continue }
+                let stage = session.stage
+                let playback = playable.playback(of: playable.runs[0], on: stage)
+                let problems = playback.frames.evenSample(12).flatMap { stage.rendered($0, .init()).layoutProblems }
+                #expect(problems == [], "step \(step.number)")
+                if playable.runs[0].fork == nil {
+                    #expect(playback.frames.last?.scene.isEqual(to: stage.scene) == true, "step \(step.number)")
+                }
+            }
+            _ = session.handle(.check)
+            _ = session.handle(.next)
+        }
+        #expect(session.isFinished)
+    }
+}

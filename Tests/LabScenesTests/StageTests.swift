@@ -1,0 +1,86 @@
+import LabEngine
+import LabFormat
+import LabScenes
+import Scenes
+import Testing
+
+/// A session in a lab of one step.
+func session(sandbox: String = "{ shards: 2 }", step keys: String = "", _ blocks: String) throws -> Session {
+    let text = """
+        ---
+        title: Sample
+        difficulty: beginner
+        minutes: 5
+        modes: [lab]
+        sandbox: \(sandbox)
+        database: shop
+        ---
+
+        ## Try it
+
+        ```step
+        minutes: 5
+        points: \(blocks.contains("points=1") ? 1 : 0)
+        \(keys)
+        ```
+
+        \(blocks)
+        """
+    let lab = try #require(parseLab(text: text, path: "labs/sample/lab.md").lab)
+    return try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "ann"))
+}
+
+func shell(_ code: String, _ kind: String = "") -> String { "```shell \(kind)\n\(code)\n```\n\n" }
+
+extension Session {
+    var stage: Stage { Stage(self, verdicts: currentVerdicts) }
+}
+
+@Suite struct StageTests {
+    @Test(arguments: [
+        (#"sh.shardCollection("shop.orders", { key: 1 })"#, "shards"),
+        (#"rs.stepDown()"#, "replicas"),
+        (#"traffic.service("web", { servers: 2 })"#, "balancers"),
+        (#"nodes.add("n1"); rebalancer.configure({ virtualNodes: 8 })"#, "ring"),
+        (#"ec2.instances()"#, "cloud"),
+    ])
+    func aStepWithoutASceneGetsOneThatFitsItsCode(code: String, kind: String) throws {
+        var session = try session(sandbox: kind == "replicas" ? "{ shards: 1 }" : "{ shards: 2 }", shell(code))
+        _ = session.handle(.runShown(1))
+        #expect(session.stage.scene.kind == kind)
+    }
+
+    @Test func aStepWithoutCodeFollowsWhatIsTyped() throws {
+        var session = try session("Try anything.")
+        _ = session.handle(.command(#"nodes.add("n1")"#))
+        #expect(session.stage.scene.kind == "ring")
+        _ = session.handle(.command(#"sh.shardCollection("shop.orders", { key: 1 })"#))
+        _ = session.handle(.command("1 + 1"))
+        #expect(session.stage.scene.kind == "shards")
+    }
+
+    @Test func subjectsOfEarlierStepsStayOutButNewOnesComeIn() throws {
+        let setup = #"for (const name of ["old", "web"]) traffic.service(name, { servers: 2 })"#
+        var session = try session(step: "scene: balancers\nparts: [web]", shell(setup, "setup") + "Look.")
+        _ = session.handle(.command(#"traffic.service("mine", { servers: 1 })"#))
+        #expect(session.stage.focus.names == ["web", "mine"])
+    }
+
+    @Test func aQuantityBecomesAGoalOfTheStepsOwnSceneOnly() throws {
+        let session = try session(step: "scene: shards", shell(#"sh.addShard("c")"#) + threeShards)
+        #expect(session.stage.rendered().texts.map(\.text).contains("goal: at least 3"))
+        #expect(Stage(session, verdicts: session.currentVerdicts, kind: "replicas").goals.isEmpty)
+    }
+}
+
+let threeShards = """
+    ```check points=1 "Three shards"
+    cluster.shards().length >= 3
+    ```
+
+    ```quantity
+    value: cluster.shards().length
+    label: shards
+    atLeast: 3
+    ```
+    """
