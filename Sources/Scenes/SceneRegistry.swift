@@ -15,7 +15,7 @@ package enum SceneRegistry {
 
         // balancers
 
-        // shards
+        HashingScene.self, PurchaseScene.self, CapacityScene.self, ShardsScene.self,
 
         // replicas
 

@@ -1,0 +1,109 @@
+package import ShardCluster
+import SimKernel
+
+/// Throughput against cost: the learner's measurements, and the cluster as it is.
+package struct CapacitySnapshot: Sendable, Equatable {
+    package struct Server: Sendable, Equatable {
+        package let name: String
+        package let tier: String
+        package let cpus: Int
+    }
+
+    /// The result of `cost.usl`, priced like the measurements that it was fitted to.
+    package struct Curve: Sendable, Equatable {
+        package let perHourOfOne: Double
+        /// For the sizes 1, 2, 3 and so on.
+        package let throughputs: [Double]
+        package let limit: Double?
+
+        static let maxSize = 16
+    }
+
+    package let measurements: [CapacityMeasurement]
+    package let curve: Curve?
+    /// The primary of each shard.
+    package let servers: [Server]
+    package let perHour: Double
+    /// The tier of a rolling update that is under way.
+    package let nextTier: String?
+}
+
+/// The monthly cost of the machines of the last `cost.compare`, in dollars.
+package struct PurchaseSnapshot: Sendable, Equatable {
+    package let machines: Double
+    package let cpus: Double
+    package let memoryGB: Double
+    package let diskGB: Double
+    package let owned: Double
+    package let rentedAllDay: Double
+    /// The share of the day at which both cost the same.
+    package let breakEvenUse: Double
+}
+
+/// What `rebalancer.compare` has found for one hashing scheme.
+package struct HashingSnapshot: Sendable, Equatable {
+    package let name: String
+    package var nodes: Int?
+    package var virtualNodes: Int?
+    /// The share of the keys that move.
+    package var movedOnJoin: Double?
+    package var movedOnLeave: Double?
+    package var leaver: Int?
+    /// The keys of each node.
+    package var loads: [Int] = []
+    package var imbalance: Double?
+}
+
+extension Platform {
+    package var hasMeasurements: Bool { !notebook.measurements.isEmpty }
+    package var hasComparedHashings: Bool { !notebook.hashings.isEmpty }
+
+    package func capacitySnapshot(_ cluster: Cluster) -> CapacitySnapshot {
+        var servers: [CapacitySnapshot.Server] = []
+        cluster.forEachPresentShard { shard in
+            let tier = Tier.named(shard.replicaSet.servingTier) ?? .standard
+            servers.append(CapacitySnapshot.Server(name: shard.name, tier: tier.name, cpus: tier.vCPUs))
+        }
+        return CapacitySnapshot(
+            measurements: notebook.measurements, curve: fittedCurve, servers: servers,
+            perHour: rented(cluster).reduce(0) { $0 + $1.perHour },
+            nextTier: cluster.tierUpdate.flatMap { $0.isUnderWay ? $0.tier : nil })
+    }
+
+    /// Nil unless a point of the fit is one of the measurements, which gives the price of a machine.
+    private var fittedCurve: CapacitySnapshot.Curve? {
+        guard let (law, points) = notebook.fit else { return nil }
+        let known = notebook.measurements.first { measurement in
+            points.contains { $0.size == measurement.size && abs(measurement.throughput / $0.throughput - 1) < 0.05 }
+        }
+        guard let known else { return nil }
+        return CapacitySnapshot.Curve(
+            perHourOfOne: known.perHour / known.size,
+            throughputs: (1...CapacitySnapshot.Curve.maxSize).map { law.throughput(at: Double($0)) }, limit: law.limit)
+    }
+
+    package var purchaseSnapshot: PurchaseSnapshot? {
+        notebook.purchase.map {
+            PurchaseSnapshot(
+                machines: $0.count, cpus: $0.size.cpus, memoryGB: $0.size.memoryGB, diskGB: $0.size.diskGB,
+                owned: $0.running + $0.depreciation, rentedAllDay: $0.rentAtFullUse, breakEvenUse: $0.breakEvenUse)
+        }
+    }
+
+    /// One for each scheme, also for those that have not been compared.
+    package var hashingSnapshots: [HashingSnapshot] {
+        HashComparison.Kind.allCases.map { kind in
+            var snapshot = HashingSnapshot(name: kind.rawValue)
+            for result in notebook.hashings where result.kind == kind {
+                (snapshot.nodes, snapshot.virtualNodes) = (result.nodes, result.virtualNodes)
+                (snapshot.loads, snapshot.imbalance) = (result.loads, result.imbalance)
+                if let leaver = result.leaves {
+                    (snapshot.leaver, snapshot.movedOnLeave) = (leaver, result.share)
+                } else {
+                    snapshot.movedOnJoin = result.share
+                }
+            }
+            return snapshot
+        }
+    }
+}

@@ -1,0 +1,103 @@
+import CloudPlatform
+import LabViews
+
+/// Each measurement as a point: further right costs more, further up handles more.
+struct CapacityChart {
+    private let scene: CapacityScene
+    private let canvas: Canvas
+    private let grid: ChartGrid
+    private let minThroughput: Double?
+    private let maxCost: Double?
+
+    init(scene: CapacityScene, canvas: Canvas) {
+        (self.scene, self.canvas) = (scene, canvas)
+        minThroughput = canvas.goal(for: "throughput")?.limit
+        maxCost = canvas.goal(for: "cost")?.limit
+        let data = scene.data
+        let costs: [Double?] = [data.perHour, maxCost, data.curve.map { $0.perHourOfOne * 12 }]
+        let rates: [Double?] = [scene.throughput, minThroughput, data.curve?.throughputs.max()]
+        let cost = (costs.compactMap { $0 } + data.measurements.map(\.perHour)).max() ?? 0
+        let rate = (rates.compactMap { $0 } + data.measurements.map(\.throughput)).max() ?? 10_000
+        grid = ChartGrid(
+            area: Rect(50, 32, 420, 228), maxX: ChartGrid.end(above: max(cost * 1.12, 1.9)),
+            maxY: ChartGrid.end(above: rate * 1.15))
+    }
+
+    func draw() {
+        drawGoal()
+        grid.draw(
+            on: canvas, xTitle: "dollars an hour", yTitle: "Documents per second", xLabel: CapacityScene.dollars,
+            yLabel: Figure.compact)
+        if let curve = scene.data.curve { draw(curve) }
+        if let throughput = scene.throughput { drawNow(at: grid.point(scene.data.perHour, throughput)) }
+        for measurement in scene.data.measurements.reversed() { draw(measurement) }
+        drawProportion()
+        if scene.data.measurements.isEmpty, scene.throughput == nil {
+            canvas.textIfFree("nothing measured yet", at: grid.area.centre.moved(0, 28), .body, .dim, anchor: .middle)
+        }
+    }
+
+    private func drawGoal() {
+        guard minThroughput != nil || maxCost != nil else { return }
+        let corner = grid.point(max(0, maxCost ?? .infinity), max(0, minThroughput ?? 0))
+        let box = Rect(grid.area.x, grid.area.y, corner.x - grid.area.x, corner.y - grid.area.y)
+        canvas.rect(box, .wash, .good, radius: 0, key: "goal")
+        canvas.stroke(.line(Point(box.x, box.maxY), corner, Point(box.maxX, box.y)), .good, .dashed, key: "goal-edge")
+        canvas.textIfFree("goal", at: Point(box.x + 8, box.y + 12), .small, .good)
+    }
+
+    /// What the cheapest measurement would give if throughput grew like the price.
+    private func drawProportion() {
+        let priced = scene.data.measurements.filter { $0.perHour > 0 && $0.throughput > 0 }
+        guard priced.count > 1, let base = priced.min(by: { $0.perHour < $1.perHour }) else { return }
+        let slope = base.throughput / base.perHour
+        let cost = min(grid.maxX, grid.maxY / slope)
+        let end = grid.point(cost, cost * slope)
+        canvas.stroke(.line(grid.point(0, 0), end), .dim, .dashed, width: 1, key: "proportion")
+        canvas.textIfFree("if it grew like the price", at: end.moved(8, 12), .small)
+    }
+
+    private func draw(_ curve: CapacitySnapshot.Curve) {
+        let points = curve.throughputs.enumerated().map { (curve.perHourOfOne * Double($0.offset + 1), $0.element) }
+        let visible = points.filter { $0.0 <= grid.maxX }.map { grid.point($0.0, $0.1) }
+        canvas.stroke(.line(visible), .owner(1), width: 2, key: "curve")
+        for point in visible { canvas.circle(point, radius: 2.5, .solid, .owner(1)) }
+        guard let last = visible.last else { return }
+        canvas.textIfFree("fitted curve", at: last.moved(0, 16), .small, .owner(1), anchor: .end)
+    }
+
+    private func drawNow(at point: Point) {
+        canvas.group("now") {
+            canvas.circle(point, radius: 10, .shade, .accent, key: "halo")
+            canvas.circle(point, radius: 5.5, .solid, .accent, key: "dot")
+            label("now", near: point, .bold, .accent)
+        }
+    }
+
+    private func draw(_ measurement: CapacityMeasurement) {
+        let point = grid.point(measurement.perHour, measurement.throughput)
+        // Single machines and groups of them differ in shape, because that is the comparison.
+        let ink: Ink = measurement.size > 1 ? .owner(1) : .owner(2)
+        canvas.group("point-" + measurement.label) {
+            if measurement.size > 1 {
+                canvas.circle(point, radius: 5.5, .solid, ink, key: "dot")
+            } else {
+                canvas.rect(Rect(centre: point, 10, 10), .solid, ink, radius: 2, key: "square")
+            }
+            label(measurement.label, near: point, .small, ink)
+        }
+    }
+
+    /// Tries the corners around a point, and leaves the label out if all are taken.
+    private func label(_ text: String, near point: Point, _ style: TextStyle, _ ink: Ink) {
+        let shown = style.fitting(text, in: 130)
+        let width = style.width(of: shown)
+        for (right, down) in [(9.0, 12.0), (-9, -12), (9, -12), (-9, 12)] {
+            let left = right > 0 ? point.x + right : point.x + right - width
+            guard left > grid.area.x, left + width < grid.area.maxX + 20, point.y + down < grid.area.maxY else {
+                continue
+            }
+            if canvas.textIfFree(shown, at: Point(left, point.y + down), style, ink, key: "label") { return }
+        }
+    }
+}

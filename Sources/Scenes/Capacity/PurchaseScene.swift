@@ -1,0 +1,78 @@
+import CloudPlatform
+package import LabSandbox
+import LabViews
+
+/// What a bought and a rented server cost in a month, by the hours of use a day.
+package struct PurchaseScene: Scene {
+    package static let kind = "purchase"
+    package static let title = "Buy or rent"
+    package static let keywords = ["cost.compare"]
+
+    private let data: PurchaseSnapshot?
+
+    package static func subjects(in sandbox: Sandbox) -> [String] {
+        sandbox.platform.purchaseSnapshot == nil ? [] : ["comparison"]
+    }
+
+    package init(_ sandbox: Sandbox, focus: Focus) { data = sandbox.platform.purchaseSnapshot }
+
+    package func draw(on canvas: Canvas, target: PurchaseScene?) {
+        let most = data.map { max($0.owned, $0.rentedAllDay) } ?? 1_000
+        let grid = ChartGrid(area: Rect(58, 32, 580, 228), maxX: 24, maxY: ChartGrid.end(above: most))
+        if let data { drawAreas(data, grid, on: canvas) }
+        grid.draw(
+            on: canvas, xTitle: "hours of use a day", yTitle: "Dollars a month",
+            xLabel: { Figure.decimal($0) + " h" }, yLabel: CapacityScene.dollars)
+        guard let data else {
+            canvas.text(
+                "nothing compared yet", at: grid.area.centre.moved(0, 28), .body, .dim, anchor: .middle, maxWidth: 300)
+            return
+        }
+        let (owned, rented) = (grid.point(24, data.owned), grid.point(24, data.rentedAllDay))
+        canvas.stroke(.line(grid.point(0, data.owned), owned), .owner(2), width: 3, key: "owned")
+        canvas.stroke(.line(grid.point(0, 0), rented), .owner(1), width: 3, key: "rented")
+        canvas.textIfFree("bought", at: owned.moved(10, 0), .bold, .owner(2))
+        canvas.textIfFree("rented", at: rented.moved(10, 0), .bold, .owner(1))
+        guard data.breakEvenUse < 1 else { return }
+        let crossing = grid.point(24 * data.breakEvenUse, data.owned)
+        canvas.stroke(.line(crossing, Point(crossing.x, grid.area.maxY)), .text, .dashed, width: 1, key: "drop")
+        canvas.circle(crossing, radius: 6, .outline, .text, key: "crossing")
+        canvas.textIfFree("the same price", at: crossing.moved(-8, -16), .small, .text, anchor: .end)
+        canvas.textIfFree(
+            "renting is cheaper", at: Point(crossing.x - 10, grid.area.y + 14), .small, .owner(1), anchor: .end)
+        canvas.textIfFree("buying is cheaper", at: Point(crossing.x + 10, grid.area.y + 14), .small, .owner(2))
+    }
+
+    private func drawAreas(_ data: PurchaseSnapshot, _ grid: ChartGrid, on canvas: Canvas) {
+        let area = grid.area
+        let middle = grid.point(24 * data.breakEvenUse, 0).x
+        canvas.rect(Rect(area.x, area.y, middle - area.x, area.height), .wash, .owner(1), radius: 0, key: "rent")
+        canvas.rect(Rect(middle, area.y, area.maxX - middle, area.height), .wash, .owner(2), radius: 0, key: "buy")
+    }
+
+    package var caption: String {
+        guard let data else { return "cost.compare draws what a bought and a rented server cost." }
+        let size = "\(Figure.decimal(data.cpus)) processors, \(Figure.decimal(data.memoryGB)) GB of memory"
+        return "A server with \(size) and a disk of \(Figure.decimal(data.diskGB)) GB, bought or rented."
+    }
+
+    package var headlines: [Headline] {
+        guard let data else { return [] }
+        let price = Headline(CapacityScene.dollars(data.owned), "a month if bought, used or not")
+        guard data.breakEvenUse < 1 else { return [price] }
+        let hours = Figure.decimal(24 * data.breakEvenUse, places: 1)
+        return [Headline("\(hours) h", "of use a day make both cost the same"), price]
+    }
+
+    package var tables: [SceneTable] {
+        guard let data else { return [] }
+        let rows = [6.0, 12, 18, 24].map { hours in
+            [hours, data.owned, data.rentedAllDay * hours / 24].map { Figure.decimal($0, places: 0) }
+        }
+        return [SceneTable("Dollars a month", columns: ["hours a day", "bought", "rented"], rows: rows)]
+    }
+
+    package var level: Level? { nil }
+
+    package func events(since earlier: PurchaseScene) -> [SceneEvent] { [] }
+}

@@ -1,0 +1,124 @@
+import LabViews
+import ShardCluster
+import Wording
+
+/// The app, the routers above their config servers, and a frame for each replica set.
+struct HostPlanDrawing {
+    let plan: HostPlan
+    let data: ShardingSnapshot
+    let canvas: Canvas
+
+    private static let app = Rect(0, 52, 84, 52)
+    private static let routers = Rect(140, 2, 130, 152)
+    private static let config = Rect(0, 204, 310, 94)
+    private static let sets = Rect(370, 2, 350, 296)
+    private static let maxSets = 4
+    private static let maxChips = 3
+
+    func draw() {
+        let (routers, config) = (plan.group(.router), plan.group(.config))
+        let isRouting = routers.isServing
+        link(.line(Self.app.right, Self.routers.left), isUp: isRouting, key: "app-link")
+        let foot = Point(Self.routers.centre.x, Self.config.y)
+        link(.line(Self.routers.bottom, foot), isUp: isRouting, key: "config-link")
+        canvas.text("where is what?", at: foot.moved(-10, -25), .small, anchor: .end, maxWidth: 130)
+        canvas.group("app") { canvas.node(Self.app, "App") }
+        drawGroup(routers, in: Self.routers, title: "Routers", note: "", ink: .accent)
+        drawGroup(config, in: Self.config, title: "Config servers", note: config.replicaSet ?? "", ink: .owner(4))
+        drawSets(isRouting: isRouting)
+    }
+
+    private func drawSets(isRouting: Bool) {
+        let sets = plan.sets
+        let boxes = Self.sets.rows(min(sets.count, Self.maxSets), gap: sets.count > 3 ? 6 : 14, maxHeight: 94)
+        for (index, box) in boxes.enumerated() {
+            let set = sets[index]
+            let start = Self.routers.right
+            let lane = Path.line(start, start.moved(40, 0)) + Path.lane(start.moved(40, 0), box.left)
+            link(lane, isUp: isRouting && set.shard != nil, key: "lane-\(index)")
+            guard index < Self.maxSets - 1 || sets.count == Self.maxSets else {
+                let rest = HostPlan.Group(role: .data, hosts: sets[index...].flatMap(\.hosts))
+                return drawGroup(rest, in: box, title: "\(sets.count - index) more sets", note: "", ink: .dim)
+            }
+            let shard = data.shards.first { $0.name == set.shard }
+            let held = shard.map { $0.documents > 0 ? "shard, " + counted($0.documents, "document") : "shard" }
+            drawGroup(
+                set, in: box, title: set.replicaSet ?? "Replica set", note: held ?? "not a shard yet",
+                ink: .owner(shard?.order ?? index))
+        }
+    }
+
+    private func link(_ path: Path, isUp: Bool, key: String) {
+        canvas.stroke(path, isUp ? .accent : .rule, isUp ? .solid : .dashed, width: isUp ? 2 : 1.5, key: key)
+    }
+
+    private func drawGroup(_ group: HostPlan.Group, in box: Rect, title: String, note: String, ink: Ink) {
+        canvas.group("set-" + (group.hosts.first?.host ?? title)) {
+            canvas.frame(box, group.isEmpty ? .planned : .normal)
+            let line = box.y + (box.height > 80 ? 18 : 13)
+            let width = note.isEmpty ? box.width - 24 : box.width * 0.42
+            canvas.text(title, at: Point(box.x + 12, line), .bold, group.isEmpty ? .dim : .text, maxWidth: width)
+            canvas.text(
+                note, at: Point(box.maxX - 12, line), .small, anchor: .end, maxWidth: box.width * 0.48, key: "note")
+            let top = 2 * line - box.y - 2
+            let inner = Rect(box.x + 10, top, box.width - 20, box.maxY - top - (box.height > 80 ? 10 : 6))
+            let count = min(group.hosts.count, Self.maxChips)
+            let chips = group.role == .router ? inner.rows(count, gap: count > 2 ? 3 : 8) : inner.columns(count, gap: 8)
+            for (index, chip) in chips.enumerated() {
+                if index == count - 1, group.hosts.count > count {
+                    drawOthers(Array(group.hosts[index...]), in: chip)
+                } else {
+                    drawHost(group.hosts[index], in: chip, ink: ink)
+                }
+            }
+        }
+    }
+
+    private func drawOthers(_ hosts: [HostSnapshot], in box: Rect) {
+        let stopped = hosts.count { $0.state == .stopped }
+        let commands = [SceneCommand("List all processes", "servers.list()")]
+        canvas.part("others", label: "\(hosts.count) more hosts, \(stopped) stopped", commands: commands) {
+            canvas.node(
+                box, "\(hosts.count) more", stopped > 0 ? "\(stopped) stopped" : "",
+                border: stopped > 0 ? .failure : .rule)
+        }
+    }
+
+    private func drawHost(_ host: HostSnapshot, in box: Rect, ink: Ink) {
+        let isWorking = [.primary, .secondary, .running].contains(host.state)
+        let label = "\(host.host), \(host.word)"
+        canvas.part(host.host, label: label, ink: isWorking ? ink : nil, commands: commands(for: host)) {
+            switch host.state {
+            case .empty: canvas.frame(box, .planned)
+            case .stopped: canvas.frame(box, .down)
+            case .waiting, .uninitiated, .other: canvas.frame(box, .starting)
+            case .primary: canvas.rect(box, .solid, ink, radius: 9, key: "box")
+            case .secondary, .running: canvas.rect(box, .tinted, ink, radius: 9, key: "box")
+            }
+            let lettering: Ink? = host.state == .primary ? .card : host.state == .stopped ? .failure : nil
+            let width = box.width - 8
+            canvas.text(host.host, at: box.centre.moved(0, -7.5), .bold, lettering, anchor: .middle, maxWidth: width)
+            canvas.text(
+                host.word, at: box.centre.moved(0, 8), .small, lettering, anchor: .middle, maxWidth: width, key: "state"
+            )
+        }
+    }
+
+    private func commands(for host: HostSnapshot) -> [SceneCommand] {
+        var commands: [SceneCommand] = []
+        if let port = host.port, let line = host.commandLine {
+            let process = "\(host.host):\(port)"
+            commands.append(SceneCommand("Read its log", "servers.log(\(process))"))
+            if host.state == .stopped {
+                commands.append(SceneCommand("Start it again", "servers.start(\(host.host), \(line))"))
+            } else {
+                commands.append(SceneCommand("Connect to it", "db = connect(\(process + "/admin"))"))
+                commands.append(SceneCommand("Stop it", "servers.stop(\(process))"))
+            }
+        } else {
+            commands.append(SceneCommand("Show how to start a process", "help(\"servers.start\")"))
+        }
+        if let file = host.file { commands.append(SceneCommand("Read \(file)", "servers.read(\(host.host), \(file))")) }
+        return commands
+    }
+}

@@ -1,0 +1,69 @@
+import BSON
+import ShardCluster
+
+/// Shard keys, bounds and filters as they are typed in the shell.
+enum ShardKeyText {
+    private static let maxValueLength = 24
+    private static let maxFields = 4
+
+    /// `{ customer: { $gte: 100 } }`
+    static func document(_ document: BSONDocument, depth: Int = 0) -> String {
+        guard !document.isEmpty else { return "{}" }
+        let fields = document.prefix(maxFields).map { "\(shortened($0.key)): \(text($0.value, depth: depth))" }
+        return "{ " + fields.joined(separator: ", ") + (document.count > maxFields ? ", \u{2026} }" : " }")
+    }
+
+    /// The value of a bound's first field.
+    static func short(_ bound: BSONDocument) -> String {
+        bound.firstValue.map { $0.string.map(shortened) ?? text($0, depth: 1) } ?? ""
+    }
+
+    static func interval(_ range: ShardKeyRange) -> String {
+        "\(document(range.min.document)) to \(document(range.max.document))"
+    }
+
+    static func shortInterval(_ range: ShardKeyRange) -> String {
+        let (low, high) = (short(range.min.document), short(range.max.document))
+        return low == high ? low : "\(low) \u{2013} \(high)"
+    }
+
+    /// Uses the upper bound, which stays when the balancer cuts off the lower part of a chunk.
+    static func id(of segment: KeyAxis.Segment) -> String {
+        let hash = segment.range.max.key.bytes.reduce(2_166_136_261 as UInt32) { ($0 ^ UInt32($1)) &* 16_777_619 }
+        return "r" + String(hash, radix: 36)
+    }
+
+    /// Nil if a value is too long, or of a type without a simple literal.
+    static func code(_ bound: BSONDocument) -> ShellCode? {
+        var fields: ShellCode?
+        for (name, value) in bound {
+            let literal: ShellCode
+            switch value {
+            case .minKey: literal = "MinKey()"
+            case .maxKey: literal = "MaxKey()"
+            case .int32(let number): literal = "\(number)"
+            case .int64(let number): literal = "NumberLong(\(String(number)))"
+            case .string(let text) where text.utf8.count <= 100: literal = "\(text)"
+            default: return nil
+            }
+            let field: ShellCode = "\(name): \(literal)"
+            fields = fields.map { "\($0), \(field)" } ?? field
+        }
+        return fields.map { "{ \($0) }" }
+    }
+
+    private static func text(_ value: BSONValue, depth: Int) -> String {
+        switch value {
+        case .minKey: "MinKey"
+        case .maxKey: "MaxKey"
+        case .document(let inner): depth < 1 ? document(inner, depth: depth + 1) : "{\u{2026}}"
+        case .string(let text): "\"\(shortened(text))\""
+        default: shortened(ExtendedJSON.relaxed(value))
+        }
+    }
+
+    private static func shortened(_ text: String) -> String {
+        let start = text.prefix(maxValueLength)
+        return start.endIndex == text.endIndex ? text : start + "\u{2026}"
+    }
+}

@@ -1,0 +1,71 @@
+import CloudPlatform
+import ShardCluster
+
+/// The menus of the scene's parts.
+extension ShardsScene {
+    private static let maxDestinations = 3
+
+    var waitCommand: SceneCommand { SceneCommand("Let five minutes pass", "wait(\"5m\")") }
+
+    func commands(forShard name: String) -> [SceneCommand] {
+        [
+            SceneCommand("Show what it holds", "cluster.shard(\(name))"),
+            SceneCommand("List its members", "cluster.members(\(name))"),
+        ]
+    }
+
+    func commands(toAdd name: String) -> [SceneCommand] {
+        guard let atlas else { return data.hasRouter ? [SceneCommand("Add this shard", "sh.addShard(\(name))")] : [] }
+        let code: ShellCode =
+            "atlas.updateCluster(\(atlas.project), \(atlas.cluster), { numShards: \(atlas.shards + 1) })"
+        return [SceneCommand("Order one more shard", code)]
+    }
+
+    func commands(for segment: KeyAxis.Segment) -> [SceneCommand] {
+        guard let namespace = data.namespace?.text else { return [] }
+        let list = SceneCommand("List all ranges", "cluster.chunks(\(namespace))")
+        guard segment.move == nil, let low = ShardKeyText.code(segment.range.min.document) else { return [list] }
+        let others = data.shards.indices.filter { $0 != segment.shard && !data.shards[$0].isDraining }
+        let emptiest = others.sorted { data.shards[$0].documents < data.shards[$1].documents }
+        let moves = emptiest.prefix(Self.maxDestinations).map { index -> SceneCommand in
+            let name = data.shards[index].name
+            return SceneCommand("Move its first part to \(name)", "sh.moveRange(\(namespace), \(name), \(low))")
+        }
+        return moves + [list]
+    }
+
+    var collectionCommands: [SceneCommand] {
+        guard let namespace = data.namespace?.text, data.hasRouter else { return [] }
+        let count = SceneCommand("Count the documents on each shard", "cluster.where(\(namespace))")
+        guard data.axis != nil else {
+            return [
+                SceneCommand("Shard it by a field of your choice", "sh.shardCollection(\(namespace), { key: 1 })"),
+                count,
+            ]
+        }
+        return [SceneCommand("List all ranges", "cluster.chunks(\(namespace))"), count]
+    }
+
+    var appCommands: [SceneCommand] {
+        guard load != nil else { return [] }
+        var commands = [
+            SceneCommand("Measure the time of a batch", "load.p95({ last: \"5m\" })"),
+            SceneCommand("Measure the throughput", "load.throughput({ last: \"1m\" })"),
+        ]
+        if load?.failedBatches ?? 0 > 0 { commands.insert(SceneCommand("List the errors", "load.errors()"), at: 0) }
+        return isLoaded ? commands + [SceneCommand("Stop the load", "load.stop()")] : commands
+    }
+
+    var balancerCommands: [SceneCommand] {
+        var commands = [
+            data.balancer == .off
+                ? SceneCommand("Start the balancer", "sh.startBalancer()")
+                : SceneCommand("Stop the balancer", "sh.stopBalancer()"),
+            SceneCommand("List its moves", "cluster.migrations()"),
+        ]
+        if data.axis != nil, let namespace = data.namespace?.text {
+            commands.append(SceneCommand("Ask whether it has work", "sh.balancerCollectionStatus(\(namespace))"))
+        }
+        return commands
+    }
+}

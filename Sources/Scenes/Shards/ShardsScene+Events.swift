@@ -1,0 +1,98 @@
+import CloudPlatform
+import LabViews
+import ShardCluster
+import Wording
+
+extension ShardsScene {
+    package func events(since earlier: ShardsScene) -> [SceneEvent] {
+        if let hosts { return earlier.hosts.map(hosts.events) ?? [] }
+        var sentences = joins(since: earlier)
+        if data.namespace == earlier.data.namespace {
+            sentences += [keyEvent(since: earlier), moveEvent(since: earlier), loadEvent(since: earlier)].compactMap {
+                $0
+            }
+        }
+        let isNewRequest =
+            data.axis?.inserted != earlier.data.axis?.inserted || data.axis?.query != earlier.data.axis?.query
+        if isNewRequest, let request { sentences.insert(request, at: 0) }
+        return failures(since: earlier) + sentences.map { SceneEvent($0) }
+    }
+
+    private func failures(since earlier: ShardsScene) -> [SceneEvent] {
+        var sentences: [String] = []
+        for shard in data.shards where !shard.hasPrimary && earlier.shard(named: shard.name)?.hasPrimary == true {
+            sentences.append("\(shard.name) has lost its primary, so writes to its ranges wait or fail.")
+        }
+        if let move = data.lastMove, let error = move.error, move.number != earlier.data.lastMove?.number {
+            sentences.append("A move failed with \(error), so \(data.shards[move.from].name) keeps the range.")
+        }
+        if let load, load.failedBatches > 0, earlier.load?.failedBatches == 0 {
+            sentences.append("A batch of the app has failed. load.errors() shows why.")
+        }
+        return sentences.map { SceneEvent($0, isFailure: true) }
+    }
+
+    private func shard(named name: String) -> ShardingSnapshot.Holder? { data.shards.first { $0.name == name } }
+
+    private func joins(since earlier: ShardsScene) -> [String] {
+        if earlier.data.shards.isEmpty, !data.shards.isEmpty {
+            return ["The cluster is ready, with \(counted(data.shards.count, "empty shard"))."]
+        }
+        return data.shards.compactMap { shard in
+            guard let before = earlier.shard(named: shard.name) else {
+                return "\(shard.name) has joined. It gets no requests until it owns a range."
+            }
+            return shard.hasPrimary && !before.hasPrimary ? "\(shard.name) has a primary again." : nil
+        }
+    }
+
+    private func keyEvent(since earlier: ShardsScene) -> String? {
+        if let change = data.resharding, earlier.data.resharding == nil {
+            return "The shards begin to build a copy with the key \(ShardKeyText.document(change.key))."
+        }
+        guard let axis = data.axis, axis.key != earlier.data.axis?.key else { return nil }
+        let key = ShardKeyText.document(axis.key)
+        if earlier.data.axis != nil { return "The collection now has the key \(key), and new ranges." }
+        return axis.segments.count == 1
+            ? "The collection is sharded by \(key). It starts as one range on one shard."
+            : "The collection is sharded by \(key), in \(counted(axis.segments.count, "range"))."
+    }
+
+    /// A shard's first range is followed from start to end. Of the later ones, only some are mentioned.
+    private func moveEvent(since earlier: ShardsScene) -> String? {
+        for move in data.moves {
+            let owned = data.shards[move.to].chunks
+            guard let before = earlier.data.moves.first(where: { $0.number == move.number }) else {
+                if Self.isMentioned(rangeAfter: owned, move) { return sentence(for: move) }
+                continue
+            }
+            if owned == 0, before.progress < 0.5, move.progress >= 0.5 {
+                return "While the range is being copied, \(data.shards[move.from].name) still serves it."
+            }
+        }
+        if let move = data.lastMove, move.error == nil, move.number != earlier.data.lastMove?.number {
+            let (from, to) = (data.shards[move.from], data.shards[move.to])
+            if to.chunks == 1 { return "\(to.name) now owns its first range, and the router sends those keys there." }
+            let wasSeen = earlier.data.moves.contains { $0.number == move.number }
+            if !wasSeen, Self.isMentioned(rangeAfter: to.chunks - 1, move) {
+                return move.reason == .zoneViolation
+                    ? "A range has moved to \(to.name), which is in the range's zone."
+                    : "A range has moved from \(from.name) to \(to.name)."
+            }
+        }
+        let hasFinished = earlier.data.balancer == .working && data.balancer == .idle && !isLoaded
+        return hasFinished ? "The balancer has stopped moving ranges." : nil
+    }
+
+    private static func isMentioned(rangeAfter owned: Int, _ move: ShardingSnapshot.Move) -> Bool {
+        move.reason == .zoneViolation || move.reason != nil && (owned < 3 || owned % 8 == 0)
+    }
+
+    private func loadEvent(since earlier: ShardsScene) -> String? {
+        if isLoaded, !earlier.isLoaded { return "The app begins to insert documents." }
+        if earlier.isLoaded, !isLoaded {
+            return "The load has ended, with \(Figure.count(data.documents)) documents stored."
+        }
+        return nil
+    }
+}

@@ -1,0 +1,147 @@
+import CloudPlatform
+import LabViews
+import ShardCluster
+import Wording
+
+extension ShardsScene {
+    package var caption: String {
+        if let hosts { return hosts.caption }
+        guard !data.shards.isEmpty else {
+            return atlas == nil
+                ? "There is no cluster yet." : "Atlas is creating the cluster, which takes some minutes."
+        }
+        return trouble ?? request ?? movement ?? rest
+    }
+
+    private var trouble: String? {
+        if !data.hasRouter { return "No router is running, so the app cannot reach any shard." }
+        let down = data.shards.filter { !$0.hasPrimary }.map(\.name)
+        guard let first = down.first else {
+            return load?.isFailing == true ? "The app's batches are failing. load.errors() shows why." : nil
+        }
+        return down.count == 1
+            ? "\(first) has no primary, so writes to its ranges wait or fail."
+            : "\(down.count) shards have no primary, so writes to their ranges wait or fail."
+    }
+
+    /// What the shell has just sent.
+    var request: String? {
+        var sentences: [String] = []
+        if let inserted = data.axis?.inserted, let hottest {
+            let (total, shards) = (inserted.reduce(0, +), inserted.count { $0 > 0 })
+            let subject =
+                total == 1 ? "The new document" : shards == 1 ? "All \(total) new documents" : "\(total) new documents"
+            sentences.append("\(subject) went to \(shards == 1 ? hottest.name : "\(shards) shards").")
+        }
+        if let asked = data.axis?.query?.shards, let first = asked.first {
+            let all = asked.count == data.shards.count ? "all " : ""
+            let shards = asked.count == 1 ? "only \(data.shards[first].name)" : "\(all)\(asked.count) shards"
+            sentences.append("The router sent the query to \(shards).")
+        }
+        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+    }
+
+    private var movement: String? {
+        if let change = data.resharding {
+            return "The collection is being copied with the key \(ShardKeyText.document(change.key))."
+        }
+        if data.moves.count > 1 { return "\(data.moves.count) ranges are moving between different pairs of shards." }
+        if let move = data.moves.first { return sentence(for: move) }
+        if data.hasJustMoved, let move = data.lastMove, move.error == nil {
+            return "A range has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
+        }
+        if let name = atlas?.pending.first { return "Atlas is starting the servers of \(name)." }
+        return data.balancer == .working ? "The balancer has ranges to move, and starts in its next round." : nil
+    }
+
+    private var rest: String {
+        guard let name = data.namespace?.collection else {
+            return "The cluster has \(counted(data.shards.count, "shard")) and no sharded collection."
+        }
+        let owners = data.shards.filter { data.axis == nil ? $0.documents > 0 : $0.chunks > 0 }
+        guard let first = owners.first else { return "\(name) is not sharded yet, so one shard would get all of it." }
+        if data.axis == nil { return "\(name) is not sharded, so \(first.name) holds all of it." }
+        if owners.count == 1 { return "All keys of \(name) belong to \(first.name), so it gets every insert." }
+        if let hottest, hottest.share == 1 { return "All new keys belong to \(hottest.name), so it gets every insert." }
+        return isLoaded
+            ? "The router sends each new document to the shard that owns its key."
+            : "The keys of \(name) are divided between \(owners.count) shards."
+    }
+
+    func sentence(for move: ShardingSnapshot.Move) -> String {
+        let (from, to) = (data.shards[move.from], data.shards[move.to])
+        let start = "A range moves to \(to.name)"
+        switch move.reason {
+        case .chunksImbalance where from.bytes > to.bytes:
+            return "\(start), because \(from.name) holds \(Figure.bytes(from.bytes - to.bytes)) more."
+        case .zoneViolation: return "\(start), because \(from.name) is not in the range's zone."
+        case .draining: return "\(start), because \(from.name) is being removed."
+        case .chunksImbalance, nil: return "A range moves from \(from.name) to \(to.name)."
+        }
+    }
+
+    package var headlines: [Headline] {
+        if let hosts { return hosts.headlines }
+        var headlines: [Headline] = []
+        if let failed = load?.failedBatches, failed > 0 {
+            let label = inflected("batch", for: failed, plural: "batches") + " failed"
+            headlines.append(Headline(Figure.count(Int(failed)), label, isFailure: true))
+        }
+        if let asked = data.axis?.query?.shards.count {
+            headlines.append(Headline("\(asked) of \(data.shards.count)", "shards are asked", measure: "asked"))
+        }
+        if data.axis?.inserted != nil, let hottest {
+            let label = "of the new documents went to \(hottest.name)"
+            headlines.append(Headline(Figure.percent(hottest.share), label, measure: "inserts"))
+        }
+        if headlines.isEmpty, let name = data.namespace?.collection {
+            headlines.append(Headline(ShardRowsDrawing.count(data.documents), "documents in \(name)", measure: "total"))
+        }
+        return headlines
+    }
+
+    package var level: Level? {
+        if let hosts { return hosts.level }
+        guard let load else {
+            guard data.documents > 0, let most = data.shards.map(\.documents).max() else { return nil }
+            return Level("Documents on the fullest shard", Double(most), measure: "documents")
+        }
+        if load.clients > 1 {
+            return load.documentsPerSecond.map {
+                Level("Documents per second", $0, isFailing: load.isFailing, measure: "throughput")
+            }
+        }
+        return load.lastBatchSeconds.map {
+            Level("Time of a batch", $0, unit: "s", isFailing: load.isFailing, measure: "batchTime")
+        }
+    }
+
+    package var tables: [SceneTable] {
+        if let hosts { return [hosts.table] }
+        let future = (atlas?.pending ?? []).map { ($0, "starting") } + planned.map { ($0, "not added yet") }
+        let rows = data.shards.indices.map(tableRow) + future.map { [$0.0, $0.1, "0", "0", "0 B", "0"] }
+        let title = data.namespace.map { "Shards of \($0.text)" } ?? "Shards"
+        let shards = SceneTable(title, columns: ["shard", "state", "ranges", "documents", "size", "new"], rows: rows)
+        guard let axis = data.axis, !axis.isSample else { return [shards] }
+        let ranges = axis.segments.map { segment -> [String] in
+            let destination = data.moves.first { $0.number == segment.move }.map { data.shards[$0.to].name }
+            let note = destination.map { ", moving to \($0)" } ?? (segment.isJumbo ? ", jumbo" : "")
+            return [
+                ShardKeyText.interval(segment.range), data.shards[segment.shard].name + note, "\(segment.documents)",
+            ]
+        }
+        return [shards, SceneTable("Ranges", columns: ["keys", "shard", "documents"], rows: ranges)]
+    }
+
+    private func tableRow(_ index: Int) -> [String] {
+        let shard = data.shards[index]
+        var states = [!shard.hasPrimary ? "no primary" : shard.isDraining ? "draining" : "up"]
+        if data.axis?.query?.shards.contains(index) == true { states.append("asked") }
+        if let share = utilisation[shard.name] { states.append("\(Figure.percent(min(share, 1))) busy") }
+        states += shard.zones.map { "zone " + $0 }
+        return [
+            shard.name, states.joined(separator: ", "), "\(shard.chunks)", "\(shard.documents)",
+            Figure.bytes(shard.bytes), "\(arrivals?[index] ?? 0)",
+        ]
+    }
+}

@@ -1,0 +1,135 @@
+package import BSON
+import QueryLanguage
+package import SimKernel
+
+/// How one collection is divided between the shards.
+package struct ShardingSnapshot: Sendable, Equatable {
+    package struct Holder: Sendable, Equatable {
+        package let name: String
+        /// The position in the order of joining, which a removal does not change.
+        package let order: Int
+        package let zones: [String]
+        package let isDraining: Bool
+        package let hasPrimary: Bool
+        package let documents: Int
+        package let bytes: Int64
+        package let chunks: Int
+    }
+
+    package struct Move: Sendable, Equatable {
+        package let number: UInt32
+        /// Indexes into `shards`.
+        package let from: Int
+        package let to: Int
+        /// Nil if a command asked for it.
+        package let reason: Migration.Reason?
+        /// From 0 to 1.
+        package var progress = 1.0
+        package var error: String?
+    }
+
+    package enum BalancerState: Sendable, Equatable {
+        case off, offForCollection, idle
+        /// It is moving ranges, or will in its next round.
+        case working
+    }
+
+    package struct KeyChange: Sendable, Equatable {
+        package let key: BSONDocument
+        package let progress: Double
+        package let blocksWrites: Bool
+    }
+
+    /// Nil if the cluster has no collection to show.
+    package var namespace: Namespace?
+    /// In the order of joining.
+    package var shards: [Holder] = []
+    /// Nil unless the collection is sharded.
+    package var axis: KeyAxis?
+    package var moves: [Move] = []
+    /// The migration that ended last.
+    package var lastMove: Move?
+    /// Whether `lastMove` ended within the balancer's last round.
+    package var hasJustMoved = false
+    package var balancer = BalancerState.off
+    package var resharding: KeyChange?
+    package var hasRouter = false
+
+    package var documents: Int { shards.reduce(0) { $0 + $1.documents } }
+}
+
+extension Cluster {
+    /// The sharded collections, without the cluster's own.
+    package var shardedNamespaces: [Namespace] { catalog.collections.names.filter { $0.database != "config" } }
+
+    /// When a collection was last sharded, or used by the shell; nil if neither has happened.
+    package func lastUse(of name: Namespace) -> Micros? {
+        let seconds = catalog.collections.read(name) { Int64($0.generation.timestamp.seconds) }
+        let times: [Micros?] = [
+            seconds.map { VirtualDate.time(ms: $0 * 1_000) },
+            shellRequests.insert.flatMap { $0.table.namespace == name ? $0.time : nil },
+            shellRequests.query.flatMap { $0.namespace == name ? $0.time : nil },
+            resharding?.namespace == name ? now : nil,
+        ]
+        return times.compactMap { $0 }.max()
+    }
+
+    /// - Parameter arriving: Documents that a load is inserting, to be placed on the key axis.
+    package func shardingSnapshot(of name: Namespace?, arriving: [BSONDocument]) -> ShardingSnapshot {
+        let ids = activeShards
+        let entry = name.flatMap { catalog.collections[$0] }
+        var snapshot = ShardingSnapshot(namespace: name)
+        snapshot.hasRouter = routers.contains { !$0.isDown }
+        snapshot.shards = ids.map { holder($0, of: name, chunks: entry?.chunks.count(on: $0) ?? 0) }
+        snapshot.balancer = balancerState(for: entry)
+        guard let entry else { return snapshot }
+        snapshot.axis = keyAxis(of: entry, shards: ids, arriving: arriving)
+        snapshot.moves = migrations.active.filter { $0.namespace == name }.compactMap { move($0, of: entry, ids) }
+        if let record = migrations.history.suffix(ids.count).last(where: { $0.namespace == name }),
+            let from = ids.firstIndex(of: record.from), let to = ids.firstIndex(of: record.to)
+        {
+            snapshot.lastMove = ShardingSnapshot.Move(
+                number: record.id.number, from: from, to: to, reason: record.reason)
+            if case .failed(let error) = record.outcome { snapshot.lastMove?.error = error.codeName }
+            snapshot.hasJustMoved = now - record.end <= BalancerTimes.idle
+        }
+        if let resharding, resharding.namespace == name {
+            let progress = min(1, Double(now - resharding.startedAt) / Double(max(minimumDuration, 1)))
+            snapshot.resharding = ShardingSnapshot.KeyChange(
+                key: resharding.pattern.document, progress: progress, blocksWrites: resharding.blocksWrites)
+        }
+        return snapshot
+    }
+
+    private func holder(_ id: ShardID, of name: Namespace?, chunks: Int) -> ShardingSnapshot.Holder {
+        let shard = self[id]
+        let totals = name.map { ownedTotals(of: $0, on: id) } ?? DocumentTotals()
+        return ShardingSnapshot.Holder(
+            name: shard.name, order: shard.order, zones: shard.zones, isDraining: shard.isDraining,
+            hasPrimary: shard.replicaSet.primary != nil, documents: totals.count, bytes: totals.bytes, chunks: chunks)
+    }
+
+    private func balancerState(for entry: CollectionEntry?) -> ShardingSnapshot.BalancerState {
+        guard catalog.settings.balancerEnabled else { return .off }
+        guard let entry, !entry.unsplittable else { return .idle }
+        if entry.noBalance { return .offForCollection }
+        let hasWork = balancerPolicy(for: entry).firstComplianceViolation() != nil || hasZoneSplits(entry)
+        return hasWork || migrations.active.contains { $0.namespace == entry.namespace } ? .working : .idle
+    }
+
+    private func move(_ migration: Migration, of entry: CollectionEntry, _ ids: [ShardID]) -> ShardingSnapshot.Move? {
+        guard !migration.isCommitted, let from = ids.firstIndex(of: migration.from),
+            let to = ids.firstIndex(of: migration.to)
+        else { return nil }
+        let reason: Migration.Reason? = if case .balancer(let reason) = migration.requester { reason } else { nil }
+        var move = ShardingSnapshot.Move(number: migration.id.number, from: from, to: to, reason: reason)
+        switch migration.phase {
+        case .registering, .waitingForRangeDeletion: move.progress = 0
+        case .cloning(let documents, let bytes):
+            let span = MigrationTimes.clone(documents: documents, bytes: bytes)
+            move.progress = min(1, Double(now - migration.phaseBegan) / Double(span))
+        default: break
+        }
+        return move
+    }
+}
