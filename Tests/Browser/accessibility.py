@@ -8,7 +8,7 @@ from browser import Person
 RULES = {"runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa"], "resultTypes": ["violations"]}
 LAB = "/labs/scale-out/overview"
 # A rule of the guidelines that a text in this colour breaks.
-FAINT = "document.querySelector('main p').style.color = '#888888'; document.querySelector('main p').style.background = '#999999'"
+FAINT = "document.querySelector('#tasks-head').style.color = '#888888'; document.querySelector('#tasks-head').style.background = '#999999'"
 
 
 def findings(person: Person) -> list[str]:
@@ -31,7 +31,7 @@ def examine(person: Person, name: str):
 @ability("use every page with low vision or a screen reader")
 def every_page(world: World):
     with world.site() as site:
-        person = world.person(site)
+        person = world.person(site, reduced_motion="reduce")
         person.open("/")
         examine(person, "The page that asks for the name")
         person.join("Ada")
@@ -42,6 +42,8 @@ def every_page(world: World):
         person.page.get_by_text("Start this lab over").click()
         examine(person, "The menu")
         person.page.keyboard.press("Escape")
+        person.press("Check")
+        examine(person, "A failed check")
         person.type(":solution run")
         examine(person, "A lab after a wait")
         person.type("db.test_coll.fnid()")
@@ -49,9 +51,10 @@ def every_page(world: World):
         person.press("Try on a copy")
         examine(person, "A copy of the sandbox")
         person.press("Back to your sandbox")
-        person.page.get_by_role("link", name="See the goal").click()
-        examine(person, "The picture of the goal")
-        person.page.get_by_role("link", name="Back to your sandbox").click()
+        person.type("cluster.tiers()")
+        person.type("sh.status()")
+        person.press("Hint")
+        examine(person, "A table, a folded value and a hint")
         for _ in range(3):
             person.type(":solution run")
             person.press("Check")

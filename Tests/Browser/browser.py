@@ -115,12 +115,17 @@ class Person:
         """What the shell shows, an input with its answer each."""
         return self.page.get_by_role("log").locator("ol > li").all_inner_texts()
 
+    @property
+    def clock(self) -> str:
+        """The virtual time of the sandbox, unless a playback is running."""
+        return self.page.locator("#clock").inner_text()
+
     def sees(self, part: Locator) -> bool:
         """Whether a part of the page is on the screen as a whole, and nothing covers it."""
         return part.first.evaluate("""part => {
             const { left, right, top, bottom } = part.getBoundingClientRect()
-            const shown = document.elementFromPoint((left + right) / 2, (top + bottom) / 2)
-            return top >= 0 && bottom <= innerHeight && (part.contains(shown) || shown?.contains(part))
+            const isShownAt = y => part.contains(document.elementFromPoint((left + right) / 2, y))
+            return left >= 0 && right <= innerWidth && isShownAt(top + 3) && isShownAt(bottom - 3)
         }""")
 
     # The keyboard alone.

@@ -25,7 +25,7 @@ def typing(world: World):
         keyboard.press("ArrowUp")
         expect(field.input_value() == "1 +\n(41)", "The arrow does not bring back the last command.")
 
-        person.press("Play line 3")
+        person.press("Run line 3")
         field.fill("")
         keyboard.press("ArrowUp")
         expect(field.input_value() == 'wait("15m")', "The arrow does not bring back a played line.")
@@ -51,7 +51,7 @@ def stray_letters(world: World):
         person.press("Check")
         keyboard.type("db.test_coll.find()")
         person.wait()
-        expect(person.page.get_by_role("heading", name="Step 1").count() == 1, "A stray letter left the step.")
+        expect(person.page.get_by_role("heading", name="Step 1 of").count() == 1, "A stray letter left the step.")
         keyboard.press("Alt+n")
         person.wait()
         expect(person.page.get_by_role("heading", name="Step 2").count() == 1, "Alt+N does not press Next.")
@@ -90,9 +90,8 @@ def drafts(world: World):
         keyboard.press("ArrowUp")
         keyboard.press("ArrowDown")
         expect_draft("arrow up and down")
-        person.page.get_by_role("link", name="See the goal").click()
-        expect_draft("See the goal")
-        person.page.get_by_role("link", name="Back to your sandbox").click()
+        person.page.get_by_role("link", name="Step 1").click()
+        expect_draft("a link")
         person.page.route(f"**{PATH}", lambda route: route.fulfill(status=502, body="Bad Gateway"), times=1)
         person.press("Run")
         expect_draft("a 502 response")
@@ -137,3 +136,28 @@ def spaces(world: World):
             person.field("Command").fill("1 + sh.getBalancerS")
         expect(asked.value.url.endswith("line=1%20%2B%20sh.getBalancerS"), f"The script requests {asked.value.url}.")
         person.page.get_by_role("option", name="getBalancerState").wait_for()
+
+
+@ability("edit a shown line in the command field, with or without JavaScript")
+def editing(world: World):
+    with world.site() as site:
+        world.person(site, "Ada")
+        for has_scripts in (True, False):
+            person = world.person(site, java_script_enabled=has_scripts)
+            person.open(PATH)
+            person.page.get_by_role("link", name="Edit line 3").click()
+            person.wait()
+            expect(person.page.locator("#command:focus").input_value() == 'wait("15m")', "Edit does not fill the field.")
+            expect(not person.answers, "Edit runs the line.")
+
+
+@ability("unfold a long value, which stays open after the next command")
+def folding(world: World):
+    with world.site() as site:
+        person = world.person(site, "Ada")
+        person.open(PATH)
+        person.type("sh.status()")
+        expect("databases" not in person.answers[0], "A long value is not folded.")
+        person.page.get_by_role("log").get_by_text("more lines").click()
+        person.type("1 + 1")
+        expect("databases" in person.answers[0], "The unfolded value is gone after the next command.")

@@ -28,33 +28,32 @@ class Player:
         self.finish(2)
         self.measure(shard)
         self.finish(3)
-        expect("Lab complete. You earned 25 of 25 points." in self.person.text, "The lab does not end with all points.")
-        next_lab = self.person.page.locator(".finished").get_by_role("link")
-        expect(next_lab.get_attribute("href").startswith("/labs/scale-out/setup"), "The end does not name the next lab.")
+        expect("25 of 25 points" in self.person.text, "The lab does not end with all points.")
+        self.press(self.person.page.get_by_role("link", name="Finish", exact=True))
+        self.person.page.wait_for_url("**/finish*")
         expect(not self.person.faults, f"The page has faults: {self.person.faults}")
 
     def divide(self):
-        self.play_lines(3)
+        self.run_lines(3)
         self.enter(1, re.search(r"(\d+) ranges? moved", self.person.answers[-1])[1])
-        self.tick(self.person.page.get_by_role("checkbox", name="too small to be worth a move"))
-        self.answer(2)
+        self.choose(2, "too small to be worth a move")
 
     def add_shard(self) -> str:
         shard = re.search(r"a third shard called (\S+)", self.person.text)[1]
-        self.play_lines(2)
+        self.choose(1, "has moved a range of keys to it")
+        self.run_lines(2)
         self.run(f'sh.addShard("{shard}")')
         self.run('wait("35m")')
         return shard
 
     def measure(self, shard: str):
-        hours, minutes = re.search(r"T(\d\d):(\d\d)", self.run(f'const at = load.joined("{shard}"); at')).groups()
-        self.enter(1, str(int(hours) * 60 + int(minutes)))
-        self.enter(2, self.run("load.p95({ since: at, until: new Date(at.getTime() + 300000) })").split()[-1])
+        self.choose(1, "has to read and send it", "has to store it")
+        self.enter(2, self.run(f'load.p95({{ since: load.joined("{shard}"), for: "5m" }})').split()[-1])
         self.run('charts.create({ title: "Batches", metric: "batch_execution_times" })')
 
-    def play_lines(self, count: int):
+    def run_lines(self, count: int):
         for line in range(1, count + 1):
-            self.press(self.person.button(f"Play line {line}"))
+            self.press(self.person.button(f"Run line {line}"))
 
     def run(self, command: str) -> str:
         self.fill(self.person.field("Command"), command)
@@ -65,12 +64,17 @@ class Player:
         self.fill(self.person.page.locator(f"#question-{question}").get_by_role("textbox"), value)
         self.answer(question)
 
+    def choose(self, question: int, *options: str):
+        for option in options:
+            self.tick(self.person.page.get_by_role("checkbox", name=option))
+        self.answer(question)
+
     def answer(self, question: int):
-        self.press(self.person.button(f"Answer question {question}"))
+        self.press(self.person.page.locator(f"#question-{question}").get_by_role("button", name="Answer"))
         expect("Correct" in self.person.status, f"The right answer to question {question} is not taken: {self.person.status}")
 
     def finish(self, step: int):
-        expect("press Check" in self.person.status, f"The tasks of step {step} are not done: {self.person.status}")
+        expect("Press Check" in self.person.status, f"The tasks of step {step} are not done: {self.person.status}")
         self.press(self.person.button("Check"))
         expect(f"Step {step} passed" in self.person.status, f"Step {step} does not pass: {self.person.status}")
         if step < 3:

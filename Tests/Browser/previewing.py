@@ -65,7 +65,7 @@ def following(world: World):
         person.page.get_by_role("link", name="tests passed").wait_for()
 
         person.press("Wrong: two items")
-        frame.get_by_text("There must be exactly one item.").wait_for()
+        frame.get_by_role("list", name="Tasks").get_by_text("There must be exactly one item.").wait_for()
         examine(person, "The preview")
 
 
@@ -75,13 +75,16 @@ def blanks(world: World):
     with world.site() as site:
         person = world.person(site, "Ada")
         person.open("/labs/shop/first")
+        person.page.get_by_role("link", name="Edit line 1").click()
+        person.page.keyboard.type("7")
+        expect(person.field("Command").input_value() == "db.items.insertOne({ _id: 7 })", "Edit does not select the blank.")
         person.field("Blank 1").fill("milk")
-        person.press("Play line 1")
+        person.press("Run line 1")
         expect('Write a string as "milk"' in person.status, f"Nothing says how to write a text: {person.status}")
         person.press("Show blank 1 (2 points)")
         expect(person.field("Blank 1").input_value() == '"tea"', "The revealed blank is not filled in.")
-        person.press("Play line 1")
-        expect("1 of 1 task done" in person.status, f"The line does not run with its blank: {person.status}")
+        person.press("Run line 1")
+        expect("1 of 1 done" in person.status, f"The line does not run with its blank: {person.status}")
 
 
 @ability("get a lab as it was last saved, without a restart of the server")

@@ -35,7 +35,7 @@ def two_windows(world: World):
 @ability("load the page again in the middle of a wait, and still get its answer")
 def reload(world: World):
     with world.site() as site:
-        person = world.person(site, LEARNER)
+        person = world.person(site, LEARNER, reduced_motion="reduce")
         person.open(f"/labs/{LAB}")
         person.field("Command").fill(LONG)
         person.button("Run").click(no_wait_after=True)
@@ -44,7 +44,7 @@ def reload(world: World):
         expect("Running" in person.status, f"The page does not say that the input still runs: {person.status}")
         person.page.wait_for_selector("#content:not([data-running^=traffic])")
         person.page.get_by_role("log").get_by_text("requests answered").wait_for()
-        expect(len(person.answers) == 1 and "virtual time 2:00:00" in person.text, "The input did not run exactly once.")
+        expect(len(person.answers) == 1 and person.clock == "2:00:00", "The input did not run exactly once.")
 
 
 @ability("change between the browser and the terminal in the middle of a lab")

@@ -6,7 +6,7 @@ from first_lab import PATH, Player
 LEARNER = "Ada"
 
 
-@ability("try something on a copy without JavaScript, and see what happened while time passed")
+@ability("try something on a copy without JavaScript, and see the result of each input")
 def by_forms(world: World):
     with world.site() as site:
         person = world.person(site, LEARNER, java_script_enabled=False)
@@ -20,13 +20,10 @@ def by_forms(world: World):
         expect(person.answers[-1].split()[-1] == "0", "The copy has changed the learner's own sandbox.")
 
         for command in (1, 2, 3):
-            person.press(f"Play line {command}")
-        pictures = person.page.get_by_role("region", name="What happened during the wait").get_by_role("img")
-        expect(pictures.count() >= 3, "There is no row of pictures of what happened during the wait.")
-        expect(pictures.first.is_visible(), "The pictures of the wait can't be seen.")
-        expect(person.sees(person.button("Play line 3")), "After a line the page begins at its top again.")
+            person.press(f"Run line {command}")
+        expect(person.sees(person.button("Run line 3")), "After a line the page begins at its top again.")
         person.press("Check")
-        expect(person.sees(person.page.get_by_role("heading", name="Tasks")), "The outcome of a check is out of sight.")
+        expect(person.sees(person.page.get_by_text("Not passed yet")), "The outcome of a check is out of sight.")
 
 
 @ability("finish a lab without JavaScript")

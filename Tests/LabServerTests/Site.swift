@@ -52,6 +52,17 @@ struct Site {
         responder = site.router().buildResponder()
     }
 
+    /// The page of a lab, loaded after some lines were typed into it.
+    static func page(of lab: String, after lines: [String], query: String = "") async throws -> String {
+        let site = try Site(text: lab)
+        defer { site.remove() }
+        let path = "/labs/sample/shop" + query
+        for (version, line) in lines.enumerated() {
+            _ = try await site.post(path, ["do": "line", "line": line, "n": "\(version)"])
+        }
+        return try await site.get(path).body
+    }
+
     func remove() {
         try? FileManager.default.removeItem(at: folder)
     }

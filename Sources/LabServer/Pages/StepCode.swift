@@ -21,7 +21,7 @@ struct StepCode {
     private func line(_ command: ShownCommand) -> Markup {
         let pieces = command.pieces.map { piece -> Markup in
             switch piece {
-            case .text(let text): .text(text)
+            case .text(let text): .code(text)
             case .blank(let number): field(number)
             }
         }

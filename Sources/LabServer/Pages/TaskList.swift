@@ -45,7 +45,7 @@ struct TaskList {
             switch verdict.state {
             case .holds: ("holds", "Done")
             case .waiting: ("waiting", "Pending")
-            case .fails: ("open", "To do")
+            case .fails: verdict.part == .quiz ? ("asked", "Open question") : ("open", "To do")
             }
         let isPartial = verdict.points != verdict.of && (verdict.points > 0 || verdict.holds && verdict.part == .quiz)
         let points: Markup = """
@@ -89,9 +89,8 @@ struct TaskList {
     /// The findings of a check are never shown: its inner values mean nothing to a learner, and can give answers away.
     private func note(on verdict: Verdict) -> Markup? {
         switch (verdict.part, verdict.state) {
-        case (_, .holds), (.check, _), (.keep, _): return nil
-        case (.quiz, .waiting): return #"<p class="where">Check compares your prediction with the result</p>"#
-        case (.quiz, .fails): return #"<p class="where">Question in the text</p>"#
+        case (_, .holds), (.check, _), (.keep, _), (.quiz, .fails): return nil
+        case (.quiz, .waiting): return #"<p>Check compares it with the result</p>"#
         case (.fill, _), (.goal, _):
             guard let note = verdict.reasons.first?.details.first else { return nil }
             return "<p>\(verdict.part == .goal ? "Optional: " + note : capitalised(note))</p>"
