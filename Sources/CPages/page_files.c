@@ -43,6 +43,9 @@ static const struct page_file files[] = {
     {"menu.js", JS, (text){
         #embed "scripts/menu.js" suffix(, 0)
     }},
+    {"more-text.js", JS, (text){
+        #embed "scripts/more-text.js" suffix(, 0)
+    }},
     {"morph.js", JS, (text){
         #embed "scripts/morph.js" suffix(, 0)
     }},

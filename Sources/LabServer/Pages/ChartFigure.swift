@@ -1,6 +1,6 @@
 import LabViews
 
-/// A chart with its title. It is drawn for a phone and for a wide column, and the style sheet shows the one that fits.
+/// A chart with its title. It is drawn for a narrow and for a wide pane, and the style sheet shows the one that fits.
 enum ChartFigure {
     static func markup(_ chart: ChartData, id: String, isTable: Bool = false) -> Markup {
         let data = chart.limited
@@ -18,8 +18,8 @@ enum ChartFigure {
         return """
             <figure class="chart">
               <figcaption>\(data.title)</figcaption>
-              <div class="small">\(ChartSVG.embedded(data, id: id, width: 288))</div>
-              <div class="large">\(ChartSVG.embedded(data, id: id + "-large", width: 560))</div>
+              <div class="small">\(ChartSVG.embedded(data, id: id, width: 360, height: 110))</div>
+              <div class="large">\(ChartSVG.embedded(data, id: id + "-large", width: 720, height: 110))</div>
             </figure>
             """
     }

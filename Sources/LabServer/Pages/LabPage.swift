@@ -62,6 +62,7 @@ final class LabPage {
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
               <div id="reading">
                 \(StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup())
+                <button id="more-text" tabindex="-1" aria-hidden="true" hidden data-keep>More</button>
                 \(address.isSandbox ? SandboxPanel(page: self).markup() : TaskList(page: self).markup())
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>

@@ -9,7 +9,7 @@ struct ProseMarkup {
 
     func parts(_ markdown: String) -> [Markup] { ProseBlock.blocks(of: markdown).map(block) }
 
-    static func code(_ text: String) -> Markup { "<pre translate=\"no\"><code>\(text)</code></pre>" }
+    static func code(_ text: String) -> Markup { "<pre translate=\"no\"><code>\(Markup.code(text))</code></pre>" }
 
     private func block(_ block: ProseBlock) -> Markup {
         switch block {

@@ -9,12 +9,12 @@ package enum ChartSVG {
     }
 
     /// For a page that shows the title and the figures beside it. It is narrow enough for a phone.
-    package static func embedded(_ data: ChartData, id: String, width: Double = 440) -> Markup {
+    package static func embedded(_ data: ChartData, id: String, width: Double = 440, height: Double = 180) -> Markup {
         let data = data.limited
         let events = data.marks.prefix(8).map { "\($0.text) at \(Figure.clock(seconds: Int64($0.time)))." }
         let sentences = data.isEmpty ? ["No data yet."] : ChartText.sentences(data) + events
         return Sheet(
-            data: data, description: sentences.joined(separator: " "), hasTitle: false, height: 180,
+            data: data, description: sentences.joined(separator: " "), hasTitle: false, height: height,
             drawing: SVGDrawing(width: width)
         ).embedded(id: id)
     }
