@@ -14,7 +14,7 @@ def with_keyboard(world: World):
         person.tab_to(person.field("Name"))
         person.page.keyboard.type(LEARNER)
         person.page.keyboard.press("Enter")
-        person.page.wait_for_selector("h1:has-text('Labs')")
+        person.page.wait_for_selector(f"li a[href^='{PATH}']")
         person.tab_to(person.page.locator(f"li a[href^='{PATH}']"))
         person.page.keyboard.press("Enter")
         person.page.wait_for_selector("#tasks")

@@ -23,7 +23,7 @@ struct PreviewPage {
                 """,
             """
             <header class="bar" id="head">
-              <p class="brand">Preview</p>
+              <p class="tag on">Preview</p>
               <h1>\(file)</h1>
               <p class="facts">\(summary)</p>
             </header>

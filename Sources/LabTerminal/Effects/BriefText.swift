@@ -10,7 +10,7 @@ struct BriefText {
         case .text(let text, let hasCut):
             TerminalText.clean(text).split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
                 + (hasCut ? [hint] : [])
-        case .table(let table): lines(table)
+        case .table(let table): table.fallback.map { lines($0) } ?? lines(table)
         }
     }
 
