@@ -3,9 +3,9 @@ package import LabSandbox
 package enum SceneRegistry {
     /// If several scenes fit a step equally well, the first one is shown.
     package static let all: [any Scene.Type] = [
-        // transactions
+        TransactionsScene.self,
 
-        // regions
+        RegionsScene.self,
 
         // pools
 
@@ -19,7 +19,7 @@ package enum SceneRegistry {
 
         // replicas
 
-        // cloud
+        CloudScene.self,
     ]
 
     package static func scene(named kind: String) -> (any Scene.Type)? { all.first { $0.kind == kind } }

@@ -1,0 +1,134 @@
+import CloudPlatform
+import LabViews
+import Wording
+
+/// A replica set's members in their regions, above the clients that read from them.
+struct MembersByRegion: RegionContent {
+    let replicas: RegionalSet
+    let snapshot: RegionsSnapshot
+    let focus: Focus
+
+    /// A smaller lag or age is normal between continents.
+    static let noticeableSeconds = 5.0
+
+    let hasArcs = true
+
+    var failingRegions: Set<Int> {
+        Set(
+            replicas.members.filter { $0.isDown || $0.isCutOff }.map(\.region)
+                + replicas.clients.filter(\.isFailing).map(\.region))
+    }
+
+    /// Of two primaries, the one that a majority follows.
+    var primary: Int? {
+        replicas.members.firstIndex { $0.isPrimary && !$0.isCutOff } ?? replicas.members.firstIndex(where: \.isPrimary)
+    }
+
+    var failed: Int64 { replicas.clients.reduce(0) { $0 + $1.failed } }
+    var slowestReadMs: Double? { replicas.clients.compactMap(\.readMs).max() }
+    var slowestWriteMs: Double? { replicas.clients.compactMap(\.writeMs).max() }
+
+    func state(of member: RegionalSet.Node) -> String {
+        if member.isDown { return "down" }
+        let role = member.isPrimary ? "primary" : "secondary"
+        guard member.isCutOff else { return member.lagSeconds > 15 ? "\(member.lagSeconds) s behind" : role }
+        return member.lagSeconds > 1 ? "cut off, \(member.lagSeconds) s behind" : "\(role), cut off"
+    }
+
+    func title(of client: RegionalClient) -> String {
+        if case .users(let count) = client.kind { counted(count, "user") } else { client.name }
+    }
+
+    var caption: String {
+        if let down = replicas.members.first(where: \.isDown) {
+            let writes = primary.map { "\(replicas.members[$0].name) takes the writes" } ?? "nobody takes writes"
+            return "\(down.name) in \(snapshot.regions[down.region]) is down, and \(writes)."
+        }
+        if let member = replicas.members.first(where: \.isCutOff) {
+            return "\(member.name) in \(snapshot.regions[member.region]) runs, but is cut off from the other members."
+        }
+        guard let primary else { return "\(replicas.name) has no primary, so nobody can write." }
+        let home = snapshot.regions[replicas.members[primary].region]
+        guard let slowest = replicas.clients.max(by: { $0.readMs ?? 0 < $1.readMs ?? 0 }), let ms = slowest.readMs
+        else {
+            if let ms = slowestWriteMs { return "The primary is in \(home). A write takes \(RegionMap.text(ms: ms))." }
+            return "The primary of \(replicas.name) is in \(home). Each link shows the time there and back."
+        }
+        return
+            "The primary is in \(home). Reads from \(snapshot.regions[slowest.region]) take \(RegionMap.text(ms: ms))."
+    }
+
+    var headlines: [Headline] {
+        guard !replicas.clients.isEmpty else {
+            let up = replicas.members.count { !$0.isDown }
+            return [
+                Headline("\(up) of \(replicas.members.count)", "members are up", isFailure: up < replicas.members.count)
+            ]
+        }
+        var headlines: [Headline] = []
+        if failed > 0 {
+            headlines.append(Headline(String(failed), "requests failed", isFailure: true, measure: "failed"))
+        }
+        let age: Double = replicas.clients.map(\.maxAgeSeconds).max() ?? 0
+        if focus.names.contains("age") {
+            headlines.append(
+                Headline(Figure.decimal(age, places: 0) + " s", "age of the oldest answer", measure: "age"))
+        }
+        if let ms = slowestReadMs, !focus.names.contains("writes") {
+            headlines.append(Headline(RegionMap.text(ms: ms), "for reads in the slowest region", measure: "latency"))
+        }
+        if let ms = slowestWriteMs, !focus.names.contains("age") {
+            headlines.append(Headline(RegionMap.text(ms: ms), "for writes in the slowest region"))
+        }
+        return headlines
+    }
+
+    var level: Level? {
+        let isFailing = primary == nil || replicas.clients.contains(where: \.isFailing)
+        if focus.names.contains("age") {
+            let age: Double = replicas.clients.map(\.ageSeconds).max() ?? 0
+            return Level("Age of answers", age, unit: "s", isFailing: isFailing, measure: "age")
+        }
+        if focus.names.contains("writes") {
+            return Level("Writes a second", replicas.clients.reduce(0) { $0 + $1.writeRate }, isFailing: isFailing)
+        }
+        let ms: Double = slowestReadMs ?? slowestWriteMs ?? 0
+        return Level("Slowest region", ms, unit: "ms", isFailing: isFailing, measure: "latency")
+    }
+
+    var tables: [SceneTable] {
+        let members: [[String]] = replicas.members.map {
+            [$0.name, snapshot.regions[$0.region], state(of: $0), Figure.decimal($0.priority)]
+        }
+        let clients: [[String]] = replicas.clients.map { client in
+            let served: [String] = zip(replicas.members, client.reads).filter { $1 > 0 }.map { "\($0.name): \($1)" }
+            return [
+                title(of: client), snapshot.regions[client.region], client.readMs.map(RegionMap.text) ?? "-",
+                client.writeMs.map(RegionMap.text) ?? "-", String(client.failed), served.joined(separator: ", "),
+            ]
+        }
+        return [
+            SceneTable("Members", columns: ["Member", "Region", "State", "Priority"], rows: members),
+            SceneTable(
+                "Clients", columns: ["Client", "Region", "Reads (p95)", "Writes (p95)", "Failed", "Reads answered by"],
+                rows: clients),
+        ]
+    }
+
+    func commands(region: Int) -> [SceneCommand] {
+        let members = replicas.members.filter { $0.region == region }
+        guard !members.isEmpty else { return [] }
+        if members.allSatisfy(\.isDown) { return [SceneCommand("End all faults", "faults.clear()")] }
+        return [SceneCommand("Take it down for a minute", "faults.loseRegion(\(snapshot.regions[region]), \"1m\")")]
+    }
+
+    func commands(link: RegionsSnapshot.Link) -> [SceneCommand] {
+        let (from, to) = (snapshot.regions[link.from], snapshot.regions[link.to])
+        let here: [String] = replicas.members.filter { $0.region == link.from }.map(\.name)
+        let there: [String] = replicas.members.filter { $0.region == link.to }.map(\.name)
+        let roundTrip = SceneCommand("Show the round trip", "regions.roundTrip(\(from), \(to))")
+        if link.isCut { return [SceneCommand("Repair the network", "faults.heal()"), roundTrip] }
+        guard !here.isEmpty, !there.isEmpty else { return [roundTrip] }
+        return [SceneCommand("Cut it for a minute", "faults.partition(\(here), \(there), \"1m\")"), roundTrip]
+    }
+}

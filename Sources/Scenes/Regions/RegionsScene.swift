@@ -1,0 +1,70 @@
+import CloudPlatform
+package import LabSandbox
+import LabViews
+
+/// A box for each region, with a replica set, multi-leader stores or balancers in them.
+package struct RegionsScene: Scene {
+    package static let kind = "regions"
+    package static let title = "Regions"
+    package static let keywords = [
+        "regions.store", "regions.put", "regions.users", "regions.report", "regions.partition", "regions.increment",
+        "regions.add", "faults.loseRegion", "traffic.global",
+    ]
+
+    let snapshot: RegionsSnapshot
+    private let focus: Focus
+
+    package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.regionSubjects(sandbox.cluster) }
+
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        snapshot = sandbox.platform.regionsSnapshot(sandbox.cluster, names: focus.names)
+        self.focus = focus
+    }
+
+    private var content: any RegionContent {
+        switch snapshot.subject {
+        case .replicaSet(let set): MembersByRegion(replicas: set, snapshot: snapshot, focus: focus)
+        case .stores(let stores): StoresByRegion(all: stores, snapshot: snapshot, planned: focus.names.first)
+        case .balancing(let balancing): BalancersByRegion(balancing: balancing, snapshot: snapshot, focus: focus)
+        }
+    }
+
+    package func draw(on canvas: Canvas, target: Self?) {
+        guard !snapshot.regions.isEmpty else { return canvas.placeholder("Nothing spans regions yet.") }
+        let content = content
+        let map = RegionMap(snapshot, failing: content.failingRegions, hasArcs: content.hasArcs)
+        map.draw(on: canvas, regionCommands: content.commands(region:), linkCommands: content.commands(link:))
+        content.draw(on: canvas, map, target: target?.snapshot)
+    }
+
+    package var caption: String { snapshot.regions.isEmpty ? "Nothing spans regions yet." : content.caption }
+    package var headlines: [Headline] { content.headlines }
+    package var level: Level? { content.level }
+
+    package var tables: [SceneTable] {
+        let rows: [[String]] = snapshot.links.map { link in
+            let ends = "\(snapshot.regions[link.from]) and \(snapshot.regions[link.to])"
+            return [ends, RegionMap.text(ms: link.roundTripMs), link.isCut ? "cut" : "up"]
+        }
+        return content.tables + [SceneTable("Links", columns: ["Between", "Round trip", "State"], rows: rows)]
+    }
+
+    package func events(since earlier: Self) -> [SceneEvent] { content.events(since: earlier.snapshot) }
+}
+
+/// What stands in the regions' boxes.
+protocol RegionContent {
+    /// These are drawn first if not all regions fit.
+    var failingRegions: Set<Int> { get }
+    /// Whether the space above the boxes is free for links between regions that are not neighbours.
+    var hasArcs: Bool { get }
+    var caption: String { get }
+    var headlines: [Headline] { get }
+    var level: Level? { get }
+    var tables: [SceneTable] { get }
+
+    func draw(on canvas: Canvas, _ map: RegionMap, target: RegionsSnapshot?)
+    func commands(region: Int) -> [SceneCommand]
+    func commands(link: RegionsSnapshot.Link) -> [SceneCommand]
+    func events(since earlier: RegionsSnapshot) -> [SceneEvent]
+}

@@ -1,0 +1,131 @@
+import BSON
+import CloudPlatform
+import LabViews
+
+extension StoresByRegion {
+    private static let maxWritesPerRegion = 2
+
+    func draw(on canvas: Canvas, _ map: RegionMap, target: RegionsSnapshot?) {
+        let (stores, current) = (stores, current)
+        for region in map.shown {
+            guard let box = map.boxes[region] else { continue }
+            let area = Rect(box.x + 10, 72, box.width - 20, 112)
+            canvas.group("stores-\(region)") {
+                if stores.isEmpty {
+                    canvas.frame(area, .planned)
+                    canvas.labels(
+                        planned ?? "Store", "not created yet", at: area.centre, anchor: .middle,
+                        maxWidth: area.width - 12)
+                }
+                for (store, card) in zip(stores, area.rows(stores.count, gap: 5)) {
+                    guard let leader = store.leaders.first(where: { $0.region == region }) else { continue }
+                    drawLeader(leader, of: store, in: card, on: canvas)
+                }
+                drawWrites(of: region, in: Rect(area.x, 190, area.width, 102), on: canvas)
+            }
+        }
+        for update in current?.updates.suffix(4) ?? [] {
+            for (region, share) in update.underWay.sorted(by: { $0.key < $1.key }) {
+                guard let point = map.point(from: update.region, to: region, share: 0.12 + share * 0.76) else {
+                    continue
+                }
+                canvas.circle(point, radius: 5, .solid, .owner(update.region), key: "post-\(update.number)-\(region)")
+            }
+        }
+    }
+
+    private func drawLeader(_ leader: RegionalStore.Leader, of store: RegionalStore, in card: Rect, on canvas: Canvas) {
+        let label = "\(store.name) in \(snapshot.regions[leader.region]): \(store.text(of: leader).prefix(80))"
+        canvas.part(store.name, label: label, commands: commands(store, region: leader.region)) {
+            canvas.rect(card, .outline, .rule, radius: 9, key: "box")
+            let inner = card.inset(9, 0)
+            guard card.height > 100 else {
+                let y: Double = card.height > 45 ? card.y + 16 : card.centre.y
+                let name = canvas.text(store.name, at: Point(inner.x, y), .small, maxWidth: inner.width * 0.45)
+                let showsPolicy = store.key == nil && card.height <= 45
+                canvas.text(
+                    showsPolicy ? store.policyText : store.text(of: leader), at: Point(inner.maxX, y),
+                    showsPolicy ? .small : .bold, ink(of: leader, in: store), anchor: .end,
+                    maxWidth: inner.width - name.width - 8)
+                if card.height > 45 {
+                    drawPolicy(of: store, leader, at: card.bottom.moved(0, -15), inner.width, on: canvas)
+                }
+                return
+            }
+            let heading = store.key.map { "\(store.name) \u{B7} \($0)" } ?? store.name
+            canvas.text(heading, at: card.top.moved(0, 15), .small, anchor: .middle, maxWidth: inner.width)
+            drawValues(of: leader, in: store, Rect(inner.x, card.y + 27, inner.width, 58), on: canvas)
+            drawPolicy(of: store, leader, at: card.bottom.moved(0, -14), inner.width, on: canvas)
+        }
+    }
+
+    private func drawPolicy(
+        of store: RegionalStore, _ leader: RegionalStore.Leader, at point: Point, _ width: Double, on canvas: Canvas
+    ) {
+        let ink: Ink = leader.clockText == nil ? .dim : .warning
+        canvas.text(leader.clockText ?? store.policyText, at: point, .small, ink, anchor: .middle, maxWidth: width)
+    }
+
+    private func drawValues(of leader: RegionalStore.Leader, in store: RegionalStore, _ area: Rect, on canvas: Canvas) {
+        guard store.policy == .versionVectors, leader.values.count > 1 else {
+            let text = store.text(of: leader)
+            let style: TextStyle = TextStyle.big.width(of: text) <= area.width ? .big : .bold
+            canvas.text(text, at: area.centre, style, ink(of: leader, in: store), anchor: .middle, maxWidth: area.width)
+            return
+        }
+        let rows = area.rows(min(leader.values.count, 3), gap: 3, maxHeight: 26)
+        for (index, (value, row)) in zip(leader.values, rows).enumerated() {
+            let isRest = index == 2 && leader.values.count > 3
+            let ink: Ink = isRest ? .dim : writer(of: value, in: store)
+            canvas.rect(row, .wash, ink, radius: 6, key: "sibling-\(index)")
+            let text = isRest ? "\(leader.values.count - 2) more" : ValueText.of(value)
+            canvas.text(text, at: row.centre, .bold, ink, anchor: .middle, maxWidth: row.width - 8)
+        }
+    }
+
+    /// A value has the colour of the region that wrote it.
+    private func ink(of leader: RegionalStore.Leader, in store: RegionalStore) -> Ink {
+        guard let value = leader.values.first else { return .dim }
+        return leader.values.count == 1 && store.policy != .counter ? writer(of: value, in: store) : .text
+    }
+
+    private func writer(of value: BSONValue, in store: RegionalStore) -> Ink {
+        store.updates.last { $0.value == value }.map { .owner($0.region) } ?? .text
+    }
+
+    private func drawWrites(of region: Int, in area: Rect, on canvas: Canvas) {
+        let updates = (current?.updates ?? []).filter { $0.region == region }.suffix(Self.maxWritesPerRegion)
+        let heading = updates.isEmpty ? "no writes here" : "written here"
+        canvas.text(heading, at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
+        for (row, update) in updates.enumerated() {
+            let box = Rect(area.x, area.y + 20 + Double(row) * 42, area.width, 39)
+            let ink: Ink = update.isLost ? .failure : update.fate == .overwritten ? .dim : .owner(region)
+            canvas.group("write-\(update.number)") {
+                canvas.rect(
+                    box, update.isLost ? .tinted : .outline, update.isLost ? .failure : .rule, radius: 8, key: "box")
+                let inner = box.inset(9, 0)
+                let fate = canvas.text(
+                    update.fate == .visible ? "" : update.fateText, at: Point(inner.maxX, box.y + 12), .small, ink,
+                    anchor: .end, maxWidth: 60)
+                let value = canvas.text(
+                    update.text, at: Point(inner.x, box.y + 12), .bold, ink, maxWidth: inner.width - fate.width - 6)
+                if update.isLost { canvas.stroke(.line(value.left.moved(-2, 1), value.right.moved(0, 1)), .failure) }
+                canvas.text(timeText(of: update), at: Point(inner.x, box.y + 28), .small, maxWidth: inner.width)
+            }
+        }
+    }
+
+    private func commands(_ store: RegionalStore, region: Int) -> [SceneCommand] {
+        let place: ShellCode = "\(store.name), \(snapshot.regions[region]), \(store.key ?? "key")"
+        let write: ShellCode =
+            switch store.policy {
+            case .lastWriterWins, .versionVectors: "regions.put(\(place), \"value\")"
+            case .counter: "regions.increment(\(place), 1)"
+            case .set: "regions.add(\(place), \"element\")"
+            }
+        return [
+            SceneCommand("Read here", "regions.get(\(place))"), SceneCommand("Write here", write),
+            SceneCommand("List all writes", "regions.history(\(store.name))"),
+        ]
+    }
+}

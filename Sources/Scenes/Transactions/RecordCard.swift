@@ -1,0 +1,102 @@
+import BSON
+import LabViews
+import ShardCluster
+
+/// A document as other clients see it and, while it is locked, as its transaction does.
+struct RecordCard {
+    private enum State {
+        case idle, locked, committed
+    }
+
+    let title: String
+    let shard: String
+
+    private let owner: String
+    private let lines: [(label: String, value: String)]
+    private let state: State
+    private let record: TransactionsSnapshot.Record
+
+    private static let maxCards = 3
+
+    static func all(in snapshot: TransactionsSnapshot) -> [RecordCard] {
+        snapshot.records.map { RecordCard($0, in: snapshot) }
+    }
+
+    private init(_ record: TransactionsSnapshot.Record, in snapshot: TransactionsSnapshot) {
+        let (before, after) = (record.change?.before, record.change?.after)
+        let fields: [(String, BSONValue)] = (after ?? record.outside ?? before ?? [:]).prefix(32).filter {
+            $0.0 != "_id"
+        }
+        let changed = fields.first { record.change != nil && before?[$0.0] != $0.1 }
+        let field: String = (changed ?? fields.first { $0.1.double != nil } ?? fields.first)?.0 ?? "_id"
+        func text(_ document: BSONDocument?) -> String {
+            document?[field].map { String(ValueText.of($0).prefix(40)) } ?? "none"
+        }
+        self.record = record
+        title = "\(record.namespace.collection) \(ValueText.of(record.id).prefix(40))"
+        shard = snapshot.name(of: record.shard)
+        owner = fields.first { $0.0 != field && $0.1.string != nil }.map { String(ValueText.of($0.1).prefix(40)) } ?? ""
+        if record.change != nil, record.outside == after, before != after {
+            state = .committed
+            lines = [(field, "\(text(before)) \u{2192} \(text(after))"), ("committed", "")]
+        } else if record.isLocked {
+            let session = snapshot.name(ofSession: snapshot.entries.first { $0.transaction == record.writer }?.session)
+            state = .locked
+            lines = [("others see", text(record.outside)), ("\(session) sees", text(after))]
+        } else {
+            state = .idle
+            lines = [(field, text(record.outside))]
+        }
+    }
+
+    var summary: String {
+        let texts: [String] = lines.map { $0.value.isEmpty ? $0.label : "\($0.label) \($0.value)" }
+        return ((state == .locked ? ["locked"] : []) + texts).joined(separator: ", ")
+    }
+
+    static func draw(_ cards: [RecordCard], in area: Rect, on canvas: Canvas) {
+        let locked = cards.indices.filter { cards[$0].state == .locked }
+        let shown = (cards.indices.filter { !locked.contains($0) } + locked).suffix(maxCards).sorted()
+        for (index, box) in zip(shown, area.inset(0, 16).rows(shown.count, gap: 12, maxHeight: 88)) {
+            cards[index].draw(in: box, on: canvas)
+        }
+        guard cards.count > shown.count else { return }
+        canvas.text(
+            "\(cards.count - shown.count) more", at: area.bottom.moved(0, -7), .small, anchor: .middle,
+            maxWidth: area.width)
+    }
+
+    private func draw(in box: Rect, on canvas: Canvas) {
+        let ink: Ink = state == .locked ? .warning : state == .committed ? .good : .dim
+        canvas.part(title, label: "\(title), \(summary)", commands: commands) {
+            canvas.rect(box, .wash, ink, radius: 10, key: "box")
+            let inner = box.inset(11, 0)
+            canvas.text(title, at: Point(inner.x, box.y + 15), .bold, maxWidth: inner.width - 16)
+            let place = owner.isEmpty ? "on \(shard)" : "\(owner), on \(shard)"
+            canvas.text(place, at: Point(inner.x, box.y + 31), .small, maxWidth: inner.width)
+            if state == .locked { drawLock(at: Point(inner.maxX - 6, box.y + 17), on: canvas) }
+            for (row, line) in lines.enumerated() {
+                let y: Double = box.maxY - 32 + Double(row) * 18 + (lines.count == 1 ? 9 : 0)
+                let value = canvas.text(
+                    line.value, at: Point(inner.maxX, y), .bold, state == .idle ? .text : ink, anchor: .end,
+                    maxWidth: inner.width - 48)
+                canvas.text(line.label, at: Point(inner.x, y), .small, ink, maxWidth: inner.width - value.width - 2)
+            }
+        }
+    }
+
+    private func drawLock(at centre: Point, on canvas: Canvas) {
+        canvas.stroke(.arc(centre.moved(0, -4), radius: 3.6, from: 0.7, to: 1.3), .warning, width: 1.8)
+        canvas.rect(Rect(centre: centre.moved(0, 1), 12, 9), .solid, .warning, radius: 2)
+    }
+
+    private var commands: [SceneCommand] {
+        let collection: ShellCode =
+            "db.getSiblingDB(\(record.namespace.database)).getCollection(\(record.namespace.collection))"
+        let id: ShellCode? = record.id.int64.map { "\($0)" } ?? record.id.string.map { "\($0)" }
+        return [
+            SceneCommand(
+                "Read it as another client", id.map { "\(collection).find({ _id: \($0) })" } ?? "\(collection).find()")
+        ]
+    }
+}

@@ -1,0 +1,83 @@
+import BSON
+import CloudPlatform
+import LabSandbox
+import Testing
+
+@testable import Scenes
+
+@Suite struct CloudTests {
+    /// Each line gets a test connection one stop further.
+    private static let setup = [
+        #"ec2.createSecurityGroup({ name: "ssh", region: "eu-west-2", inbound: [{ port: 22, source: "203.0.113.10/32" }] })"#,
+        #"ec2.runInstance({ name: "host", instanceType: "m4.xlarge", region: "eu-west-2", securityGroup: "ssh" }); wait("1m")"#,
+        #"atlas.createProject({ name: "p" }); atlas.addAccessListEntry({ project: "p", ipAddress: ec2.instance("host").publicIpAddress })"#,
+        #"atlas.createDatabaseUser({ project: "p", username: "u", password: "correct-horse", roles: [{ role: "readWriteAnyDatabase", db: "admin" }] })"#,
+        #"atlas.createCluster({ project: "p", name: "c", clusterType: "REPLICASET", instanceSize: "M20", region: "EU_WEST_2" }); wait("11m")"#,
+    ]
+
+    private func playground(stops: Int = 5, seed: UInt64 = 1) throws -> Playground {
+        var playground = Playground(SandboxConfiguration(shards: 0), seed: seed)
+        for line in Self.setup.prefix(stops) { try playground.run(line) }
+        return playground
+    }
+
+    private func startInserter(password: String) -> String {
+        """
+        files.write("a.properties", "uri=" + atlas.cluster("p", "c").mongoURIWithOptions + "\\nusername=u\\npassword=\(password)")
+        files.copy("inserter.py", "host"); files.copy("a.properties", "host")
+        ec2.exec("host", "python3 inserter.py --config a.properties")
+        """
+    }
+
+    @Test(arguments: 0...5) func aTestConnectionStopsAtWhatIsMissing(stops: Int) throws {
+        let playground = try playground(stops: stops)
+        let scene = playground.scene(CloudScene.self)
+        #expect(scene.passed == stops && scene.obstacle?.isRefusal != true)
+        playground.expectUsable(scene)
+        if stops == 0 || stops == 5 { try expectGolden(scene, "cloud-\(stops)-stops") }
+    }
+
+    @Test func aReplacedHostIsNotOnTheAccessList() throws {
+        var playground = try playground()
+        try playground.run(
+            "ec2.terminateInstance(\"host\"); " + Self.setup[1] + "\n" + startInserter(password: "correct-horse"))
+        let before = playground.scene(CloudScene.self)
+        try playground.run(#"wait("1m")"#)
+        let scene = playground.scene(CloudScene.self)
+        let address = try playground.run(#"ec2.instance("host").publicIpAddress"#).string ?? ""
+        #expect(
+            scene.events(since: before) == [
+                SceneEvent("inserter.py gives up: \(address) is not on the access list.", isFailure: true)
+            ])
+        try expectGolden(scene, "cloud-refused")
+    }
+
+    @Test func aWrongPasswordStopsAtTheLogin() throws {
+        var playground = try playground()
+        try playground.run(startInserter(password: "wrong"))
+        #expect(playground.scene(CloudScene.self).obstacle?.station == .login)
+    }
+
+    @Test(arguments: 1...3 as ClosedRange<UInt64>) func documentsMatchTheShell(seed: UInt64) throws {
+        var playground = try playground(seed: seed)
+        try playground.run(startInserter(password: "correct-horse") + "; wait(\"\(seed * 7)s\")")
+        let inserted = try #require(playground.scene(CloudScene.self).snapshot.script?.inserted)
+        let stored = try #require(playground.run(#"db.getSiblingDB("scale_test").inserts.countDocuments()"#).int64)
+        // One insert may be waiting for its acknowledgement.
+        #expect(inserted > 0 && (0...1).contains(stored - inserted))
+    }
+
+    @Test func longListsAndNamesFit() throws {
+        var playground = try playground()
+        try playground.run(
+            """
+            for (let i = 100; i < 130; i++) {
+              ec2.authorizeIngress("ssh", { port: 27017, source: "203.200.200." + i + "/32" })
+              atlas.addAccessListEntry({ project: "p", cidrBlock: "200.200." + i + ".0/24" })
+            }
+            ec2.createTags("host", { Name: '<"&' + "W".repeat(100), owner: "W".repeat(100) })
+            atlas.createApiKey({ project: "p", description: "d", roles: ["GROUP_READ_ONLY"] })
+            """)
+        playground.expectUsable(playground.scene(CloudScene.self))
+    }
+}
