@@ -26,7 +26,12 @@ struct InputRules: Sendable {
     var parNeedsPassing: Bool { behaviour >= 9 }
     /// Whether `:reveal` also fills the blank.
     var revealFills: Bool { behaviour >= 9 }
-    var shell: ShellRules { ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10) }
+    var shell: ShellRules {
+        var rules = ShellRules(rejectsUnknownOptions: behaviour == 9, undoesAtStepLimit: behaviour >= 10)
+        rules.reportsMissingCompensation = behaviour >= 11
+        rules.recognisesReadCommands = behaviour >= 11
+        return rules
+    }
 
     /// The rules of the sandbox in which a lab runs.
     func simulation(for lab: Lab) -> SimulationRules {

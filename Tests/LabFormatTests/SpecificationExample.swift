@@ -50,7 +50,7 @@ struct SpecificationExample: CustomTestStringConvertible {
         let (before, after) = surroundings
         let shift = before.split(separator: "\n", omittingEmptySubsequences: false).count - 1
         let bytes = Array((before + text + after).utf8)
-        let linter = Linter(vocabulary: .stub, index: .example)
+        let linter = Linter(vocabulary: .stub, index: .example, scenes: ["balancers", "replicas", "ring", "shards"])
         let found: [Diagnostic]
         switch scope {
         case .file, .step, .frontMatter: found = linter.lab(bytes: bytes, path: "lab.md")

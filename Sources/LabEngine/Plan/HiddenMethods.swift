@@ -5,10 +5,10 @@ import LabShell
 enum HiddenMethods {
     /// - Parameter listed: The methods that `help: words` shows in this mode.
     static func find(in solutions: [Route], shownIn nodes: [PlannedNode], listed: [MethodHelp]) -> [String] {
-        let used = solutions.flatMap { MethodHelp.words(in: $0.text) }.filter { !listed.contains($0) }
+        let used = solutions.flatMap { MethodHelp.words(in: $0.text) }.filter { $0.mayWrite && !listed.contains($0) }
         guard !used.isEmpty else { return [] }
         let shown = nodes.flatMap(texts).map { Array($0.utf8) }
-        return Set(used.map(\.topic)).sorted().filter { method in
+        return Set(used.map(\.callee)).sorted().filter { method in
             let name = Array(method.utf8.drop { $0 == UInt8(ascii: ".") })
             return !shown.contains { mentions($0, name) }
         }

@@ -20,7 +20,8 @@ package struct CheckPlan: Sendable {
     package let script: CheckScript
     package let line: Int
     var quantity: QuantityPlan?
-    var source = ""
+
+    package var hasQuantity: Bool { quantity != nil }
 
     /// The points of each assertion of a `check each`.
     var shares: [Int] { PointShares.even(points, over: script.assertions.count) }

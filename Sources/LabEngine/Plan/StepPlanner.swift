@@ -109,7 +109,6 @@ struct StepPlanner {
             kind: block.kind, title: words.text(block.title), points: block.points,
             script: try parsed(block.line) { () throws(SyntaxDiagnostic) in try CheckScript.parse(source).get() },
             line: block.line)
-        check.source = source
         if let quantity = block.quantity {
             check.quantity = try parsed(quantity.line) { () throws(SyntaxDiagnostic) in
                 try QuantityPlan(quantity, words: words)

@@ -29,12 +29,17 @@ extension Session {
     /// Whether a shown command, counted from 1, has been run or typed in this step and not undone.
     package func hasRun(line number: Int) -> Bool { state.ranLines.contains(number) }
 
+    /// What a question, counted from 1, is worth after the wrong answers so far.
+    package func value(ofQuiz number: Int) -> Int {
+        guard plan.mode.counts, let quiz = step.quizzes[number: number] else { return 0 }
+        return records[current].quizzes[number - 1].value(of: quiz.points)
+    }
+
     /// The points by which a wrong answer would now reduce the value of a question, counted from 1.
     package func costOfWrongAnswer(quiz number: Int) -> Int {
         guard plan.mode.counts, let quiz = step.quizzes[number: number], !isAnswered(quiz: number) else { return 0 }
         var record = records[current].quizzes[number - 1]
-        let value = record.value(of: quiz.points)
         record.wrongTries += 1
-        return value - record.value(of: quiz.points)
+        return value(ofQuiz: number) - record.value(of: quiz.points)
     }
 }

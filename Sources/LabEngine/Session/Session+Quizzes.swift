@@ -107,8 +107,10 @@ extension Session {
         return trial
     }
 
-    /// Whether the learner may see `solvedState`. It would give away what the harder modes ask for.
-    package var offersSolvedState: Bool { !step.solutions.isEmpty && (plan.mode == .lab || plan.mode == .demo) }
+    /// Whether the learner may see `solvedState`: the step must allow it, and the harder modes never do.
+    package var offersSolvedState: Bool {
+        step.showsGoal && !step.solutions.isEmpty && (plan.mode == .lab || plan.mode == .demo)
+    }
 
     /// The state that the step's first solution leads to from where the step began; nil unless it is offered.
     package var solvedState: SessionState? { offersSolvedState ? afterSolution(from: stepStart).state : nil }

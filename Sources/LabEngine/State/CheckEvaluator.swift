@@ -18,30 +18,21 @@ struct CheckEvaluator {
         let quantity: Quantity?
     }
 
+    /// - Parameter measures: Whether to evaluate the check's quantity in the same run.
     func outcome(of check: CheckPlan, measures: Bool = false) -> Outcome {
         let plan = measures ? check.quantity : nil
-        let outcomes = CheckRun.evaluate(check.script, shell: shell, sandbox: sandbox, start: start)
+        let (outcomes, numbers) = CheckRun.evaluate(
+            check.script, measuring: plan?.expressions ?? [], shell: shell, sandbox: sandbox, start: start)
         let reasons = outcomes.filter { !$0.holds && !$0.isConsequence }.map { outcome in
             Reason(
                 assertion: outcome.source, findings: outcome.findings,
                 message: outcome.authorMessage.isEmpty ? nil : outcome.authorMessage)
         }
-        let quantity = plan?.quantity(from: plan?.expressions.map { number($0, after: check) } ?? [])
-        return Outcome(holds: outcomes.map(\.holds), reasons: reasons, quantity: quantity)
+        return Outcome(holds: outcomes.map(\.holds), reasons: reasons, quantity: plan?.quantity(from: numbers))
     }
 
     func quantity(of check: CheckPlan) -> Quantity? {
         check.quantity == nil ? nil : outcome(of: check, measures: true).quantity
-    }
-
-    /// The value of an expression that may use the constants of a check.
-    private func number(_ expression: Expression, after check: CheckPlan) -> Double? {
-        var (shell, sandbox) = (shell, sandbox)
-        for case .constant(let statement) in check.script.lines {
-            _ = shell.run(SourceText(check.source).slice(statement.span), on: &sandbox, start: start, limits: .check)
-        }
-        let number = CheckRun.value(of: expression, shell: shell, sandbox: sandbox, start: start).value?.double
-        return number?.isFinite == true ? number : nil
     }
 
     /// Why a keep is broken; empty while it holds.

@@ -41,11 +41,10 @@ struct DemonstrationTests {
         #expect(latencies[0] != latencies[2])
     }
 
-    @Test("Only demo mode demonstrates, and the harder modes hide the solved sandbox", arguments: Mode.allCases)
+    @Test("Only demo mode demonstrates", arguments: Mode.allCases)
     func modes(mode: Mode) throws {
         let session = try Shop.session(mode: mode)
         #expect((session.nextDemonstrated != nil) == (mode == .demo))
-        #expect((session.solvedState != nil) == (mode == .demo || mode == .lab))
     }
 
     @Test("Expert mode hides the code of enhancements", arguments: Mode.allCases)

@@ -104,6 +104,42 @@ struct UndoTests {
         #expect(session.type(.undo(1)) == [.undone(inputs: [command])])
     }
 
+    @Test(
+        "A command or a command line that only reads is passed over, except in work of an earlier behaviour",
+        arguments: [
+            "db.runCommand('ping')", "db.adminCommand({ listShards: 1 })", "db.runCommand({ find: 'items' })",
+            "db.runCommand({ aggregate: 'items', pipeline: [], cursor: {} })", "ec2.exec('host', 'nohup ls &')",
+        ], [10, 11])
+    func readCommands(read: String, behaviour: Int) throws {
+        var session = try sessionWithHost()
+        session.rules = InputRules(behaviour: behaviour)
+        session.type(.command(read))
+        #expect(session.undoHistory.count == (behaviour == 10 ? 2 : 1))
+    }
+
+    @Test(
+        arguments: [
+            "db.runCommand({ aggregate: 'items', pipeline: [{ $out: 'copy' }], cursor: {} })",
+            "db.adminCommand({ fsync: 1, lock: true })", "ec2.exec('host', 'pkill -f load.py')",
+        ])
+    func otherCommandsAreUndone(command: String) throws {
+        var session = try sessionWithHost()
+        session.type(.command(command))
+        #expect(session.type(.undo(1)) == [.undone(inputs: [command])])
+    }
+
+    private func sessionWithHost() throws -> Session {
+        var session = try Shop.session()
+        session.type(
+            .command(
+                """
+                ec2.createSecurityGroup({ name: "ssh", region: "eu-west-2", inbound: [{ port: 22, source: "0.0.0.0/0" }] })
+                ec2.runInstance({ name: "host", instanceType: "m4.xlarge", region: "eu-west-2", securityGroup: "ssh" })
+                wait("2m")
+                """))
+        return session
+    }
+
     @Test("A word without its colon is suggested with it", arguments: ["undo", "undo 2", "answer 1 3"])
     func colon(line: String) throws {
         var session = try Shop.session()
