@@ -3,16 +3,17 @@ import LabFormat
 package import LabLibrary
 import Wording
 
-/// A lab test's report as text: a line per failure with its place, how to play it, and a summary.
+/// A lab test's report as text: a line per failure or warning with its place, how to play it, and a summary.
 package enum LabReportText {
     package static func lines(_ report: LabReport, in library: LabSearchPath) -> [String] {
         var shown: Set<[String]> = []
         var lines: [String] = []
-        for result in report.failures {
+        for result in report.results {
+            guard let finding = result.failure ?? result.warning.map({ "Warning: \($0)" }) else { continue }
             let step = result.step.map { "\($0): " } ?? ""
             let line =
                 "\(report.path):\(result.line): \(step)\(result.kind.name) \"\(result.subject)\" (\(result.learner)): "
-                + (result.failure ?? "")
+                + finding
             // It may fail in several modes.
             if lines.contains(line) { continue }
             lines.append(line)

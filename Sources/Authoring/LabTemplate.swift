@@ -28,10 +28,12 @@ package enum LabTemplate {
         """
         ---
         title: "\(title)"
+        description: One line for the catalogue that says what the learner does and learns.
         difficulty: beginner
         minutes: 5
         modes: [lab, demo]
         sandbox: { shards: 2 }
+        scene: shards
         database: shop
         variables:
           count: { pick: [3, 5, 8] }
@@ -45,14 +47,21 @@ package enum LabTemplate {
         minutes: 5
         ```
 
-        Describe the task here: insert ${count} documents into `items`.
+        Describe the task here: insert ${count} documents into `items`. The scene beside the text shows the sandbox.
 
         ```shell
         for (let i = 1; i <= {{${count} | how many documents}}; i++) db.items.insertOne({ _id: i })
         ```
 
         ```check points=4 "The documents are there"
-        db.items.countDocuments() == ${count}   // Shown when this assertion fails: items should have ${count} documents.
+        db.items.countDocuments() == ${count}   // Shown after a failed check: items should have ${count} documents.
+        ```
+
+        ```quantity
+        value: db.items.countDocuments()
+        unit: documents
+        label: in items
+        atLeast: ${count}
         ```
 
         ```hint

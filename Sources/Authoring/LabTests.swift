@@ -20,7 +20,7 @@ package final class LabTests: Sendable {
             return LabTest(edition, options: options)
         }
         self.tests = tests
-        runs = tests.indices.flatMap { test in (0..<tests[test].partCount).map { (test: test, part: $0) } }
+        runs = tests.indices.flatMap { test in (0..<tests[test].allPartCount).map { (test: test, part: $0) } }
         results = Mutex(Array(repeating: nil, count: runs.count))
     }
 
@@ -30,13 +30,22 @@ package final class LabTests: Sendable {
     /// The reports are in the order of the labs.
     package func run() -> [LabReport] {
         DispatchQueue.concurrentPerform(iterations: runs.count) { index in
-            let found = tests[runs[index].test].results(ofPart: runs[index].part)
+            let found = tests[runs[index].test].allResults(ofPart: runs[index].part)
             results.withLock { $0[index] = found }
         }
         var remaining = results.withLock { $0 }[...]
         return tests.map { test in
-            defer { remaining = remaining.dropFirst(test.partCount) }
-            return test.report(remaining.prefix(test.partCount).map { $0 ?? [] })
+            defer { remaining = remaining.dropFirst(test.allPartCount) }
+            return test.report(remaining.prefix(test.allPartCount).map { $0 ?? [] })
         }
+    }
+}
+
+/// A strict test has one more part, which needs the scenes and so is not in the engine.
+extension LabTest {
+    fileprivate var allPartCount: Int { partCount + (options.isStrict ? 1 : 0) }
+
+    fileprivate func allResults(ofPart index: Int) -> [ProofResult] {
+        index < partCount ? results(ofPart: index) : PresentationTest(test: self).results()
     }
 }

@@ -3,6 +3,7 @@ import LabEngine
 package import LabFormat
 package import LabLibrary
 import LabShell
+import Scenes
 import SystemIO
 
 /// Lints files and folders; by default the nearest `labs` folder.
@@ -61,7 +62,8 @@ package enum LintPaths {
     }
 
     private static func lint(_ library: Library, isSelected: (String) -> Bool = { _ in true }) -> [Diagnostic] {
-        let found = library.lint(vocabulary: Shell.vocabulary).filter { isSelected($0.path) }
+        let scenes = SceneRegistry.all.map { $0.kind }
+        let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes).filter { isSelected($0.path) }
         let faulty = Set(found.lazy.filter { $0.severity == .error }.map(\.path))
         let sound = library.labs.compactMap(\.lab).filter { isSelected($0.path) && !faulty.contains($0.path) }
         return (found + sound.flatMap(obstacles)).sorted()

@@ -25,7 +25,7 @@ struct Test: ParsableCommand {
         help: "Also remove each solution command and assertion in turn, and report those whose removal breaks nothing.")
     var mutants = false
 
-    @Flag(help: "Like --mutants, and also fail if the shown commands alone pass more than one step.")
+    @Flag(help: "Like --mutants, and also check scenes, leaked answers, and steps that the shown commands alone pass.")
     var strict = false
 
     @Flag(help: "Do not stop at the first failure for each seed.")

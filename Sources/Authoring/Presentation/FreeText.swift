@@ -1,0 +1,51 @@
+import LabEngine
+import LabScenes
+import LabViews
+import Scenes
+
+/// A text that a learner can read without paying for it.
+struct FreeText {
+    /// Where it appears, for messages: "the scene's caption".
+    let source: String
+    let text: String
+    /// Words that explain the text but are shown elsewhere, such as the title of a table's column.
+    var heading = ""
+    /// False for labels and cells, which list all names and so single out none.
+    var isSentence = true
+}
+
+extension StepWalk.View {
+    /// Advice is free too, because a failed check costs nothing.
+    var freeTexts: [FreeText] {
+        var texts: [FreeText] = []
+        for verdict in verdicts where verdict.part == .check || verdict.part == .keep {
+            if let quantity = verdict.quantity, let figure = quantity.figure {
+                texts.append(
+                    FreeText(source: "the quantity of \"\(verdict.title)\"", text: "\(figure) \(quantity.label)"))
+            }
+            texts += verdict.reasons.compactMap(\.message).map {
+                FreeText(source: "the advice of \"\(verdict.title)\"", text: $0)
+            }
+        }
+        return texts + sceneTexts
+    }
+
+    private var sceneTexts: [FreeText] {
+        let scene = stage.scene
+        var texts = [FreeText(source: "the scene's caption", text: scene.caption)]
+        texts += scene.headlines.map { FreeText(source: "a headline of the scene", text: "\($0.figure) \($0.label)") }
+        // The headlines are drawn outside of these bounds.
+        let labels = stage.rendered().texts.filter { $0.box.x < Canvas.bounds.maxX }
+        texts += labels.map { FreeText(source: "the scene", text: $0.text, isSentence: false) }
+        for table in scene.tables {
+            for row in table.table.rows {
+                texts += zip(table.table.columns, row).map { column, cell in
+                    FreeText(
+                        source: "the column \"\(column.title)\" of the scene's table", text: cell,
+                        heading: column.title, isSentence: false)
+                }
+            }
+        }
+        return texts
+    }
+}

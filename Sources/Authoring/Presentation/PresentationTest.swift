@@ -1,0 +1,84 @@
+import LabEngine
+import LabFormat
+
+/// The part of `test --strict` that looks at what learners see: scenes, quantities and advice.
+struct PresentationTest: Sendable {
+    let test: LabTest
+
+    /// An answer must show up at the same place for this many learners to count as a leak.
+    private static let learners = 4
+
+    private var lab: Lab { test.source.lab }
+
+    /// Ends at a solution that does not pass, which the other parts report.
+    func results() -> [ProofResult] {
+        var results: [ProofResult] = []
+        var others = (2...Self.learners).map { OtherLearner(number: $0) }
+        var next = session(ofLearner: 1)
+        while let session = next {
+            let walk = StepWalk(entering: session)
+            next = walk.next
+            guard test.options.step.map({ lab.steps[$0 - 1].line == walk.step.line }) ?? true else { continue }
+            results += walk.sceneResults + walk.typedQuestions.map { leak(of: $0, in: walk, &others) }
+            if test.options.step != nil { break }
+        }
+        return lab.usesPresentationKeys ? results : results.map(Self.asWarning)
+    }
+
+    /// Only played as far as there is a sighting to confirm.
+    private struct OtherLearner {
+        let number: Int
+        var walk: StepWalk?
+    }
+
+    private func leak(of quiz: QuizPlan, in walk: StepWalk, _ others: inout [OtherLearner]) -> ProofResult {
+        var candidates = walk.sightings(of: quiz).map { [$0] }
+        for index in others.indices where !candidates.isEmpty {
+            let other = advance(&others[index], to: walk.step.number)
+            let sightings = other.map { $0.sightings(of: $0.step.quizzes[quiz.number - 1]) } ?? []
+            candidates = candidates.compactMap { known in
+                sightings.first { $0.place == known[0].place }.map { known + [$0] }
+            }
+        }
+        let failure = candidates.first(where: Sighting.isLeak).map { sightings in
+            let (first, place) = (sightings[0], sightings[0].place)
+            return "The answer \(first.answer) appears in \(place.source) \(place.when): \"\(first.text)\". "
+                + "Ask for a prediction or a reason instead, or do not show it."
+        }
+        let line = lab.steps.first { $0.line == walk.step.line }?.quizzes[quiz.number - 1].line
+        return ProofResult(
+            .leak, "question \(quiz.number)", in: walk.entry.session, line: line ?? walk.step.line, failure: failure)
+    }
+
+    /// Nil if the learner's solutions do not lead to the step.
+    private func advance(_ learner: inout OtherLearner, to step: Int) -> StepWalk? {
+        if learner.walk?.step.number == step { return learner.walk }
+        guard var session = learner.walk?.next ?? session(ofLearner: learner.number),
+            (try? session.solveSteps(before: step)) != nil
+        else { return nil }
+        learner.walk = StepWalk(entering: session)
+        return learner.walk
+    }
+
+    private func session(ofLearner number: Int) -> Session? {
+        let identity = SessionIdentity(lab: lab.id, learner: "learner-\(number)")
+        return try? Session(lab, enhancements: test.source.enhancements, identity: identity, mode: test.primaryMode)
+    }
+
+    private static func asWarning(_ result: ProofResult) -> ProofResult {
+        var result = result
+        (result.warning, result.failure) = (result.failure, nil)
+        return result
+    }
+}
+
+extension Lab {
+    /// Labs without these keys passed `test --strict` in earlier releases, and must still pass.
+    fileprivate var usesPresentationKeys: Bool {
+        description != nil || scene != nil
+            || steps.contains { step in
+                step.scene != nil || !step.parts.isEmpty || step.showsGoal
+                    || step.checks.contains { $0.quantity != nil } || step.given.contains { $0.summary != nil }
+            }
+    }
+}

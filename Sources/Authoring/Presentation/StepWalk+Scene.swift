@@ -1,0 +1,71 @@
+import LabEngine
+import LabFormat
+import LabScenes
+import LabViews
+import Scenes
+import Wording
+
+/// Tests that a step's scene, goal and quantities show what the lab declares.
+extension StepWalk {
+    var sceneResults: [ProofResult] { [layout] + parts + goal + quantities }
+
+    private var layout: ProofResult {
+        let problem = views.lazy.compactMap { view in
+            view.stage.rendered().layoutProblems.first.map {
+                "\($0) \(view.when). Select fewer `parts`, or use shorter names."
+            }
+        }.first
+        return result("layout", failure: problem)
+    }
+
+    private var parts: [ProofResult] {
+        step.parts.map { name in
+            let known = listed(subjects.sorted().prefix(12).map { "\"\($0)\"" })
+            let problem = "The scene `\(entry.stage.scene.kind)` never has this part. It has \(known)."
+            return result("part \(name)", failure: subjects.contains(name) ? nil : problem)
+        }
+    }
+
+    private var goal: [ProofResult] {
+        guard step.showsGoal, entry.session.plan.mode == .lab else { return [] }
+        let stage = entry.stage
+        let differs = stage.rendered(solved: entry.session.solvedState).markup != stage.rendered().markup
+        let problem = "The goal looks the same as the scene when the step begins. Remove `showGoal`."
+        return [result("showGoal", failure: differs ? nil : problem)]
+    }
+
+    private var quantities: [ProofResult] {
+        zip(step.checks, solved.verdicts).filter { $0.0.hasQuantity && $0.1.holds }.map { check, verdict in
+            result("quantity of \(check.title)", line: check.line, failure: problem(with: verdict.quantity))
+        }
+    }
+
+    private func problem(with quantity: Quantity?) -> String? {
+        guard let quantity else { return "Its limit has no value after the solution." }
+        guard quantity.isMet else {
+            return "The check passes after the solution, but the task says \"\(quantity.sentence)\". "
+                + "Use the same value and limit as the assertion."
+        }
+        guard let measure = quantity.measure, !views.contains(where: { $0.marks(measure) }) else { return nil }
+        return "The scene `\(solved.stage.scene.kind)` has no measure `\(measure)`. Correct or remove `marks`."
+    }
+
+    private func result(_ subject: String, line: Int? = nil, failure: String?) -> ProofResult {
+        ProofResult(.scene, subject, in: entry.session, line: line ?? step.line, failure: failure)
+    }
+}
+
+extension StepWalk.View {
+    /// Whether the scene or its time chart does anything with a goal's measure.
+    fileprivate func marks(_ measure: String) -> Bool {
+        let scene = stage.scene
+        if scene.level?.measure == measure || scene.headlines.contains(where: { $0.measure == measure }) { return true }
+        var options = RenderOptions()
+        options.goals = stage.goals
+        let marked = RenderedScene(scene, options: options).markup
+        for index in options.goals.indices where options.goals[index].measure == measure {
+            options.goals[index].measure = nil
+        }
+        return RenderedScene(scene, options: options).markup != marked
+    }
+}
