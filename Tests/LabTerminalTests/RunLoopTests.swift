@@ -1,3 +1,4 @@
+import Foundation
 import LabEngine
 import LabFormat
 import LabLibrary
@@ -13,16 +14,20 @@ struct RunLoopTests {
     private final class Transcript: Display {
         var lines: [String] = []
         var json: [String] = []
+        var page: [String] = []
 
         func welcome(_ session: Session) {}
-        func page(_ session: Session, held: Set<String>) {}
+        func page(_ session: Session, held: Set<String>) {
+            page = StepPage(session, surface: Surface(width: 200), held: held).lines()
+        }
+
         func echo(_ line: String, prompt: String) {}
         func tell(_ lines: [String], word: String) { self.lines += lines }
         func problem(_ message: String) { lines.append(message) }
         func farewell(_ session: Session) {}
 
         func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
-            lines += EffectText(surface: Surface(width: 200), plan: session.plan).lines(effects, promptWidth: nil)
+            lines += EffectText(surface: Surface(width: 200), session: session).lines(effects, promptWidth: nil)
             json += try effects.map { try JSONLine.encode(EffectRecord(effect: $0)) }
         }
     }
@@ -56,8 +61,32 @@ struct RunLoopTests {
         ```
         """
 
-    private func play(_ script: String) throws -> (result: PlayResult, transcript: Transcript) {
-        let lab = try #require(parseLab(text: Self.lab, path: "labs/sample/shop.md").lab)
+    private static let presentation = """
+
+
+        ```quantity
+        value: db.items.countDocuments()
+        unit: items
+        label: in the shop
+        atLeast: 1
+        ```
+
+        ```shell given "size() counts the items."
+        const size = () => db.items.countDocuments()
+        ```
+
+        ```quiz points=4
+        ask: How many?
+        answer: 7
+        ```
+        """
+
+    private func present(_ script: String) throws -> Transcript {
+        try play(script, lab: Self.lab.replacing("points: 4", with: "scene: shards") + Self.presentation).transcript
+    }
+
+    private func play(_ script: String, lab: String = Self.lab) throws -> (result: PlayResult, transcript: Transcript) {
+        let lab = try #require(parseLab(text: lab, path: "labs/sample/shop.md").lab)
         let session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "ann"))
         let transcript = Transcript()
         var loop = RunLoop(
@@ -96,6 +125,49 @@ struct RunLoopTests {
             #"{"text":"Step 1 has not passed yet. Type :check to see what is missing.","type":"refused"}"#,
         ]
         for part in expected { #expect(json.contains(part), "\(json)") }
+    }
+
+    @Test("A failed check shows its quantity and advice, but not its assertion")
+    func failedCheck() throws {
+        let transcript = try present(":check")
+        #expect(transcript.lines[0].hasPrefix("[ ] An item"))
+        #expect(transcript.lines[0].hasSuffix(" 0 items in the shop; at least 1 item"))
+        #expect(transcript.lines[1] == "    There is no item.")
+        #expect(transcript.json.joined().contains(#""quantity":{"atLeast":1,"#))
+        #expect(try play(":check").transcript.lines.prefix(2) == ["[ ] An item", "    There is no item."])
+    }
+
+    @Test("A step shows quantities and costs, folds its helpers, and gives no advice")
+    func stepPage() throws {
+        let transcript = try present(":text given\n:answer 8\n:text")
+        let page = transcript.page.joined(separator: "\n")
+        #expect(page.contains("[ ] An item (3): 0 items in the shop; at least 1 item\n"))
+        #expect(page.contains(":answer VALUE (a wrong answer costs 1 point)"))
+        #expect(page.contains("size() counts the items.") && !page.contains("const size"))
+        #expect(!page.contains("There is no item."))
+        #expect(transcript.lines[0].contains("const size"))
+        #expect(transcript.lines[1] == "Incorrect. The question is now worth 2 of 4 points.")
+    }
+
+    @Test(":scene describes the step's scene, or another one")
+    func scene() throws {
+        let text = try present(":scene").lines.joined(separator: "\n")
+        #expect(text.contains("shard-01") && text.contains("0 items in the shop; at least 1 item"))
+        #expect(try present(":scene replicas").lines.joined().contains(":scene shards"))
+        #expect(try play(":scene nope").result == .failedInput)
+    }
+
+    @Test(
+        ":svg saves scenes",
+        arguments: [
+            ("", "shards"), (" scene", "shards"), (" scene replicas", "replicas"), (" topology", "shards"),
+            (" replication", "replicas"),
+        ])
+    func svg(view: String, kind: String) throws {
+        let file = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID()).svg")
+        defer { try? FileManager.default.removeItem(at: file) }
+        _ = try present(":svg \(file.path)\(view)")
+        #expect(try String(contentsOf: file, encoding: .utf8).contains("data-scene=\"\(kind)\""))
     }
 
     @Test("No number in a view traps", arguments: [Int.min, -1, 0, Int.max])

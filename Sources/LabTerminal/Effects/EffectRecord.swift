@@ -22,6 +22,22 @@ struct EffectRecord: Encodable {
         }
     }
 
+    private struct QuantityRecord: Encodable {
+        let value: Double?
+        let unit: String
+        let atLeast: Double?
+        let atMost: Double?
+        let text: String
+
+        init(_ quantity: Quantity) {
+            value = quantity.value
+            unit = quantity.unit
+            atLeast = quantity.isMinimum ? quantity.limit : nil
+            atMost = quantity.isMinimum ? nil : quantity.limit
+            text = quantity.sentence
+        }
+    }
+
     private struct Part: Encodable {
         let part: String
         let title: String
@@ -29,6 +45,7 @@ struct EffectRecord: Encodable {
         let points: Int
         let of: Int
         let reasons: [ReasonRecord]
+        let quantity: QuantityRecord?
 
         init(_ verdict: Verdict) {
             part = verdict.part.rawValue
@@ -37,6 +54,7 @@ struct EffectRecord: Encodable {
             points = verdict.points
             of = verdict.of
             reasons = verdict.reasons.map(ReasonRecord.init)
+            quantity = verdict.quantity.map(QuantityRecord.init)
         }
     }
 

@@ -7,8 +7,10 @@ import Wording
 /// The effects of an input, as lines for the learner.
 struct EffectText {
     let surface: Surface
-    let plan: LabPlan
+    /// The session after the input.
+    let session: Session
 
+    private var plan: LabPlan { session.plan }
     private var prose: ProseView { ProseView(surface: surface, substitute: plan.replaced) }
 
     /// The prefix of an echoed command.
@@ -58,7 +60,7 @@ struct EffectText {
             ["Blank \(blank) is filled.\(file.map { " \($0) has been saved." } ?? "")"]
         case .revealed(let blank, let answer, let cost):
             ["Blank \(blank): \(TerminalText.cleanLine(answer))\(Self.price(cost))"]
-        case .answered(_, let right, let why): answered(right, why)
+        case .answered(let quiz, let right, let why): answered(quiz, right, why)
         case .broken(let title, let reasons): broken(title, reasons)
         case .undone(let inputs): inputs.flatMap { rows("Undone: \($0)") }
         case .passed(let step, let words): passed(step, words)
@@ -90,14 +92,20 @@ struct EffectText {
         return [surface.paint(name, .yellow)] + prose.commands(solution.text)
     }
 
-    private func answered(_ right: Bool?, _ why: [String]) -> [String] {
+    private func answered(_ quiz: Int, _ right: Bool?, _ why: [String]) -> [String] {
         let verdict =
             switch right {
             case true?: surface.paint("Correct.", .boldGreen)
-            case false?: surface.paint("Incorrect.", .boldRed)
+            case false?: surface.paint("Incorrect.", .boldRed) + value(ofQuiz: quiz)
             case nil: "Prediction recorded. The next :check will grade it."
             }
         return [verdict] + why.flatMap { prose.lines($0) }
+    }
+
+    private func value(ofQuiz number: Int) -> String {
+        guard plan.mode.counts, let quiz = session.step.quizzes.first(where: { $0.number == number }), quiz.points > 0
+        else { return "" }
+        return " The question is now worth \(session.value(ofQuiz: number)) of \(counted(quiz.points, "point"))."
     }
 
     private func broken(_ title: String, _ reasons: [Reason]) -> [String] {

@@ -1,7 +1,7 @@
 import LabEngine
 import LabViews
 
-/// The result of a check: parts that hold in short, others with their reasons.
+/// The result of a check: parts that hold in short, others with their quantity and the author's advice.
 struct VerdictText {
     let surface: Surface
 
@@ -19,57 +19,43 @@ struct VerdictText {
         return first + open.flatMap { failed($0, titleWidth: width) }
     }
 
+    /// The facts stand beside the title if they fit there, and otherwise below it.
     private func failed(_ verdict: Verdict, titleWidth: Int) -> [String] {
         let head = surface.paint("[ ]", .boldRed) + " "
-        let texts = verdict.reasons.flatMap { text($0.assertion) + $0.details.flatMap(text) }
-        let widest = texts.map { TextWidth.of($0) }.max() ?? 0
-        // In a narrow window the reasons stand below the title.
-        if surface.isWindow, titleWidth + 6 + widest > surface.width { return below(verdict, head + title(verdict)) }
+        let (title, facts) = (title(verdict), facts(verdict))
+        let widest = facts.map { TextWidth.of($0) }.max() ?? 0
+        guard let first = facts.first, TextWidth.of(title) <= titleWidth, titleWidth + 6 + widest <= surface.width
+        else {
+            return surface.sentence(head + title, rest: "    ") + facts.flatMap(indented) + advice(verdict)
+        }
         let indent = String(repeating: " ", count: titleWidth + 6)
-        var lines: [String] = []
-        for reason in verdict.reasons {
-            var rows = text(reason.assertion).map { surface.paint($0, .cyan) }
-            rows += reason.details.flatMap(text)
-            if lines.isEmpty {
-                let title = title(verdict)
-                if TextWidth.of(title) > titleWidth {
-                    lines.append(head + title)
-                } else {
-                    lines.append(head + title.padded(to: titleWidth + 2) + (rows.isEmpty ? "" : rows.removeFirst()))
-                }
-            }
-            lines += rows.map { indent + $0 }
-            lines += message(reason)
-        }
-        return lines.isEmpty ? [head + title(verdict)] : lines
-    }
-
-    private func below(_ verdict: Verdict, _ title: String) -> [String] {
-        var lines = surface.sentence(title, rest: "    ")
-        for reason in verdict.reasons {
-            let assertion = text(reason.assertion).flatMap { surface.command($0, indent: 4) }
-            lines += assertion.map { "    " + surface.paint($0, .cyan) }
-            lines += reason.details.flatMap(text).flatMap { surface.sentence("    " + $0) }
-            lines += message(reason)
-        }
-        return lines
-    }
-
-    private func message(_ reason: Reason) -> [String] {
-        guard let message = reason.terminalAdvice else { return [] }
-        return TextWrapping.wrap(
-            TerminalText.clean(message), width: surface.width, first: "    ", rest: "    "
-        ).map { surface.paint($0, .yellow) }
+        return [head + title.padded(to: titleWidth + 2) + first] + facts.dropFirst().map { indent + $0 }
+            + advice(verdict)
     }
 
     private func spoken(_ verdicts: [Verdict]) -> [String] {
         verdicts.flatMap { verdict -> [String] in
             if verdict.holds { return ["Holds: \(title(verdict))"] }
-            let reasons = verdict.reasons.flatMap { reason in
-                text(reason.assertion) + reason.details.flatMap(text) + message(reason)
-            }
-            return ["Does not hold: \(title(verdict))"] + reasons.map { $0.hasPrefix(" ") ? $0 : "    \($0)" }
+            return ["Does not hold: \(title(verdict))"] + facts(verdict).flatMap(indented) + advice(verdict)
         }
+    }
+
+    /// A check shows only its quantity. The values inside its assertions mean nothing to a learner, and can give
+    /// answers away.
+    private func facts(_ verdict: Verdict) -> [String] {
+        guard verdict.part == .check || verdict.part == .keep else {
+            return verdict.reasons.flatMap(\.details).map(TerminalText.cleanLine)
+        }
+        return verdict.quantity.map { [TerminalText.cleanLine($0.sentence)] } ?? []
+    }
+
+    private func advice(_ verdict: Verdict) -> [String] {
+        verdict.reasons.compactMap(\.terminalAdvice).flatMap { indented(TerminalText.clean($0)) }
+            .map { surface.paint($0, .yellow) }
+    }
+
+    private func indented(_ text: String) -> [String] {
+        TextWrapping.wrap(text, width: surface.width, first: "    ", rest: "    ")
     }
 
     private func title(_ verdict: Verdict) -> String {
@@ -78,10 +64,6 @@ struct VerdictText {
             return surface.isPlain ? "question: \(title)" : "question: \(title)".cutAtWord(to: Self.maxTitleWidth)
         }
         return verdict.part == .goal && verdict.of > 0 ? "\(title) (\(verdict.points) of \(verdict.of))" : title
-    }
-
-    private func text(_ text: String) -> [String] {
-        text.isEmpty ? [] : TerminalText.clean(text).split(separator: "\n").map(String.init)
     }
 }
 

@@ -17,6 +17,7 @@ package struct LabText {
             "\(words(lab.title)) (\(lab.id))",
             "\(lab.difficulty.rawValue), \(lab.minutes) min, \(counted(lab.points, "point")), modes: \(lab.modes.map(\.rawValue).joined(separator: ", ")), edition \(edition.name)",
         ]
+        if let description = lab.description { lines.append(words(description)) }
         if !lab.prerequisites.isEmpty {
             lines.append("Prerequisites: \(lab.prerequisites.map(\.name).joined(separator: ", "))")
         }

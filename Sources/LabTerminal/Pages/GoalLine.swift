@@ -5,6 +5,8 @@ import LabViews
 struct GoalLine {
     let step: StepPlan
     let held: Set<String>
+    /// By the titles of their checks.
+    let quantities: [String: Quantity]
     let surface: Surface
     let replaced: (String) -> String
 
@@ -15,10 +17,14 @@ struct GoalLine {
             let title = TerminalText.cleanLine(replaced(part.title))
             let points = part.points > 0 ? " (\(part.points))" : ""
             let isHeld = held.contains(part.key)
-            if surface.isPlain { return "\(title)\(points)\(isHeld ? ", done" : "")" }
-            return (isHeld ? surface.paint("[x]", .green) : "[ ]") + " \(title)\(points)"
+            let quantity = quantities[part.key].map { ": " + TerminalText.cleanLine($0.sentence) } ?? ""
+            if surface.isPlain { return "\(title)\(points)\(isHeld ? ", done" : "")\(quantity)" }
+            return (isHeld ? surface.paint("[x]", .green) : "[ ]") + " \(title)\(points)\(quantity)"
         }
-        return Self.flow(texts, head: surface.paint("Goals:", .bold) + " ", gap: surface.isPlain ? "; " : "  ", surface)
+        let head = surface.paint("Goals:", .bold) + " "
+        if quantities.isEmpty { return Self.flow(texts, head: head, gap: surface.isPlain ? "; " : "  ", surface) }
+        let indent = String(repeating: " ", count: TextWidth.of(head))
+        return texts.enumerated().flatMap { Self.flow([$1], head: $0 == 0 ? head : indent, gap: "", surface) }
     }
 
     /// Wraps goals between them, and within one only if it is longer than a line.

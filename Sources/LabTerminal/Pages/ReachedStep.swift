@@ -12,9 +12,11 @@ struct ReachedStep {
         let isPast = step.number < session.stepNumber
         let titles =
             step.checks.map(\.title) + step.goals.map(\.title) + step.quizzes.map(\.ask) + step.fills.map(\.file)
-        let page = StepPage(
-            plan: session.plan, step: step, surface: surface, entered: isPast ? entered : session.state.entered,
-            held: isPast ? Set(titles) : CompletedParts.titles(in: session), isPast: isPast)
+        let page =
+            isPast
+            ? StepPage(
+                plan: session.plan, step: step, surface: surface, entered: entered, held: Set(titles), isPast: true)
+            : StepPage(session, surface: surface, held: CompletedParts.titles(in: session))
         guard session.hasPassed(step: step.number), let words = step.passed else { return page.lines() }
         return page.lines() + [""] + ProseView(surface: surface, substitute: session.plan.replaced).lines(words)
     }

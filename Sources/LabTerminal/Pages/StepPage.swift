@@ -15,6 +15,10 @@ struct StepPage {
     let held: Set<String>
     /// Whether the learner looks back at the step: then nothing of it can be run, filled or answered.
     var isPast = false
+    /// By the titles of their checks.
+    var quantities: [String: Quantity] = [:]
+    /// The points that a wrong answer costs, by the number of the question.
+    var costs: [Int: Int] = [:]
 
     private var prose: ProseView { ProseView(surface: surface, substitute: plan.replaced) }
 
@@ -41,7 +45,7 @@ struct StepPage {
             switch node {
             case .prose(let text): prose.lines(text.markdown)
             case .shell(let shell): commands(shell.commands)
-            case .given(let text, _): [surface.paint("Already defined in your shell:", .dim)] + prose.code(text)
+            case .given(let source, let summary): given(source, summary)
             case .code(let block): prose.code(block.text)
             case .quiz(let quiz): question(quiz)
             case .fill(let fill): file(fill)
@@ -49,6 +53,12 @@ struct StepPage {
             case .check, .goal: []
             }
         }
+    }
+
+    private func given(_ source: String, _ summary: String?) -> [String] {
+        guard let summary else { return [surface.paint("Already defined in your shell:", .dim)] + prose.code(source) }
+        let call = isPast ? [] : [surface.paint("Already defined in your shell. See the source with :text given", .dim)]
+        return prose.lines(summary) + call
     }
 
     private func commands(_ commands: [ShownCommand]) -> [String] {
@@ -78,16 +88,21 @@ struct StepPage {
         let name = step.quizzes.count > 1 ? "Question \(quiz.number)" : "Question"
         let ask = prose.lines("**\(name):** \(quiz.text.lead)\n\n\(quiz.text.body)")
         let call = step.quizzes.count > 1 ? ":answer \(quiz.number) " : ":answer "
+        func usage(_ text: String) -> [String] {
+            let cost = costs[quiz.number] ?? 0
+            let warning = cost > 0 ? " (a wrong answer costs \(counted(cost, "point")))" : ""
+            return isPast ? [] : surface.sentence("  \(call)\(text)\(warning)", rest: "  ")
+        }
         switch quiz.response {
-        case .expression: return ask + (isPast ? [] : ["  \(call)VALUE"])
-        case .text: return ask + (isPast ? [] : ["  \(call)TEXT"])
+        case .expression: return ask + usage("VALUE")
+        case .text: return ask + usage("TEXT")
         case .options(let options):
             let rows = options.enumerated().flatMap { index, option in
                 TextWrapping.wrap(
                     TerminalText.clean(option.text), width: min(surface.width, 92), first: "  \(index + 1)) ",
                     rest: "     ")
             }
-            return ask + rows + (isPast ? [] : ["  \(call)N, or \(call)1,3 for several"])
+            return ask + rows + usage("N, or \(call)1,3 for several")
         }
     }
 
@@ -117,6 +132,18 @@ struct StepPage {
     }
 
     private func goals() -> [String] {
-        GoalLine(step: step, held: held, surface: surface, replaced: plan.replaced).lines()
+        GoalLine(step: step, held: held, quantities: quantities, surface: surface, replaced: plan.replaced).lines()
+    }
+}
+
+extension StepPage {
+    /// The current step of a session.
+    init(_ session: Session, surface: Surface, held: Set<String>) {
+        self.init(plan: session.plan, step: session.step, surface: surface, entered: session.state.entered, held: held)
+        for quiz in step.quizzes { costs[quiz.number] = session.costOfWrongAnswer(quiz: quiz.number) }
+        guard step.checks.contains(where: \.hasQuantity) else { return }
+        for verdict in session.currentVerdicts.prefix(step.checks.count) {
+            quantities[verdict.title] = verdict.quantity
+        }
     }
 }

@@ -47,9 +47,7 @@ struct JSONDisplay: Display {
 
     func page(_ session: Session, held: Set<String>) throws {
         let step = session.step
-        let lines = StepPage(
-            plan: session.plan, step: step, surface: .plain, entered: session.state.entered, held: held
-        ).lines()
+        let lines = StepPage(session, surface: .plain, held: held).lines()
         try print(
             Page(
                 step: step.number, id: step.id, title: session.plan.replaced(step.title), points: step.points,

@@ -46,8 +46,7 @@ struct TextDisplay: Display {
     }
 
     func page(_ session: Session, held: Set<String>) throws {
-        let page = StepPage(
-            plan: session.plan, step: session.step, surface: surface, entered: session.state.entered, held: held)
+        let page = StepPage(session, surface: surface, held: held)
         let keys = session.plan.mode.counts ? KeyLine(session: session, surface: surface).lines() : []
         try print(page.lines() + keys + [""])
     }
@@ -57,7 +56,7 @@ struct TextDisplay: Display {
     }
 
     func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
-        let text = EffectText(surface: surface, plan: session.plan)
+        let text = EffectText(surface: surface, session: session)
         var command = ""
         if case .command(let typed)? = session.journal.lines.last?.input { command = typed }
         try print(

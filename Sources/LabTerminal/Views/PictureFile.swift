@@ -3,32 +3,31 @@ import LabEngine
 import LabViews
 import SystemIO
 
-/// `:svg FILE VIEW`: writes what a view shows into a file as a picture.
+/// `:svg FILE [VIEW]`: saves the step's scene, or another view, as a picture.
 struct PictureFile {
     let session: Session
     let surface: Surface
 
-    static let views = ["topology", "replication", "timeline", "explain", "chart"]
+    static let views = ["scene", "topology", "replication", "timeline", "explain", "chart"]
 
     func lines(_ argument: String) -> Result<[String], TerminalError> {
         let words = argument.split(separator: " ", maxSplits: 2).map(String.init)
-        guard words.count >= 2 else {
-            return .failure(
-                TerminalError("Usage: :svg FILE VIEW. \(Self.known)"))
+        guard let path = words.first else { return .failure(TerminalError("Usage: :svg FILE [VIEW]. \(Self.known)")) }
+        guard path.hasSuffix(".svg") else {
+            let corrected = (["\(path).svg"] + words.dropFirst()).joined(separator: " ")
+            return .failure(TerminalError("\"\(path)\" does not end in .svg. Try :svg \(corrected)."))
         }
-        guard words[0].hasSuffix(".svg") else {
-            return .failure(
-                TerminalError("\"\(words[0])\" does not end in .svg. Try :svg \(words[0]).svg \(words[1])."))
-        }
-        return drawing(words[1], words.count > 2 ? words[2] : "").flatMap { write($0, to: words[0]) }
+        let view = words.count > 1 ? words[1] : "scene"
+        return drawing(view, words.count > 2 ? words[2] : "").flatMap { write($0, to: path) }
     }
 
     private static var known: String { "Available views: \(views.joined(separator: ", "))." }
 
     private func drawing(_ view: String, _ argument: String) -> Result<String, TerminalError> {
         switch view {
-        case "topology": .success(TopologyPage(session: session, surface: surface).drawing())
-        case "replication": .success(ReplicationPage(session: session, surface: surface).drawing())
+        case "scene": ScenePage(session: session, surface: surface).drawing(argument)
+        case "topology": ScenePage(session: session, surface: surface).drawing(ofAll: "shards")
+        case "replication": ScenePage(session: session, surface: surface).drawing(ofAll: "replicas")
         case "timeline": TimelinePage(session: session, surface: surface).drawing(argument)
         case "explain": ExplainPage(session: session, surface: surface).drawing(argument)
         case "chart": ChartPage(session: session, surface: surface).drawing(argument)

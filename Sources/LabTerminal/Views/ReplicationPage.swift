@@ -10,8 +10,6 @@ struct ReplicationPage {
 
     func lines() -> [String] { ReplicationText.lines(picture, on: surface) }
 
-    func drawing() -> String { ReplicationSVG.document(picture) }
-
     private var picture: ReplicationPicture {
         let sandbox = session.state.sandbox
         return sandbox.platform.hasCluster ? ReplicationPicture(sandbox.cluster) : ReplicationPicture(sets: [])

@@ -22,6 +22,7 @@ package struct SessionView {
         switch word {
         case "text": more(argument)
         case "status": .success(StatusPage(session: session, surface: surface).lines())
+        case "scene": ScenePage(session: session, surface: surface).lines(argument)
         case "chart": ChartPage(session: session, surface: surface).lines(argument)
         case "topology": .success(TopologyPage(session: session, surface: surface).lines())
         case "replication": .success(ReplicationPage(session: session, surface: surface).lines())
@@ -58,9 +59,17 @@ package struct SessionView {
         }
     }
 
+    /// The source of the step's helpers, which its page may fold away.
+    private var given: Result<[String], TerminalError> {
+        let sources = session.step.nodes.compactMap { if case .given(let source, _) = $0 { source } else { nil } }
+        guard !sources.isEmpty else { return .failure(TerminalError("This step defines no helpers.")) }
+        return .success(sources.flatMap(ProseView(surface: surface).code))
+    }
+
     /// An earlier step by its number, the introduction, or a text that a step names.
     private func more(_ argument: String) -> Result<[String], TerminalError> {
         if argument == "intro" { return .success(IntroPage(plan: session.plan, surface: surface).lines()) }
+        if argument == "given" { return given }
         if let number = Int(argument), let step = session.plan.steps.first(where: { $0.number == number }) {
             guard number <= session.stepNumber else {
                 return .failure(

@@ -20,10 +20,4 @@ struct TopologyPage {
         }
         return lines
     }
-
-    func drawing() -> String {
-        let sandbox = session.state.sandbox
-        let none = ClusterPicture(shards: [], collections: [], moves: [], isBalancerOn: true)
-        return ClusterSVG.document(sandbox.platform.hasCluster ? ClusterPicture(sandbox.cluster) : none)
-    }
 }

@@ -1,0 +1,48 @@
+import LabEngine
+import LabSandbox
+import LabScenes
+import LabViews
+import Scenes
+import SystemIO
+
+/// `:scene [NAME]`: the step's scene with its quantities, or another scene of the sandbox.
+struct ScenePage {
+    let session: Session
+    let surface: Surface
+
+    func lines(_ name: String) -> Result<[String], TerminalError> {
+        stage(name).map { stage in
+            let scene = stage.scene
+            let goals = stage.goals.compactMap { goal in
+                goal.figure.map { TerminalText.cleanLine("\($0) \(goal.label); \(goal.limitText)") }
+            }
+            let others = SceneRegistry.available(in: session.state.sandbox).map { $0.kind }.filter { $0 != scene.kind }
+            var lines = [surface.paint(scene.title, .bold)] + scene.lines(on: surface)
+            if !goals.isEmpty { lines += [""] + goals }
+            if !others.isEmpty {
+                lines += [
+                    "",
+                    surface.paintWords("Other scenes: " + others.map { ":scene \($0)" }.joined(separator: ", "), .dim),
+                ]
+            }
+            return lines.flatMap { surface.sentence($0) }
+        }
+    }
+
+    func drawing(_ name: String) -> Result<String, TerminalError> { stage(name).map { $0.rendered().file } }
+
+    /// A scene without the step's parts and quantities.
+    func drawing(ofAll name: String) -> Result<String, TerminalError> {
+        stage(name).map { RenderedScene(type(of: $0.scene).init(session.state.sandbox, focus: .everything)).file }
+    }
+
+    /// An empty name stands for the step's own scene.
+    private func stage(_ name: String) -> Result<Stage, TerminalError> {
+        guard name.isEmpty || SceneRegistry.scene(named: name) != nil else {
+            let known = SceneRegistry.all.map { $0.kind }.sorted().joined(separator: ", ")
+            return .failure(TerminalError("Unknown scene \"\(name)\". Available scenes: \(known)."))
+        }
+        let quantities = session.quantities(in: session.state.sandbox)
+        return .success(Stage(session, quantities: quantities, kind: name.isEmpty ? nil : name))
+    }
+}
