@@ -36,8 +36,9 @@ struct EvidenceBuilder {
         report.counts = session.plan.mode.counts
         report.facts = facts(header)
         report.steps = evidence.steps
-        report.before = evidence.before
-        report.after = EvidenceReport.Scene(session.state.sandbox)
+        for index in report.steps.indices {
+            report.steps[index].scene = evidence.scenes.scene(ofStep: index + 1, atEndOf: session)
+        }
         report.charts = series.shownCharts.map { EvidenceReport.Chart($0) }
         report.metrics = series.metrics.filter { !$0.chart.isConstant }
             .map { EvidenceReport.Chart($0.shown, note: $0.help) }

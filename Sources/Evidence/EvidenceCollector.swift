@@ -4,10 +4,10 @@ import LabViews
 import SimKernel
 import Wording
 
-/// Collects a report's facts during a replay: each step's verdicts, answers and inputs, and the sandbox at the beginning.
+/// Collects a report's facts during a replay: each step's verdicts, answers, inputs and scene.
 struct EvidenceCollector {
     private(set) var steps: [EvidenceReport.Step] = []
-    private(set) var before: EvidenceReport.Scene?
+    private(set) var scenes = StepScenes()
     private(set) var inputs = 0
     private var current = 0
     /// The current step's predictions that are not graded yet: indices of the quiz and of its answer.
@@ -20,7 +20,7 @@ struct EvidenceCollector {
     mutating func observe(_ session: Session, _ event: ReplayEvent) {
         switch event {
         case .begun:
-            before = EvidenceReport.Scene(session.state.sandbox)
+            scenes.observe(session, [])
             steps = session.plan.steps.map { step in
                 var shown = EvidenceReport.Step(
                     number: step.number, title: session.plan.replaced(step.title), of: step.points)
@@ -29,6 +29,7 @@ struct EvidenceCollector {
             }
         case .done(let line, let effects):
             inputs += 1
+            scenes.observe(session, effects)
             note(line, effects, session)
             for effect in effects { note(effect, line.input, session) }
             if session.stepNumber - 1 != current {
@@ -78,9 +79,10 @@ struct EvidenceCollector {
                 [([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: "; ")]
                     + (reason.message.map { [$0] } ?? [])
             }
+            let quantity = verdict.quantity.map { [$0.sentence] } ?? []
             return .init(
                 kind: verdict.part.rawValue, title: verdict.title, holds: verdict.holds, points: verdict.points,
-                of: verdict.of, reasons: reasons.filter { !$0.isEmpty })
+                of: verdict.of, reasons: quantity + reasons.filter { !$0.isEmpty })
         }
         gradePredictions(verdicts)
     }

@@ -3,6 +3,7 @@ import LabEngine
 import LabFormat
 package import LabLibrary
 package import LabViews
+import Scenes
 
 /// The evidence of a learner's work on a lab: a page, and the series that were measured.
 package struct WorkEvidence {
@@ -71,7 +72,7 @@ package struct WorkEvidence {
     }
 
     /// The page as an HTML document.
-    package var page: String { ReportPage.document(report) }
+    package var page: String { ReportPage.document(report, theme: [Theme.colours, Theme.scenes]) }
 }
 
 extension LabEdition {

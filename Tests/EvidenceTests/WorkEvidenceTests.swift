@@ -24,15 +24,20 @@ final class WorkEvidenceTests {
     deinit { try? FileManager.default.removeItem(atPath: folder) }
 
     @discardableResult
-    private func play(_ learner: String, _ input: Input, mode: Mode = .lab, seed: UInt64? = nil) throws -> LearnerWork {
+    private func play(_ learner: String, _ inputs: [Input], mode: Mode = .lab, seed: UInt64? = nil) throws
+        -> LearnerWork
+    {
         let texts = try LabSearchPath.bundled.texts(of: Self.lab)
         let edition = try PlayableLab.edition(texts)
         var session = try Session(
             edition.lab, enhancements: edition.enhancements,
             identity: SessionIdentity(lab: Self.lab, learner: learner, practiceSeed: seed), mode: mode)
         let saved = try store.begin(session.journal.header, texts: texts, clock: 1)
-        _ = session.handle(input, clock: 2)
-        try store.append(session.journal.lines[0], after: nil, to: saved)
+        for input in inputs {
+            let previous = session.journal.lines.last
+            _ = session.handle(input, clock: 2)
+            try store.append(#require(session.journal.lines.last), after: previous, to: saved)
+        }
         return try LearnerWork(of: learner, store: store, library: .bundled)
     }
 
@@ -49,8 +54,8 @@ final class WorkEvidenceTests {
 
     @Test("Stored work and its submission have one digest, and both name help from other attempts")
     func sameWork() throws {
-        try play("Ada", .hint)
-        let work = try play("Ada", .command("'<script>'"), mode: .challenge)
+        try play("Ada", [.hint])
+        let work = try play("Ada", [.command("'<script>'")], mode: .challenge)
         let stored = try WorkEvidence(lab: Self.lab, of: work, editions: editions)
         let (file, wasUntrusted) = try submitted(work)
         #expect(stored.digest != nil && stored.digest == file.digest)
@@ -61,9 +66,24 @@ final class WorkEvidenceTests {
         }
     }
 
+    @Test("Each step that was reached has its scene, with ids of its own")
+    func scenes() throws {
+        let inputs: [Input] = [.solution(run: true), .check, .command("wait('5h')"), .next, .command("wait('1h')")]
+        let evidence = try WorkEvidence(lab: Self.lab, of: play("Ada", inputs), editions: editions)
+        let titles = evidence.report.steps.map(\.scene?.title)
+        #expect(
+            titles[0]?.contains("in step 1, at 0:15:") == true && titles[1]?.contains("in step 2, at 6:15:") == true)
+        #expect(titles[2] == nil)
+        #expect(evidence.page.ranges(of: "data-scene=\"shards\"").count == 2)
+        let ids = evidence.page.matches(of: /\sid="([^"]*)"/).map { String($0.1) }
+        #expect(Set(ids).count == ids.count)
+        let used = Set(evidence.page.matches(of: /var\((--[\w-]+)/).map { String($0.1) })
+        #expect(used.filter { !evidence.page.contains("\($0):") } == [])
+    }
+
     @Test("Practice is shown if there is nothing else, and marked")
     func practice() throws {
-        let work = try play("Ada", .check, seed: 5)
+        let work = try play("Ada", [.check], seed: 5)
         #expect(
             try WorkEvidence(lab: Self.lab, of: work, editions: editions).report.caveat?.hasPrefix("Practice") == true)
         let (file, wasUntrusted) = try submitted(work)
@@ -73,7 +93,7 @@ final class WorkEvidenceTests {
     @Test("Learners with similar names get a folder each")
     func similarNames() throws {
         let pages = try ["Jo Ann", "Jo-Ann"].map {
-            try WorkEvidence(lab: Self.lab, of: play($0, .check), editions: editions)
+            try WorkEvidence(lab: Self.lab, of: play($0, [.check]), editions: editions)
         }
         let folders = try (pages + pages).map { try ReportFolder(for: $0, prefix: folder + "/").write($0).folder }
         #expect(folders == ["", "-2", "", "-2"].map { "\(folder)/jo-ann-scale-out-overview-report\($0)" })

@@ -34,14 +34,10 @@ import Testing
             .init(
                 number: 2, time: 62, text: ":check", outcome: "1 of 2 parts hold. \(word)", output: "", hasFailed: true),
         ]
+        step.scene = .init(
+            title: "Shards \(word)", caption: "Nothing is moving. \(word)", drawing: "<svg role=\"img\"></svg>",
+            lines: ["shard-01 \(word)"])
         report.steps = [step, .init(number: 2, title: "Second", of: 0)]
-        var nodes = TextTable([.init("node \(word)"), .init("keys", isNumeric: true)])
-        nodes.append(["n1 \(word)", "3"])
-        let shard = ClusterPicture.Shard(
-            name: "shard-01 \(word)", tier: "M40", isDraining: false, chunks: 1, documents: 3, bytes: 93)
-        let cluster = ClusterPicture(shards: [shard], collections: [], moves: [], isBalancerOn: true)
-        report.before = .init(cluster: nil, replication: nil, listings: [])
-        report.after = .init(cluster: cluster, replication: nil, listings: [.init("Nodes \(word)", nodes)])
         let line = ChartData.Line(name: "line \(word)", points: [.init(x: 0, y: 1), .init(x: 10, y: 3)])
         let data = ChartData(title: "Chart \(word)", xTitle: word, yTitle: "ms \(word)", axis: .time, lines: [line])
         report.charts = [.init(data, note: "A note \(word)")]
@@ -57,28 +53,30 @@ import Testing
         return report
     }
 
+    private func document(_ report: EvidenceReport) -> String { ReportPage.document(report, theme: []) }
+
     @Test func structure() throws {
-        let page = ReportPage.document(report("x"))
+        let page = document(report("x"))
         #expect(try Golden.text("report.html", is: page))
-        #expect(page == ReportPage.document(report("x")))
+        #expect(page == document(report("x")))
         #expect(page.prefix(4_096).contains(ReportPage.mark))
     }
 
     @Test func aTextStaysAText() {
-        let page = ReportPage.document(report(Self.hostile))
+        let page = document(report(Self.hostile))
         for text in ["<script", "<img", "onerror=\"", "\u{1B}", "\u{202E}", "\u{0}", "\u{FFFE}"] {
             #expect(!page.contains(text), "\(text.debugDescription)")
         }
         #expect(page.contains("&lt;script&gt;alert(1)&lt;/script&gt;"))
         #expect(page.contains("\\u001b[2J\\u202e\\u0000"))
         #expect(page.components(of: "<style>") == 1 && page.components(of: "</style>") == 1)
-        #expect(Set(tags(page)) == Set(tags(ReportPage.document(report("x")))))
+        #expect(Set(tags(page)) == Set(tags(document(report("x")))))
     }
 
     /// What a reader looks for first: whether the work counts, and the result in a sentence with its table.
     @Test func statesTheResult() throws {
         var report = report("x")
-        let page = ReportPage.document(report)
+        let page = document(report)
         #expect(page.contains("shardlab verify refuses this submission.</span> It was altered x"))
         #expect(page.contains("<p class=\"result\">All goals are reached. shard-c joined x.</p>"))
         #expect(page.contains("<td class=\"number\" data-title=\"Before\">4.7</td>"))
@@ -86,14 +84,14 @@ import Testing
         let steps = try #require(page.firstRange(of: "id=\"steps\""))
         #expect(result.lowerBound < steps.lowerBound)
         report.verification = .init(refusal: nil)
-        #expect(ReportPage.document(report).contains("shardlab verify accepts this submission."))
+        #expect(document(report).contains("shardlab verify accepts this submission."))
     }
 
     /// Paper cannot be unfolded, and a long output must not be cut there.
     @Test func nothingIsFolded() throws {
-        let page = ReportPage.document(report("x"))
+        let page = document(report("x"))
         #expect(!page.contains("<details") && page.contains("class=\"output\" tabindex=\"0\" role=\"region\""))
-        let print = try #require(page.firstRange(of: "@media print { *"))
+        let print = try #require(page.firstRange(of: "@media print { :root"))
         #expect(page[print.lowerBound...].contains(".output { overflow: visible; max-height: none }"))
         #expect(!page.contains("break-after: page"))
     }
@@ -116,14 +114,14 @@ import Testing
     @Test func backticksEncloseCode() {
         var report = report("")
         report.lead = ["Call `sh.status()` now.", "A single ` stays."]
-        let page = ReportPage.document(report)
+        let page = document(report)
         #expect(page.contains("Call <code>sh.status()</code> now."))
         #expect(page.contains("A single ` stays."))
     }
 
     /// Nothing is fetched: links lead within the page and to the files beside it.
     @Test func nothingComesFromElsewhere() {
-        let page = ReportPage.document(report("x"))
+        let page = document(report("x"))
         let targets = page.matches(of: /(?:href|src|url)[=(]"?([^")\s>]*)/).map { String($0.1) }
         #expect(targets.allSatisfy { $0.hasPrefix("#") || $0 == "series.csv" }, "\(targets)")
         #expect(!page.contains("http:") && !page.contains("https:") && !page.contains("@import"))
@@ -133,7 +131,7 @@ import Testing
     /// Each element is closed in its turn, each id is there once, each anchor leads somewhere, headings do not leap.
     @Test(arguments: ["x", ReportTests.hostile])
     func wellFormed(word: String) {
-        let page = ReportPage.document(report(word))
+        let page = document(report(word))
         var open: [String] = []
         for tag in tags(page) where !["meta", "wbr", "!DOCTYPE"].contains(tag) {
             if tag.hasPrefix("/") {
@@ -193,7 +191,7 @@ import Testing
 
     /// WAI-ARIA: what takes the focus has a role and a name.
     @Test func scrollingPartsAreNamed() {
-        let page = ReportPage.document(report("x"))
+        let page = document(report("x"))
         let parts = page.matches(of: /<div class="(?:wide|output)"([^>]*)>/).map { String($0.1) }
         #expect(!parts.isEmpty)
         for part in parts { #expect(part.contains(/tabindex="0" role="region" aria-label="[^"]+"/), "\(part)") }

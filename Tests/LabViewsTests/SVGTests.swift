@@ -32,37 +32,6 @@ import Testing
         #expect(text.contains("aria-labelledby=\"timeline-title timeline-desc\""))
     }
 
-    @Test func clusters() throws {
-        let shards = (1...9).map { number in
-            ClusterPicture.Shard(
-                name: "shard-<\(number)>-with-a-name-that-goes-on-and-on-and-on", tier: "M40", isDraining: number == 2,
-                chunks: number, documents: number * 1_000, bytes: Int64(number) * 31_000, zones: ["EU", "US"])
-        }
-        let chunks = (0..<3_000).map { number in
-            ClusterPicture.Chunk(
-                low: "\(number)", high: "\(number + 1)", shard: shards[number % 9].name,
-                documents: number % 7 == 0 ? 0 : number, isJumbo: number == 5)
-        }
-        let picture = ClusterPicture(
-            shards: shards,
-            collections: [
-                .init(
-                    namespace: "a.b", key: "{ k: 1 }", chunks: chunks,
-                    zones: [.init(name: "EU", low: "MinKey", high: "7")]),
-                .init(namespace: "a.c", key: "{ k: 1 }", chunks: [chunks[0]]),
-            ],
-            moves: [
-                MigrationPicture(
-                    namespace: "a.b", from: shards[0].name, to: shards[1].name, low: "1", high: "2", documents: 1,
-                    bytes: 31, start: 5, end: nil)
-            ], isBalancerOn: true)
-        let drawing = SVGPicture(ClusterSVG.document(picture))
-        #expect(drawing.faults.prefix(3) == [])
-        #expect(drawing.texts.contains { $0.text == "1 chunk too large to be moved (jumbo)" })
-        let none = ClusterPicture(shards: [], collections: [], moves: [], isBalancerOn: true)
-        #expect(SVGPicture(ClusterSVG.document(none)).faults == [])
-    }
-
     @Test func replicaSets() throws {
         var cluster = Cluster(Topology(shards: ["rs0", "rs1"], replicas: 3), generator: Generator(seed: 3), at: 0)
         cluster.advance(to: .seconds(30))
@@ -79,10 +48,6 @@ import Testing
         let lines = ReplicationText.lines(picture, on: Surface(width: 100))
         #expect(lines.contains("rs1: no member responds"))
         #expect(lines.contains { $0.contains("rs0-a") && $0.contains("(not reachable/healthy)") })
-        let drawing = SVGPicture(ReplicationSVG.document(picture))
-        #expect(drawing.faults == [])
-        let none = SVGPicture(ReplicationSVG.document(ReplicationPicture(sets: [])))
-        #expect(none.faults == [])
     }
 
     /// Read from replies as a server gives them.
@@ -120,9 +85,6 @@ import Testing
                 "  c       ARBITER                         1         1",
                 "  d       STARTUP2                        1         1",
             ])
-        let text = ReplicationSVG.document(ReplicationPicture(sets: [set]))
-        #expect(SVGPicture(text).faults == [])
-        #expect(try Golden.text("replication.svg", is: text))
     }
 
     @Test func charts() throws {

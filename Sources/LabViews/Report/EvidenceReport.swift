@@ -36,21 +36,6 @@ package struct EvidenceReport: Sendable, Hashable {
         }
     }
 
-    /// The state of the cluster at one time.
-    package struct Scene: Sendable, Hashable {
-        package let cluster: ClusterPicture?
-        package let replication: ReplicationPicture?
-        package let listings: [Listing]
-
-        package init(cluster: ClusterPicture?, replication: ReplicationPicture?, listings: [Listing]) {
-            self.cluster = cluster
-            self.replication = replication
-            self.listings = listings
-        }
-
-        package var isEmpty: Bool { cluster == nil && listings.isEmpty }
-    }
-
     /// What `shardlab verify` says of the submission that the page shows.
     package struct Verification: Sendable, Hashable {
         /// Why it is refused; nil if it is accepted.
@@ -79,8 +64,6 @@ package struct EvidenceReport: Sendable, Hashable {
     package var result: [String] = []
     package var resultTables: [Listing] = []
     package var steps: [Step] = []
-    package var before: Scene?
-    package var after: Scene?
     /// Charts that the learner made.
     package var charts: [Chart] = []
     /// Metrics of the sandbox.

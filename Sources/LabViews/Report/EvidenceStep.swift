@@ -8,6 +8,8 @@ extension EvidenceReport {
         package var hasPassed = false
         /// Help that was taken: hints, revealed blanks and solutions.
         package var help: [String] = []
+        /// Nil for a step that was not reached.
+        package var scene: Scene?
         package var parts: [Part] = []
         package var quizzes: [Quiz] = []
         package var inputs: [Input] = []
@@ -21,6 +23,21 @@ extension EvidenceReport {
         }
     }
 
+    /// A step's scene as a drawing and as text.
+    package struct Scene: Sendable, Hashable {
+        package let title: String
+        package let caption: String
+        package let drawing: Markup
+        package let lines: [String]
+
+        package init(title: String, caption: String, drawing: Markup, lines: [String]) {
+            self.title = title
+            self.caption = caption
+            self.drawing = drawing
+            self.lines = lines
+        }
+    }
+
     /// The result of one check or question.
     package struct Part: Sendable, Hashable {
         package let kind: String
@@ -28,7 +45,7 @@ extension EvidenceReport {
         package let holds: Bool
         package let points: Int
         package let of: Int
-        /// Reasons for a failure, one per line.
+        /// Its quantity and the reasons for a failure, one per line.
         package let reasons: [String]
 
         package init(kind: String, title: String, holds: Bool, points: Int, of: Int, reasons: [String]) {

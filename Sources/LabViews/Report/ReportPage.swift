@@ -4,9 +4,10 @@ package enum ReportPage {
     package static let mark = generator.source
     private static let generator: Markup = #"<meta name="generator" content="shardlab report">"#
 
-    package static func document(_ report: EvidenceReport) -> String {
+    /// - Parameter theme: The style sheets that declare the colours and style the scenes.
+    package static func document(_ report: EvidenceReport, theme: [StaticString]) -> String {
         let sections = sections(of: report)
-        let styles: [Markup] = [PageStyle.colours, ReportStyle.sheet, PageStyle.drawings].map { "\(raw: $0)" }
+        let styles: [Markup] = (theme + [ReportStyle.sheet, PageStyle.drawings]).map { "\(raw: $0)" }
         let html: Markup = """
             <html lang="en">
             <head>
@@ -35,10 +36,9 @@ package enum ReportPage {
             + report.steps.map { step in
                 ReportSection("step-\(step.number)", "Step \(step.number): \(step.title)", StepSection.markup(step))
             }
-            + [
-                SceneSection.section(report), TimelineSection.section(report),
-                ChartSection.own(report), ChartSection.measured(report),
-            ].compactMap { $0 }
+            + [TimelineSection.section(report), ChartSection.own(report), ChartSection.measured(report)].compactMap {
+                $0
+            }
             + [ProofSection.section(report)]
     }
 

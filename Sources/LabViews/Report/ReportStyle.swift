@@ -3,7 +3,7 @@ enum ReportStyle {
     static let sheet: StaticString = """
         * { box-sizing: border-box }
         body { margin: 0; background: var(--paper); color: var(--ink); overflow-wrap: anywhere;
-          font: 16px/1.5 system-ui, -apple-system, 'Segoe UI', 'DejaVu Sans', sans-serif }
+          font: 16px/1.5 var(--sans) }
         main { max-width: 1240px; margin: 0 auto; padding: 24px 16px 64px }
         .skip { position: absolute; left: -9999px } .skip:focus { left: 16px; top: 16px }
         a { color: var(--accent) } :focus-visible { outline: 3px solid var(--accent); outline-offset: 2px }
@@ -13,20 +13,20 @@ enum ReportStyle {
         .kicker { margin: 0; color: var(--dim); letter-spacing: .08em; text-transform: uppercase; font-size: 13px }
         h1 { font-size: 40px; line-height: 1.15; margin: 6px 0 0 } .by { margin: 4px 0 0; font-size: 20px; color: var(--dim) }
         .score { font-size: 20px; margin: 20px 0 12px } .score strong { font-size: 44px; line-height: 1 }
-        .lead { max-width: 78ch } .caveat { background: var(--warn-ground); color: var(--warn); padding: 8px 14px;
+        .lead { max-width: 78ch } .caveat { background: var(--warn-tint); color: var(--warn); padding: 8px 14px;
           border-radius: 8px; font-weight: 600 }
         .chips { display: flex; flex-wrap: wrap; gap: 8px; list-style: none; margin: 0 0 18px; padding: 0 }
         .chips li { border: 1.5px solid var(--dim); color: var(--dim); border-radius: 16px; padding: 3px 14px;
           font-size: 14px; max-width: 100% }
-        .chips .passed { border-color: var(--yes); color: var(--yes) }
+        .chips .passed { border-color: var(--good); color: var(--good) }
         nav ol { columns: 2 280px; column-gap: 32px; margin: 8px 0 0; padding-left: 26px; font-size: 15px }
         h2 { font-size: 27px; line-height: 1.2; margin: 0 0 14px } h3 { font-size: 18px; margin: 24px 0 8px }
         .state { font-size: 17px; margin: 0 0 8px } .result { font-size: 20px; max-width: 78ch; margin: 0 0 18px }
-        .yes { color: var(--yes); font-weight: 600 } .no { color: var(--no); font-weight: 600 }
+        .yes { color: var(--good); font-weight: 600 } .no { color: var(--bad); font-weight: 600 }
         dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(250px, 1fr)); gap: 10px 24px; margin: 8px 0 16px }
         dl div { border-left: 3px solid var(--rule); padding-left: 12px; min-width: 0 }
         dt { color: var(--dim); font-size: 13px } dd { margin: 0 }
-        code, pre { font-family: 'DejaVu Sans Mono', ui-monospace, monospace; font-size: 13px }
+        code, pre { font-family: var(--mono); font-size: 13px }
         pre { margin: 0; white-space: pre-wrap } .long { display: inline-block; max-width: 100%; overflow-wrap: anywhere }
         .output { background: var(--soft); border-radius: 6px; padding: 8px 10px; margin: 4px 0; max-height: 190px;
           overflow: auto }
@@ -36,7 +36,7 @@ enum ReportStyle {
         th, td { text-align: left; vertical-align: top; padding: 6px 14px 6px 0; border-bottom: 1px solid var(--rule) }
         th { font-size: 13px; color: var(--dim); border-bottom: 2px solid var(--rule); } th, td { overflow-wrap: break-word }
         .number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; width: 1%; padding-left: 14px }
-        .inputs td:nth-child(3) { width: 50% } .inputs .failed { border-left: 3px solid var(--no);
+        .inputs td:nth-child(3) { width: 50% } .inputs .failed { border-left: 3px solid var(--bad);
           padding-left: 8px !important }
         .verdicts td:first-child { white-space: nowrap } .reason { color: var(--dim); font-size: 14px }
         figure { margin: 12px 0 24px; min-width: 0 } figcaption { font-size: 15px } figcaption div { color: var(--dim);
@@ -46,6 +46,7 @@ enum ReportStyle {
         .charts th { font-size: inherit }
         .charts caption { position: absolute; left: -9999px }
         .drawing { display: block; max-width: 100%; height: auto }
+        .scene { display: block; width: 100%; max-width: 960px; height: auto; margin-top: 8px }
         .words { position: absolute; left: -9999px; width: 300px; padding-left: 20px }
         .patterns { position: absolute; width: 0; height: 0 }
         @media screen and (max-width: 700px) { main { padding: 8px 8px 32px } header, section { padding: 18px 14px }
@@ -59,7 +60,8 @@ enum ReportStyle {
             font-size: 12px }
           table td { width: auto !important; padding: 0 !important } }
         @page { margin: 14mm 13mm 16mm; @bottom-right { content: counter(page); font: 11px sans-serif; color: #57606a } }
-        @media print { * { print-color-adjust: exact; -webkit-print-color-adjust: exact }
+        @media print { :root { color-scheme: light; --paper: var(--card) }
+          * { print-color-adjust: exact; -webkit-print-color-adjust: exact }
           body { font-size: 13px; line-height: 1.4 } main { max-width: none; padding: 0 } .skip, nav { display: none }
           header, section { border: 0; border-radius: 0; padding: 0; margin: 0 0 22px }
           .cover { border-top: 8px solid var(--accent); padding-top: 18px } h1 { font-size: 34px }

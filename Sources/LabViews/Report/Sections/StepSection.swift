@@ -27,6 +27,7 @@ enum StepSection {
         let help = step.help.isEmpty ? "without help" : "help: \(step.help.joined(separator: ", "))"
         return """
             <p class="state">\(verdict), \(step.points) of \(counted(step.of, "point")), \(help).</p>
+            \(step.scene.map { ReportTables.figure($0.drawing, named: $0.title, caption: $0.caption, lines: $0.lines) })
             \(if: !step.parts.isEmpty, verdicts(step))
             \(if: !step.quizzes.isEmpty, questions(step))
             \(if: !step.inputs.isEmpty, inputs(step))

@@ -7,7 +7,7 @@ enum TimelineSection {
         return ReportSection(
             "timeline", "Timeline",
             """
-            \(SceneSection.figure(drawing, named: "Timeline", lines: lines))
+            \(ReportTables.figure(drawing, named: "Timeline", lines: lines))
             \(if: !report.marks.isEmpty, marks(report))
             \(if: !report.events.isEmpty, events(report))
             """)
