@@ -7,13 +7,13 @@ package enum SceneRegistry {
 
         RegionsScene.self,
 
-        // pools
+        PoolsScene.self,
 
         // scalers
 
         // ring
 
-        // balancers
+        BalancersScene.self,
 
         HashingScene.self, PurchaseScene.self, CapacityScene.self, ShardsScene.self,
 

@@ -1,0 +1,114 @@
+import CloudPlatform
+package import LabSandbox
+import LabViews
+import Wording
+
+/// Clients, balancers, and servers with their workers and queues.
+package struct BalancersScene: Scene {
+    package static let kind = "balancers"
+    package static let title = "Balancers and queues"
+    package static let keywords = ["traffic.", "stress."]
+
+    let traffic: TrafficSnapshot
+    /// Names in focus that do not exist yet.
+    let planned: [String]
+
+    package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.trafficSubjects }
+
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        traffic = sandbox.platform.trafficSnapshot(of: focus.names)
+        planned = Array(focus.missing(from: Self.subjects(in: sandbox)).prefix(3))
+    }
+
+    package func draw(on canvas: Canvas, target: Self?) {
+        guard !traffic.services.isEmpty || !planned.isEmpty else {
+            return canvas.placeholder("There are no servers yet. traffic.service creates some.")
+        }
+        BalancersDrawing(scene: self, target: target, canvas: canvas).draw()
+    }
+
+    var servers: [TrafficSnapshot.Server] { traffic.services.flatMap(\.servers) }
+    var heap: FailureHeap { FailureHeap(traffic.clients.flatMap(\.failures).map(\.reason)) }
+    var waiting: Int { servers.reduce(0) { $0 + $1.queued } }
+
+    /// The clients whose figures are shown: a stress test, or else the oldest that still send.
+    var mainClient: TrafficSnapshot.Client? {
+        traffic.clients.last { $0.test != nil } ?? traffic.clients.first(where: \.isRunning) ?? traffic.clients.last
+    }
+
+    /// The first balancer that has a server, and how it sees the server.
+    func membership(of server: String) -> (balancer: TrafficSnapshot.Balancer, member: TrafficSnapshot.Member)? {
+        for balancer in traffic.balancers {
+            if let member = balancer.members.first(where: { $0.server == server }) { return (balancer, member) }
+        }
+        return nil
+    }
+
+    func status(of server: TrafficSnapshot.Server) -> ServerStatus {
+        ServerStatus(server, membership: membership(of: server.name))
+    }
+
+    package var headlines: [Headline] {
+        guard !servers.isEmpty else { return [] }
+        var headlines = heap.headline.map { [$0] } ?? []
+        if let client = mainClient {
+            headlines += [successHeadline(client), latencyHeadline(client)].compactMap { $0 }
+        }
+        if headlines.count < 2, waiting > 0 || traffic.clients.contains(where: \.isRunning) {
+            let label = waiting == 1 ? "request is waiting" : "requests are waiting"
+            headlines.append(Headline(Figure.whole(waiting), label, measure: "waiting"))
+        }
+        return Array(headlines.prefix(mainClient?.test == nil ? 2 : 3))
+    }
+
+    private func successHeadline(_ client: TrafficSnapshot.Client) -> Headline? {
+        guard let success = client.test?.success ?? client.recentSuccess, success < 1 else { return nil }
+        let label = client.test == nil ? "answered, last 10 s" : "answered in the test"
+        return Headline(TrafficWords.share(success), label, isFailure: true, measure: "success")
+    }
+
+    private func latencyHeadline(_ client: TrafficSnapshot.Client) -> Headline? {
+        guard let latency = client.test?.latencyMs ?? client.latencyMs else { return nil }
+        let name = "p\(client.percentile)"
+        let isMissed = client.test?.state == .failed && client.test?.targets.first { $0.name == name }?.isMet == false
+        let recent = traffic.clients.count > 1 ? "\(name) of \(client.name)" : "\(name), last 10 s"
+        let label = client.test == nil ? recent : "\(name) of the test"
+        return Headline(TrafficWords.time(ms: latency), label, isFailure: isMissed, measure: name)
+    }
+
+    package var level: Level? {
+        guard let client = mainClient, client.isRunning || client.waitMs != nil else { return nil }
+        let name = "p\(client.percentile)"
+        return Level(
+            "Response time, \(name)", client.waitMs ?? 0, unit: "ms",
+            isFailing: traffic.clients.contains(where: \.isFailing), measure: name)
+    }
+
+    package var tables: [SceneTable] {
+        let clients = traffic.clients.map { client in
+            [client.name, client.loadText, listed(client.balancers), "\(client.answered)", "\(client.failed)"]
+        }
+        let balancers = traffic.balancers.filter { !$0.isDirect }.map { balancer in
+            [balancer.name, balancer.detail, balancer.routesText, balancer.checkText ?? "none"]
+        }
+        let rows = servers.map { server in
+            [
+                server.name, status(of: server).words ?? "up", "\(server.busy) of \(server.workers)",
+                "\(server.queued)",
+                "\(server.sessions)",
+            ]
+        }
+        let targets = (mainClient?.test?.targets ?? []).map {
+            [$0.name, $0.measuredText, $0.boundText, $0.isMet ? "met" : "missed"]
+        }
+        return [
+            SceneTable("Clients", columns: ["clients", "load", "to", "answered", "failed"], rows: clients),
+            SceneTable("Balancers", columns: ["balancer", "algorithm", "routes", "health check"], rows: balancers),
+            SceneTable("Servers", columns: ["server", "state", "busy workers", "queue", "sessions"], rows: rows),
+            heap.table,
+            SceneTable(
+                "Targets of the stress test", columns: ["target", "measured", "bound", "result"], rows: targets),
+            SceneTable("Alerts", columns: ["alert", "state"], rows: traffic.alerts.map { [$0.name, $0.stateText] }),
+        ]
+    }
+}

@@ -1,0 +1,49 @@
+import CloudPlatform
+import LabViews
+
+/// A server's condition and its health check, in shape and words.
+struct ServerStatus {
+    let condition: Condition
+    /// What is unusual about the server itself.
+    let own: String?
+    /// What its balancer thinks of it, if that is unusual.
+    private let check: String?
+
+    init(
+        _ server: TrafficSnapshot.Server,
+        membership: (balancer: TrafficSnapshot.Balancer, member: TrafficSnapshot.Member)?
+    ) {
+        switch server.state {
+        case .down: (condition, own) = (.down, "down")
+        case .starting: (condition, own) = (.starting, "starting")
+        case .draining: (condition, own) = (server.isFailing ? .overloaded : .normal, "draining")
+        case .up: (condition, own) = (server.isFailing ? .overloaded : .normal, Self.trouble(of: server))
+        }
+        guard let (balancer, member) = membership, let settings = balancer.settings.check else {
+            check = nil
+            return
+        }
+        switch (member.isUp, member.checksAgainst) {
+        case (true, 0): check = nil
+        case (true, let failed): check = "check \(failed)/\(settings.fall)"
+        case (false, 0): check = member.isTakenOut ? "taken out" : "not checked yet"
+        case (false, let passed): check = "passed \(passed)/\(settings.rise)"
+        }
+    }
+
+    private static func trouble(of server: TrafficSnapshot.Server) -> String? {
+        if server.isStalled { return server.slowness >= 100 ? "hangs" : "stalls" }
+        if server.slowness > 1 { return "\(Figure.decimal(server.slowness, places: 1))\u{D7} slower" }
+        return server.isFailing ? "overloaded" : nil
+    }
+
+    /// Nil for a server that simply works.
+    var words: String? { own.flatMap { own in check.map { "\(own), \($0)" } } ?? own ?? check }
+
+    /// For a narrow box.
+    var shortWords: String? { own ?? check }
+
+    var ink: Ink { condition == .normal && words != nil ? .warning : condition.ink }
+
+    var isTroubled: Bool { condition == .down || condition == .overloaded }
+}

@@ -1,0 +1,163 @@
+import CloudPlatform
+import LabViews
+import SimKernel
+import Wording
+
+enum TrafficWords {
+    static func time(ms: Double) -> String { Figure.span(seconds: ms / 1_000) }
+
+    /// Rounded down near the top, so that "100 %" means all.
+    static func share(_ share: Double) -> String {
+        share < 0.9 ? Figure.percent(share) : "\(Figure.decimal((share * 1_000).rounded(.down) / 10, places: 1)) %"
+    }
+
+    /// "web-1", "web-1 and web-2", "web-1 and 5 more".
+    static func some(_ names: [String]) -> String {
+        names.count > 2 ? "\(names[0]) and \(names.count - 1) more" : listed(names)
+    }
+
+    static func rate(_ perSecond: Double) -> String {
+        let figure =
+            perSecond < 1_000 ? Figure.decimal(perSecond, places: perSecond < 10 ? 1 : 0) : Figure.compact(perSecond)
+        return "\(figure) a second"
+    }
+}
+
+extension BalancingAlgorithm {
+    var words: String {
+        switch self {
+        case .roundRobin: "round robin"
+        case .weighted: "weighted"
+        case .random: "random"
+        case .leastConnections: "least connections"
+        case .twoChoices: "two choices"
+        case .ipHash: "IP hash"
+        case .consistentHash: "consistent hash"
+        }
+    }
+
+    /// Completes "The balancer ...".
+    var rule: String {
+        switch self {
+        case .roundRobin: "takes the servers in turn"
+        case .weighted: "takes the servers in turn, by weight"
+        case .random: "picks a server at random"
+        case .leastConnections: "picks the server with the fewest open requests"
+        case .twoChoices: "picks the less busy of two random servers"
+        case .ipHash: "picks a server by the client's address"
+        case .consistentHash: "picks the next server on a ring of addresses"
+        }
+    }
+}
+
+extension BalancerSettings.Route {
+    /// The requests that it takes.
+    var match: String { header.map { "\($0.name): \($0.value)" } ?? (path == "/" ? "other paths" : path) }
+
+    var text: String { "\(match) to \(services.joined(separator: ", "))" }
+}
+
+extension TrafficSnapshot.Failures {
+    var reason: FailureHeap.Reason { FailureHeap.Reason(words: wording.label, count: count) }
+
+    /// The label follows a count, and the cause follows "Requests fail:".
+    var wording: (label: String, cause: String) {
+        switch outcome {
+        case .ok, .timeout: ("timed out", "their clients give up before an answer comes")
+        case .refused: ("sent to a dead server", "they are sent to a server that is down")
+        case .reset: ("lost with a server", "their server stopped before it answered")
+        case .overloaded: ("met a full queue", "the queues are full, so the servers refuse them")
+        case .noServer: ("found no server", "the balancer has no healthy server left")
+        case .notFound: ("had an unknown path", "no route or endpoint matches their path")
+        case .sessionLost: ("lost their session", "users reach a server that does not have their session")
+        case .storeDown: ("found the store down", "the session store does not answer")
+        case .breakerOpen: ("stopped by the breaker", "the circuit breaker is open, so they are not sent")
+        case .exhausted: ("had no connection", "the clients have no connections left")
+        }
+    }
+}
+
+extension TrafficSnapshot.Client {
+    var failed: Int { failures.reduce(0) { $0 + $1.count } }
+
+    var recentSuccess: Double? {
+        let ended = recentFailures.reduce(recentAnswers) { $0 + $1.count }
+        return ended > 0 ? Double(recentAnswers) / Double(ended) : nil
+    }
+
+    var mainRecentFailure: TrafficSnapshot.Failures? { recentFailures.max { $0.count < $1.count } }
+
+    var loadText: String {
+        guard isRunning else { return test == nil ? "stopped" : "ended" }
+        return users.map { counted($0, "user") } ?? TrafficWords.rate(rate)
+    }
+}
+
+extension TrafficSnapshot.Balancer {
+    var name: String { settings.name }
+    var detail: String { isDown ? "down" : settings.algorithm.words }
+
+    var routesText: String {
+        let routes = settings.routes
+        return routes.count == 1 && routes[0].path == "/" && routes[0].header == nil
+            ? listed(routes[0].services) : routes.map(\.text).joined(separator: "; ")
+    }
+
+    var checkText: String? {
+        settings.check.map {
+            "\($0.isRequest ? "checks" : "connects") every \(Figure.span(seconds: $0.interval.inSeconds))"
+        }
+    }
+}
+
+extension TrafficSnapshot.Test {
+    var hasEnded: Bool { state != .ramping && state != .running }
+
+    var verdict: String {
+        switch state {
+        case .ramping: "ramps up"
+        case .running: "is running"
+        case .stopped: "was stopped"
+        case .completed: "has ended"
+        case .passed: "passed"
+        case .failed: "failed"
+        }
+    }
+
+    /// One sentence about a test that has ended.
+    var summary: String {
+        if state == .failed, let missed = targets.first(where: { !$0.isMet }) {
+            return "The stress test failed: \(missed.name) was \(missed.measuredText), and must be \(missed.boundText)."
+        }
+        if state == .passed { return "The stress test passed: it met every target." }
+        if success == 1, let maxMs {
+            return
+                "The stress test \(verdict). All requests were answered, the slowest after \(TrafficWords.time(ms: maxMs))."
+        }
+        let answered = success.map { "\(TrafficWords.share($0)) of its requests were answered" } ?? "no request ended"
+        return "The stress test \(verdict): \(answered)."
+    }
+}
+
+extension TrafficSnapshot.Test.Target {
+    var measuredText: String { measured.map(text) ?? "not measured" }
+    var boundText: String { "\(unit == .milliseconds ? "under" : "over") \(text(bound))" }
+
+    private func text(_ value: Double) -> String {
+        switch unit {
+        case .milliseconds: TrafficWords.time(ms: value)
+        case .perSecond: "\(Figure.compact(value))/s"
+        case .share: TrafficWords.share(value + 1e-9)
+        }
+    }
+}
+
+extension TrafficSnapshot.Alert {
+    var stateText: String {
+        switch state {
+        case .quiet: "quiet"
+        case .pending: "pending, \(Figure.decimal(pendingSeconds, places: 0)) of \(Figure.span(seconds: holdSeconds))"
+        case .firing: "firing"
+        }
+    }
+}

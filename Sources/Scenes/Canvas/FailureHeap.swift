@@ -1,0 +1,74 @@
+import LabViews
+
+/// Failed requests as a heap of red dots, with the reasons beside it.
+struct FailureHeap: Equatable {
+    struct Reason: Equatable {
+        let words: String
+        let count: Int
+    }
+
+    /// The most frequent first.
+    let reasons: [Reason]
+
+    static let height = 58.0
+    private static let maxRows = 8
+    private static let maxDots = maxRows * (maxRows + 1) / 2
+
+    /// Reasons with the same words are added up.
+    init(_ all: [Reason]) {
+        let counts = Dictionary(all.map { ($0.words, $0.count) }, uniquingKeysWith: +)
+        reasons = counts.filter { $0.value > 0 }.map { Reason(words: $0.key, count: $0.value) }
+            .sorted { ($1.count, $0.words) < ($0.count, $1.words) }
+    }
+
+    var total: Int { reasons.reduce(0) { $0 + $1.count } }
+
+    var headline: Headline? {
+        guard total > 0 else { return nil }
+        let label = total == 1 ? "request failed" : "requests failed"
+        return Headline(Figure.whole(total), label, isFailure: true, measure: "failed")
+    }
+
+    var table: SceneTable {
+        SceneTable(
+            "Failed requests", columns: ["reason", "requests"], rows: reasons.map { [$0.words, "\($0.count)"] })
+    }
+
+    /// Draws into an area of 260 by `height` units, whose lower left corner is `origin`.
+    func draw(on canvas: Canvas, at origin: Point) {
+        guard total > 0 else { return }
+        let unit = Self.unit(for: total, cells: Self.maxDots)
+        canvas.group("heap") {
+            for (index, place) in Self.places((total + unit - 1) / unit).enumerated() {
+                canvas.circle(origin.moved(48 + place.x, place.y - 4), radius: 3.9, .solid, .failure, key: "\(index)")
+            }
+            var lines = reasons.prefix(unit > 1 ? 2 : 3).map { ("\(Figure.whole($0.count)) \($0.words)", Ink.failure) }
+            if unit > 1 { lines.append(("1 dot = \(Figure.whole(unit)) requests", .dim)) }
+            for (row, (text, ink)) in lines.enumerated() {
+                let point = origin.moved(96, Double(row - lines.count) * 15.5 + 9)
+                canvas.text(text, at: point, .small, ink, maxWidth: 164, key: "line-\(row)")
+            }
+        }
+    }
+
+    /// The smallest of 1, 2, 5, 10, 20 and so on with which a count fits into some cells.
+    static func unit(for count: Int, cells: Int) -> Int {
+        var power = 1
+        while true {
+            for step in [1, 2, 5] where count <= step * power * cells { return step * power }
+            power *= 10
+        }
+    }
+
+    /// A triangle that grows by one slope at a time, centred on x = 0.
+    private static func places(_ count: Int) -> [Point] {
+        let cells = (0..<maxRows).flatMap { slope in (0...slope).map { (slope: slope, row: $0) } }.prefix(count)
+        let middle = Double(cells.last?.slope ?? 0) / 2
+        return cells.map { Point((Double($0.slope) - Double($0.row) / 2 - middle) * 9, Double($0.row) * -7.2) }
+    }
+}
+
+extension Figure {
+    /// Exact up to 99,999, and three digits above that.
+    static func whole(_ number: Int) -> String { number < 100_000 ? grouped(Double(number)) : count(number) }
+}

@@ -1,0 +1,178 @@
+import CloudPlatform
+import LabViews
+import Wording
+
+/// Loads on the left, pools in the middle, and the members that they connect to on the right.
+struct PoolsDrawing {
+    private let scene: PoolsScene
+    private let target: PoolsScene?
+    private let canvas: Canvas
+    private let loads: [(load: PoolsSnapshot.Load, box: Rect)]
+    private let cards: [PoolCard]
+    private let outlines: [(name: String, box: Rect)]
+    private let servers: [(server: PoolsSnapshot.Server, box: Rect)]
+
+    private static let loadArea = Rect(0, 20, 104, 200)
+    private static let poolArea = Rect(270, 2, 240, 238)
+    private static let serverArea = Rect(548, 2, 170, 238)
+    private static let bendEnd = 140.0
+
+    init(scene: PoolsScene, target: PoolsScene?, canvas: Canvas) {
+        (self.scene, self.target, self.canvas) = (scene, target, canvas)
+        let pools = scene.pools
+        let known = pools.clients.map(\.name) + scene.planned
+        let wanted = (target?.pools.clients.map(\.name) ?? []).filter { !known.contains($0) }
+        let missing = (scene.planned + wanted).prefix(3 - pools.clients.count)
+        let count = pools.clients.count + missing.count
+        let boxes = Self.poolArea.rows(count, gap: 10, maxHeight: 136)
+        cards = zip(pools.clients, boxes).map {
+            PoolCard($0, box: $1, rowCount: PoolCard.rowCount(of: $0, cards: count))
+        }
+        outlines = zip(missing, boxes.dropFirst(cards.count)).map { ($0, $1) }
+        loads = zip(pools.loads, Self.loadArea.rows(pools.loads.count, gap: 20, maxHeight: 52)).map { ($0, $1) }
+        servers = zip(pools.servers, Self.serverArea.rows(pools.servers.count, gap: 9, maxHeight: 74)).map { ($0, $1) }
+    }
+
+    func draw() {
+        for card in cards { canvas.group("lanes-" + card.client.name) { drawLanes(of: card) } }
+        for card in cards { canvas.group("queues-" + card.client.name) { drawQueues(of: card) } }
+        for (place, (load, box)) in loads.enumerated() { draw(load, ink: PoolCard.ink(ofLoad: place), in: box) }
+        if loads.isEmpty { drawMissingLoad() }
+        for card in cards {
+            let wanted = target?.pools.clients.first { $0.name == card.client.name }?.maxPoolSize
+            card.draw(on: canvas, goalSize: wanted == card.client.maxPoolSize ? nil : wanted)
+        }
+        for (name, box) in outlines { drawOutline(name, in: box) }
+        for (server, box) in servers { draw(server, in: box) }
+        scene.heap.draw(on: canvas, at: Point(0, 298))
+        canvas.legend(legend, at: Point(Self.poolArea.x, 268), width: 450)
+        if scene.pools.omitted > 0 {
+            canvas.text("\(scene.pools.omitted) more not shown", at: Point(Self.poolArea.x, 290), .small, maxWidth: 240)
+        }
+    }
+
+    private func draw(_ load: PoolsSnapshot.Load, ink: Ink, in box: Rect) {
+        let commands = [SceneCommand("Show its figures", "pools.figures(\(load.name))")]
+        let label = "\(load.name), \(load.detail), \(load.failed) failed"
+        canvas.part("load-" + load.name, name: load.name, label: label, ink: ink, commands: commands) {
+            canvas.rect(box, .tinted, ink, radius: 9, key: "box")
+            canvas.labels(
+                load.name, load.failed > 0 ? "\(Figure.whole(load.failed)) failed" : load.detail, at: box.centre,
+                detailInk: load.failed > 0 ? .failure : .dim, anchor: .middle, maxWidth: box.width - 10)
+        }
+    }
+
+    private func drawMissingLoad() {
+        let box = Self.loadArea.rows(1, gap: 0, maxHeight: 52)[0]
+        for end in cards.map(\.box) + outlines.map(\.box) {
+            canvas.stroke(lane(box.right, end.left), .rule, .dashed, width: 2)
+        }
+        canvas.group("no-load") { canvas.node(box, "Load", "none yet", border: .dim, fill: .dashed) }
+    }
+
+    private func drawOutline(_ name: String, in box: Rect) {
+        let wanted = target?.pools.clients.first { $0.name == name }
+        let detail = wanted.map { "goal: \(counted($0.maxPoolSize, "connection"))" } ?? "not created yet"
+        let set: ShellCode = scene.pools.replicaSet.map { "replicaSet: \($0), " } ?? ""
+        let create = SceneCommand("Create this pool", "pools.create(\(name), { \(set)maxPoolSize: 10 })")
+        canvas.part("planned-" + name, name: name, label: "\(name), \(detail)", commands: [create]) {
+            canvas.node(box, name, detail, border: wanted == nil ? .dim : .accent, fill: .dashed)
+        }
+    }
+
+    private func lane(_ from: Point, _ to: Point) -> Path { .lane(from, to, bend: Self.bendEnd - from.x) }
+
+    private func drawLanes(of card: PoolCard) {
+        for (pool, area) in card.rows {
+            let (entry, exit) = (Point(card.box.x, area.centre.y), Point(card.box.maxX, area.centre.y))
+            var rate = 0.0
+            for (place, (load, box)) in loads.enumerated() where load.clients.contains(card.client.name) {
+                let key = "\(place)-\(pool.host)"
+                canvas.stroke(lane(box.right, entry), .rule, load.isRunning ? .solid : .dashed, width: 2, key: key)
+                guard load.isRunning else { continue }
+                let share = load.throughput / Double(card.rows.count * load.clients.count)
+                let end = card.client.waiting > 0 ? Point(Self.bendEnd, entry.y) : entry
+                canvas.traffic(lane(box.right, end), rate: share, PoolCard.ink(ofLoad: place), key: "flow-" + key)
+                rate += share
+            }
+            guard let (server, box) = servers.first(where: { $0.server.host == pool.host }) else { continue }
+            let path = Path.lane(exit, box.left)
+            let isOpen = pool.open > 0 && server.role != .down
+            canvas.stroke(
+                path, .rule, isOpen ? .solid : .dashed, width: isOpen ? 2 + min(Double(pool.open), 20) / 4 : 2,
+                key: "to-" + pool.host)
+            if isOpen { canvas.traffic(path, rate: rate, .dim, key: "flow-to-" + pool.host) }
+        }
+    }
+
+    /// Requests that wait for a server stand in the first line.
+    private func drawQueues(of card: PoolCard) {
+        for (row, (pool, area)) in card.rows.enumerated() {
+            let selecting = row == 0 ? card.client.selecting : 0
+            guard pool.queued + selecting > 0 else { continue }
+            let head = Point(card.box.x - 1, area.centre.y)
+            let requests = pool.waiting + (row == 0 ? card.client.firstSelecting : [])
+            canvas.group(pool.host) {
+                let length = head.x - Self.bendEnd
+                canvas.queue(requests.map(\.dot), of: pool.queued + selecting, head: head, length: length)
+                guard card.rows.count == 1 else { return }
+                let words = selecting > 0 ? "wait for a server" : "wait in line"
+                canvas.textIfFree(words, at: head.moved(-4, -18), .small, anchor: .end, key: "why")
+            }
+        }
+    }
+
+    private func draw(_ server: PoolsSnapshot.Server, in box: Rect) {
+        let condition: Condition = server.role == .down ? .down : server.role == .starting ? .starting : .normal
+        let connections = counted(server.connections, "connection")
+        let label = "\(server.name), \(server.role.rawValue), \(connections)"
+        canvas.part("server-" + server.host, name: server.name, label: label, commands: PoolMenus.server(server)) {
+            canvas.frame(box, condition)
+            let isHigh = box.height >= 66
+            let top = Point(box.x + 10, box.centre.y - (isHigh ? 22 : 9))
+            canvas.text(server.name, at: top, .bold, maxWidth: 84, key: "title")
+            let roleInk: Ink = server.role == .primary ? .accent : condition.ink
+            canvas.text(
+                server.role.rawValue, at: Point(box.maxX - 10, top.y), .small, roleInk, anchor: .end, maxWidth: 65,
+                key: "role")
+            if isHigh { drawGauge(of: server, in: Rect(top.x, top.y + 11, box.width - 20, 7)) }
+            for (row, line) in details(of: server).prefix(isHigh ? 2 : 1).enumerated() {
+                let point = top.moved(0, (isHigh ? 29 : 18) + Double(row) * 15)
+                canvas.text(line.text, at: point, .small, line.ink, maxWidth: box.width - 20, key: "detail-\(row)")
+            }
+        }
+    }
+
+    /// The most important first.
+    private func details(of server: PoolsSnapshot.Server) -> [(text: String, ink: Ink)] {
+        let reads = Figure.whole(server.reads)
+        var lines: [(text: String, ink: Ink)] = [
+            server.staleReads > 0
+                ? ("\(Figure.whole(server.staleReads)) of \(reads) reads stale", .failure)
+                : (counted(server.connections, "connection"), .dim)
+        ]
+        if server.hasSlowDisk { lines.append(("slow disk", .warning)) }
+        if server.reads > 0 { lines.append(("\(reads) \(inflected("read", for: server.reads)) answered", .dim)) }
+        return lines
+    }
+
+    /// The open connections, out of those that the pools may open.
+    private func drawGauge(of server: PoolsSnapshot.Server, in box: Rect) {
+        let limit = canvas.goal(for: "connections")?.limit
+        let scale = max(Double(server.capacity), limit ?? 0, 1)
+        canvas.meter(box, share: Double(server.connections) / scale, .owner(1), key: "gauge")
+        guard let limit, limit >= 0 else { return }
+        let mark = Point(box.x + box.width * limit / scale, box.centre.y)
+        canvas.stroke(.line(mark.moved(0, -6), mark.moved(0, 6)), .accent, width: 2, key: "limit")
+    }
+
+    private var legend: [LegendKey] {
+        [
+            LegendKey(symbol: .cell(.solid, PoolCard.ink(ofLoad: 0)), words: "in use"),
+            LegendKey(symbol: .cell(.outline, .dim), words: "idle"),
+            LegendKey(symbol: .cell(.hatched, .dim), words: "opening"),
+            LegendKey(symbol: .cell(.wash, .dim), words: "not opened"),
+            LegendKey(symbol: .dot(RequestDot(ink: PoolCard.ink(ofLoad: 0))), words: "waiting request"),
+        ]
+    }
+}
