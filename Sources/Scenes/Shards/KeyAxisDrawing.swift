@@ -71,7 +71,7 @@ struct KeyAxisDrawing {
         var paths: [Int: Path] = [:]
         for (index, dot) in dots.enumerated() {
             let left = min(max(dot.left, Self.bar.x + 3), Self.bar.maxX - 3)
-            let height = 14 + Double(index * 13 % 23)
+            let height = 14 + Double((index * index * 7 + index * 3) % 23)
             paths[dot.shard, default: Path()] += .line(Point(left, Self.bar.y - height), Point(left, Self.bar.y - 2))
         }
         for (shard, path) in paths.sorted(by: { $0.key < $1.key }) {

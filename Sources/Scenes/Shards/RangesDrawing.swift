@@ -34,12 +34,13 @@ struct RangesDrawing {
         }
         self.wanted = wanted
         let marked = canvas.goal(for: "documents")?.limit ?? canvas.goal(for: "share").map { $0.limit / 100 * total }
-        limit = marked.flatMap { $0 > 0 && $0.isFinite ? $0 : nil }
+        limit = marked.flatMap { total > 0 && $0 > 0 && $0.isFinite ? $0 : nil }
         let largest = Double(scene.data.shards.map(\.documents).max() ?? 0)
         scale = ChartGrid.roundedUp(max(largest, limit ?? 0, wanted.values.max() ?? 0, 1))
     }
 
     func draw() {
+        drawLimit()
         var slots: [Slot] = []
         for row in rows {
             guard case .shard(let index) = row.content else { continue }
@@ -145,11 +146,14 @@ struct RangesDrawing {
             box.width *= documents / scale
             canvas.rect(box.inset(-3, -3), .dashed, .accent, radius: 6, key: "goal-" + row.name)
         }
+    }
+
+    private func drawLimit() {
         guard let limit, let first = rows.first, let last = rows.last else { return }
         let left = first.track.x + first.track.width * limit / scale
         let line = Path.line(Point(left, first.box.y - 2), Point(left, last.box.maxY + 3))
-        canvas.stroke(line, .text, .dashed, width: 1, key: "limit")
+        canvas.stroke(line, .accent, .dashed, key: "limit")
         canvas.textIfFree(
-            "goal", at: Point(left, last.box.maxY + 11), .small, .text, anchor: .middle, key: "limit-text")
+            "goal", at: Point(left, last.box.maxY + 11), .small, .accent, anchor: .middle, key: "limit-text")
     }
 }

@@ -86,7 +86,8 @@ struct ShardRequestsDrawing {
             case .off: ("off", .warning)
             case .offForCollection: ("off for this one", .warning)
             case .idle: ("idle", .dim)
-            case .working: ("moving ranges", .accent)
+            case .working:
+                (scene.data.moves.isEmpty && !scene.data.hasJustMoved ? "has work" : "moving ranges", .accent)
             }
         let box = Self.balancer
         canvas.part("balancer", label: "Balancer, \(word)", commands: scene.balancerCommands) {

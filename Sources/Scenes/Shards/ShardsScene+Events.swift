@@ -81,7 +81,7 @@ extension ShardsScene {
             }
         }
         let hasFinished = earlier.data.balancer == .working && data.balancer == .idle && !isLoaded
-        return hasFinished ? "The balancer has stopped moving ranges." : nil
+        return hasFinished && earlier.data.resharding == nil ? "The balancer has stopped moving ranges." : nil
     }
 
     private static func isMentioned(rangeAfter owned: Int, _ move: ShardingSnapshot.Move) -> Bool {

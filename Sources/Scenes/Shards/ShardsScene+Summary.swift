@@ -94,7 +94,7 @@ extension ShardsScene {
             let label = "of the new documents went to \(hottest.name)"
             headlines.append(Headline(Figure.percent(hottest.share), label, measure: "inserts"))
         }
-        if headlines.isEmpty, let name = data.namespace?.collection {
+        if headlines.isEmpty, data.documents > 0, let name = data.namespace?.collection {
             headlines.append(Headline(ShardRowsDrawing.count(data.documents), "documents in \(name)", measure: "total"))
         }
         return headlines

@@ -6,7 +6,7 @@ package import SimKernel
 package struct ShardingSnapshot: Sendable, Equatable {
     package struct Holder: Sendable, Equatable {
         package let name: String
-        /// The position in the order of joining, which a removal does not change.
+        /// The position in the order of joining, from 0, which a removal does not change.
         package let order: Int
         package let zones: [String]
         package let isDraining: Bool
@@ -105,7 +105,7 @@ extension Cluster {
         let shard = self[id]
         let totals = name.map { ownedTotals(of: $0, on: id) } ?? DocumentTotals()
         return ShardingSnapshot.Holder(
-            name: shard.name, order: shard.order, zones: shard.zones, isDraining: shard.isDraining,
+            name: shard.name, order: shard.order - 1, zones: shard.zones, isDraining: shard.isDraining,
             hasPrimary: shard.replicaSet.primary != nil, documents: totals.count, bytes: totals.bytes, chunks: chunks)
     }
 
