@@ -276,7 +276,67 @@ static const unsigned char file_67[] = {
 };
 
 static const unsigned char file_68[] = {
+#embed "released/0.2.0/elastic/multi-region.md"
+};
+
+static const unsigned char file_69[] = {
 #embed "released/0.2.0/elastic/transactions.md"
+};
+
+static const unsigned char file_70[] = {
+#embed "released/0.2.0/mongodb/connection-pools.md"
+};
+
+static const unsigned char file_71[] = {
+#embed "released/0.2.0/mongodb/regional-reads.md"
+};
+
+static const unsigned char file_72[] = {
+#embed "released/0.2.0/mongodb/shard-keys.md"
+};
+
+static const unsigned char file_73[] = {
+#embed "released/0.2.0/mongodb/sharded-cluster.md"
+};
+
+static const unsigned char file_74[] = {
+#embed "released/0.2.0/patterns/architecture.md"
+};
+
+static const unsigned char file_75[] = {
+#embed "released/0.2.0/patterns/load-balancing.md"
+};
+
+static const unsigned char file_76[] = {
+#embed "released/0.2.0/patterns/partitioning.md"
+};
+
+static const unsigned char file_77[] = {
+#embed "released/0.2.0/patterns/scaling.md"
+};
+
+static const unsigned char file_78[] = {
+#embed "released/0.2.0/patterns/statelessness.md"
+};
+
+static const unsigned char file_79[] = {
+#embed "released/0.2.0/platform/stress-test.md"
+};
+
+static const unsigned char file_80[] = {
+#embed "released/0.2.0/scale-out/execute.md"
+};
+
+static const unsigned char file_81[] = {
+#embed "released/0.2.0/scale-out/overview.md"
+};
+
+static const unsigned char file_82[] = {
+#embed "released/0.2.0/scale-out/setup.md"
+};
+
+static const unsigned char file_83[] = {
+#embed "released/0.2.0/scale-up/setup.md"
 };
 
 static const struct carried_file files[] = {
@@ -348,7 +408,22 @@ static const struct carried_file files[] = {
     {"released/0.1.0/scale-up/execute.md", file_65, sizeof file_65},
     {"released/0.1.0/scale-up/overview.md", file_66, sizeof file_66},
     {"released/0.1.0/scale-up/setup.md", file_67, sizeof file_67},
-    {"released/0.2.0/elastic/transactions.md", file_68, sizeof file_68},
+    {"released/0.2.0/elastic/multi-region.md", file_68, sizeof file_68},
+    {"released/0.2.0/elastic/transactions.md", file_69, sizeof file_69},
+    {"released/0.2.0/mongodb/connection-pools.md", file_70, sizeof file_70},
+    {"released/0.2.0/mongodb/regional-reads.md", file_71, sizeof file_71},
+    {"released/0.2.0/mongodb/shard-keys.md", file_72, sizeof file_72},
+    {"released/0.2.0/mongodb/sharded-cluster.md", file_73, sizeof file_73},
+    {"released/0.2.0/patterns/architecture.md", file_74, sizeof file_74},
+    {"released/0.2.0/patterns/load-balancing.md", file_75, sizeof file_75},
+    {"released/0.2.0/patterns/partitioning.md", file_76, sizeof file_76},
+    {"released/0.2.0/patterns/scaling.md", file_77, sizeof file_77},
+    {"released/0.2.0/patterns/statelessness.md", file_78, sizeof file_78},
+    {"released/0.2.0/platform/stress-test.md", file_79, sizeof file_79},
+    {"released/0.2.0/scale-out/execute.md", file_80, sizeof file_80},
+    {"released/0.2.0/scale-out/overview.md", file_81, sizeof file_81},
+    {"released/0.2.0/scale-out/setup.md", file_82, sizeof file_82},
+    {"released/0.2.0/scale-up/setup.md", file_83, sizeof file_83},
 };
 
 size_t carried_file_count(void) { return sizeof files / sizeof files[0]; }
