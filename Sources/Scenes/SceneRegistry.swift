@@ -17,7 +17,7 @@ package enum SceneRegistry {
 
         HashingScene.self, PurchaseScene.self, CapacityScene.self, ShardsScene.self,
 
-        // replicas
+        ReplicasScene.self,
 
         CloudScene.self,
     ]

@@ -1,0 +1,46 @@
+import CloudPlatform
+import LabViews
+import ShardCluster
+
+/// For each member, how much of the data fits in its cache.
+struct CachePanel {
+    let view: ReplicaView
+    let hardware: ReplicationSnapshot.Hardware
+
+    func draw(on canvas: Canvas) {
+        let area = LogPanel.area
+        let title = canvas.text("Caches", at: Point(area.x, 8), .bold, maxWidth: 70)
+        let data = "\(Figure.decimal(hardware.workingSetGB, places: 1)) GB of data"
+        canvas.text(data, at: title.right.moved(8, 0), .small, maxWidth: 180, key: "data")
+        canvas.text("striped: read from the disk", at: Point(area.x, 25), .small, maxWidth: area.width)
+        let largest = hardware.machines.map(\.cacheGB).max() ?? 0
+        let scale = (area.width - 22) / max(largest, hardware.workingSetGB, 2)
+        for (index, row) in zip(view.shown, LogPanel.rows(view.shown.count, maxHeight: 44)) {
+            canvas.group("cache-" + view.group.members[index].name) {
+                canvas.text(view.letter(index), at: row.left, .bold, maxWidth: 20)
+                draw(index, in: Rect(row.x + 22, row.y, row.width - 22, row.height), scale: scale, on: canvas)
+            }
+        }
+    }
+
+    private func draw(_ index: Int, in row: Rect, scale: Double, on canvas: Canvas) {
+        let (member, machine) = (view.group.members[index], hardware.machines[index])
+        let hasLabel = row.height >= 40
+        let bar = { (from: Double, to: Double) in
+            Rect(
+                row.x + from * scale, row.y + (hasLabel ? 18 : 0), (to - from) * scale, row.height - (hasLabel ? 20 : 0)
+            )
+        }
+        if hasLabel {
+            let text = "\(member.tier ?? ""): \(machine.cpus) CPUs, \(Figure.decimal(machine.cacheGB)) GB cache"
+            canvas.text(text, at: Point(row.x, row.y + 7), .small, maxWidth: row.width, key: "machine")
+        }
+        guard member.state == .running else { return canvas.rect(bar(0, machine.cacheGB), .dashed, .dim, key: "cache") }
+        let cached = min(machine.cacheGB, hardware.workingSetGB)
+        canvas.rect(bar(0, machine.cacheGB), .tinted, member.ink, key: "cache")
+        canvas.rect(bar(0, cached), .solid, member.ink, key: "cached")
+        if cached < hardware.workingSetGB {
+            canvas.rect(bar(cached, hardware.workingSetGB), .hatched, .warning, key: "disk")
+        }
+    }
+}

@@ -1,0 +1,42 @@
+import ShardCluster
+
+/// The part of the logs that is drawn: a row of cells, each of which stands for the same number of entries.
+struct LogWindow: Equatable {
+    let cellSize: Int
+    /// The number of the first cell, counted from the beginning of the log.
+    let firstCell: Int
+
+    static let cells = 11
+
+    /// - Parameters:
+    ///   - branch: Entries that the newest primary does not have. They stay in view, even if longer logs do not.
+    ///   - writesPerSecond: A cell holds at least a second's writes.
+    init(_ logs: [ReplicaLog], branch: Range<Int>?, writesPerSecond: Double) {
+        let minimum = Int(min(writesPerSecond, 1e9).rounded(.up))
+        let end = logs.map(\.length).max() ?? 0
+        if let branch {
+            cellSize = Self.roundedUp(max(minimum, (branch.count + 5) / 6))
+            firstCell = max(
+                0,
+                min(branch.lowerBound / cellSize - 3, Self.firstCell(endingAt: max(end, branch.upperBound), cellSize)))
+        } else {
+            let span = end - (logs.map(\.settled).min() ?? 0)
+            cellSize = Self.roundedUp(max(minimum, (span + 7) / 8))
+            firstCell = Self.firstCell(endingAt: end, cellSize)
+        }
+    }
+
+    var positions: Range<Int> { firstCell * cellSize..<(firstCell + Self.cells) * cellSize }
+
+    /// Leaves the last cell free for what comes next.
+    private static func firstCell(endingAt end: Int, _ size: Int) -> Int {
+        max(0, (end + size - 1) / size - (cells - 1))
+    }
+
+    /// To 1, 2, 5, 10, 20 and so on.
+    private static func roundedUp(_ count: Int) -> Int {
+        var power = 1
+        while power * 10 < count { power *= 10 }
+        return [1, 2, 5, 10].map { $0 * power }.first { $0 >= count } ?? count
+    }
+}

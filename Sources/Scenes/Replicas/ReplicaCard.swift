@@ -1,0 +1,122 @@
+import CloudPlatform
+import LabViews
+import ShardCluster
+import Wording
+
+/// The most important fact about the group, below the logs: lost writes, else what decides who is primary.
+struct ReplicaCard {
+    private var title = ""
+    private var text = ""
+    private var ink = Ink.dim
+    /// A dot for each vote, Sentinel or member; nil for one that does not count.
+    private var dots: [Ink?] = []
+    /// A bar instead of dots, from 0 to 1.
+    private var share: Double?
+    private var commands: [SceneCommand] = []
+
+    private static let box = Rect(LogPanel.area.x, 216, LogPanel.area.width, 84)
+
+    init(_ view: ReplicaView) {
+        if let member = view.endangered, let count = member.log?.atRisk {
+            (title, ink) = ("\(countedWrites(count)) at risk", .warning)
+            text = "Acknowledged, but only \(member.name) has them."
+        } else if let loss = view.loss {
+            describe(loss, in: view)
+        } else if let update = view.group.update {
+            let members = view.shown.map { view.group.members[$0] }
+            dots = members.map { $0.tier == update.tier ? .good : nil }
+            (title, ink) = ("Change to \(update.tier)", update.isBlocked ? .warning : .dim)
+            text = update.isBlocked ? "Stuck: no server is being replaced." : "The servers are replaced one at a time."
+            commands = [SceneCommand("Show the progress", "cluster.update()")]
+        } else if let supervision = view.supervision {
+            describe(supervision, in: view)
+        } else if view.topic == .hardware, let hardware = view.hardware, view.primary != nil {
+            (title, share) = ("\(Figure.percent(hardware.busy)) busy", hardware.busy)
+            text = "The time that the primary spends on computing and on reading from disk."
+            commands = [SceneCommand("List the tiers", "cluster.tiers()")]
+        } else {
+            describeVotes(in: view)
+        }
+    }
+
+    private mutating func describe(_ loss: ReplicaGroup.Loss, in view: ReplicaView) {
+        if loss.acknowledged > 0 {
+            (title, ink) = ("\(countedWrites(loss.acknowledged)) lost", .failure)
+            text = "They were acknowledged, but only \(loss.member) had them."
+        } else {
+            title = "\(countedWrites(loss.writes)) discarded"
+            text = "No client had been told that they were saved."
+        }
+        commands = [
+            view.isDatabase
+                ? SceneCommand("List the losses", "events.list(\"DATABASE_WRITES_LOST\")")
+                : SceneCommand("List the rollbacks", "cluster.rollbacks()")
+        ]
+    }
+
+    private mutating func describe(_ supervision: ReplicationSnapshot.Supervision, in view: ReplicaView) {
+        commands = [SceneCommand("List the settings", "help(\"databases.configure\")")]
+        if view.topic == .cpu || view.topic == .lag,
+            let busiest = view.group.members.first(where: { $0.cpu == view.maxCPU })
+        {
+            (title, share) = ("CPU \(Figure.percent(view.maxCPU / 100))", view.maxCPU / 100)
+            text = "\(busiest.name) is the busiest server."
+        } else if supervision.sentinels > 0 {
+            title = "Sentinels"
+            dots = (0..<supervision.sentinels).map { $0 < supervision.runningSentinels ? .good : nil }
+            text = "\(supervision.runningSentinels) of \(supervision.sentinels) are watching the primary."
+        } else {
+            title = supervision.isAutomatic ? "Automatic failover" : "Manual failover"
+            text =
+                supervision.isAutomatic
+                ? "A replica takes over when the primary's lease runs out."
+                : "The balancer takes a server out after \(counted(supervision.maxFailedChecks, "failed check"))."
+        }
+    }
+
+    private mutating func describeVotes(in view: ReplicaView) {
+        let group = view.group
+        let needed = "\(group.majority) of \(view.voters.count)"
+        commands = [SceneCommand("List the events", "cluster.events({ last: \"5m\" })")]
+        guard let primary = view.primary else {
+            (title, ink) = ("No primary", .failure)
+            dots = view.voters.map { _ in nil }
+            text = "A candidate needs \(needed) votes. Until then, writes wait."
+            return
+        }
+        title = "Term \(primary.term)"
+        if let election = group.election {
+            dots = view.voters.map { election.voters.contains($0) ? primary.ink : nil }
+            text = "\(primary.name) won \(counted(election.voters.count, "vote")). A majority is \(needed)."
+        } else {
+            text = "A majority is \(needed) members. Each election starts a new term."
+        }
+    }
+
+    func draw(on canvas: Canvas) {
+        let inner = Self.box.inset(14, 0)
+        canvas.part("card", label: "\(title). \(text)", commands: commands) {
+            canvas.rect(Self.box, .wash, ink, radius: 10, key: "box")
+            let dotsWidth = Double(dots.count) * 15
+            let width = share == nil ? inner.width - dotsWidth : 100
+            let isLarge = ink != .dim && TextStyle.big.width(of: title) <= width
+            let top = inner.y + 22
+            canvas.text(
+                title, at: Point(inner.x, top), isLarge ? .big : .bold, ink == .dim ? .text : ink, maxWidth: width)
+            for (index, dot) in dots.enumerated() {
+                let centre = Point(inner.maxX - dotsWidth + Double(index) * 15 + 9, top)
+                canvas.circle(centre, radius: 5.5, dot == nil ? .outline : .solid, dot ?? .dim, key: "dot-\(index)")
+            }
+            if let share { drawMeter(share, in: Rect(inner.x + 104, top - 5, inner.width - 104, 10), on: canvas) }
+            canvas.paragraph(text, at: Point(inner.x, top + 26), .small, .text, width: inner.width, maxLines: 2)
+        }
+    }
+
+    private func drawMeter(_ share: Double, in box: Rect, on canvas: Canvas) {
+        canvas.rect(box, .solid, .card, radius: 5)
+        canvas.rect(Rect(box.x, box.y, box.width * min(share, 1), box.height), .solid, .accent, radius: 5, key: "meter")
+        guard let goal = canvas.goal(for: "cpu") else { return }
+        let x = box.x + box.width * min(max(goal.limit / 100, 0), 1)
+        canvas.stroke(.line(Point(x, box.y - 6), Point(x, box.maxY + 6)), .text, .dashed)
+    }
+}

@@ -1,0 +1,130 @@
+import CloudPlatform
+import LabViews
+import ShardCluster
+import Wording
+
+extension ReplicaView {
+    var caption: String {
+        let members = group.members
+        let primaries = members.filter { $0.role == .primary && $0.state == .running }.map(\.name)
+        if primaries.count > 1 { return "\(listed(primaries)) each act as the primary." }
+        let down = members.filter { $0.condition == .down }
+        let cutOff = members.filter { $0.isCutOff && $0.state != .down }
+        var facts: [String] = []
+        if let primary, primary.isCutOff {
+            facts.append("The primary \(primary.name) is running, but cut off from the others")
+        } else {
+            facts.append(primary.map { "\($0.name) is the primary" } ?? "\(group.name) has no primary")
+            if !cutOff.isEmpty { facts.append(Self.sentence(cutOff, "running, but cut off")) }
+        }
+        if !down.isEmpty {
+            facts.append(Self.sentence(down, down.allSatisfy { $0.state == .paused } ? "paused" : "down"))
+        }
+        if let full = members.first(where: \.hasFullDisk) { facts.append("the disk of \(full.name) is full") }
+        if let update = group.update, let member = members.first(where: { $0.state == .replacing }) {
+            facts.append("\(member.name) is moving to an \(update.tier) server")
+        }
+        if let member = members.first(where: { $0.state == .copying }) {
+            facts.append("\(member.name) is copying the data")
+        }
+        if facts.count == 1, let member = members.first(where: { $0.isBehind && $0.state == .running }) {
+            facts.append("\(member.name) is \(Figure.span(seconds: member.lag.rounded())) behind")
+        }
+        let followers = members.count { $0.role == .secondary && $0.state == .running }
+        if facts.count == 1, primary?.isCutOff == false, followers > 0 {
+            let noun = counted(
+                followers, isDatabase ? "replica" : "secondary", plural: isDatabase ? nil : "secondaries")
+            return "\(facts[0]), and \(noun) \(followers == 1 ? "copies" : "copy") its log."
+        }
+        return facts.prefix(3).joined(separator: "; ") + "."
+    }
+
+    private static func sentence(_ members: [ReplicaMember], _ state: String) -> String {
+        let subject = members.count > 2 ? "\(members.count) members" : listed(members.map(\.name))
+        return "\(subject) \(members.count == 1 ? "is" : "are") \(state)"
+    }
+
+    var headlines: [Headline] {
+        var headlines: [Headline] = []
+        if lostWrites > 0 {
+            let label = "acknowledged \(inflected("write", for: lostWrites)) lost"
+            headlines.append(Headline(Figure.grouped(Double(lostWrites)), label, isFailure: true, measure: "lost"))
+        }
+        if let measured { headlines.append(measured) }
+        let stale = clients.reduce(0) { $0 + $1.staleReads }
+        if stale > 0, topic == .lag || clients.contains(where: { $0.status == .stale }) {
+            let label = "\(inflected("read", for: stale)) returned old data"
+            headlines.append(Headline(Figure.grouped(Double(stale)), label, isFailure: true, measure: "stale"))
+        }
+        if !clients.isEmpty {
+            let label = "\(inflected("request", for: failed)) failed"
+            headlines.append(Headline(Figure.grouped(Double(failed)), label, isFailure: failed > 0, measure: "failed"))
+        }
+        if headlines.count < 2 {
+            let running = group.members.count { $0.state == .running }
+            headlines.append(Headline("\(running) of \(group.members.count)", "members running", measure: "members"))
+        }
+        return headlines
+    }
+
+    private var latency: Double? { clients.compactMap(\.latency).max() }
+
+    /// The headline of the step's topic.
+    private var measured: Headline? {
+        switch topic {
+        case .availability: nil
+        case .lag: Headline(maxLag == 0 ? "0 s" : Figure.span(seconds: maxLag), "largest lag", measure: "lag")
+        case .cpu: Headline(Figure.percent(maxCPU / 100), "busiest processor", measure: "cpu")
+        case .latency: latency.map { Headline(Figure.span(seconds: $0), "for the last request", measure: "latency") }
+        case .hardware: latency.map { Headline(Figure.span(seconds: $0), "for the last batch", measure: "latency") }
+        }
+    }
+
+    var level: Level? {
+        let isFailing = isFailing || clients.contains { $0.status == .stale && topic == .lag }
+        return switch topic {
+        case .availability: Level("Requests answered", answeredPerSecond, unit: "/s", isFailing: isFailing)
+        case .lag: Level("Largest lag", maxLag, unit: "s", isFailing: isFailing, measure: "lag")
+        case .cpu: Level("Busiest processor", maxCPU, unit: "%", isFailing: isFailing, measure: "cpu")
+        case .latency:
+            latency.map { Level("Request time", $0 * 1_000, unit: "ms", isFailing: isFailing, measure: "latency") }
+        case .hardware: latency.map { Level("Batch time", $0, unit: "s", isFailing: isFailing, measure: "latency") }
+        }
+    }
+
+    var tables: [SceneTable] {
+        let members = group.members.map { member in
+            [
+                member.name, summary(of: member), String(member.term), member.log.map { String($0.length) } ?? "",
+                member.log.map { String($0.length - $0.settled) } ?? "", "\(Figure.decimal(member.lag, places: 1)) s",
+                member.cpu.map { Figure.percent($0 / 100) } ?? member.tier ?? "",
+            ]
+        }
+        let columns = ["member", "state", termName, "log entries", "unsettled", "lag", isDatabase ? "CPU" : "tier"]
+        let links = group.links.compactMap { link in
+            fault(of: link).map { ["\(group.members[link.from].name) and \(group.members[link.to].name)", $0] }
+        }
+        let requests = clients.map { client in
+            [
+                client.name, client.setting, listed(client.targets.map { group.members[$0].name }),
+                String(client.answered), String(client.failed),
+            ]
+        }
+        return [
+            SceneTable("Members of \(group.name)", columns: columns, rows: members),
+            SceneTable("Faulty links", columns: ["link", "fault"], rows: links),
+            SceneTable("Clients", columns: ["client", "setting", "talks to", "answered", "failed"], rows: requests),
+        ]
+    }
+
+    var termName: String { isDatabase ? "timeline" : "term" }
+
+    func fault(of link: ReplicaGroup.Link) -> String? {
+        switch link.state {
+        case .open: nil
+        case .cut: "cut"
+        case .oneWay(let muted): "drops what \(group.members[muted].name) sends"
+        case .lossy(let share): "drops \(Figure.percent(share)) of the messages"
+        }
+    }
+}

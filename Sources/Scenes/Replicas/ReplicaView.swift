@@ -1,0 +1,136 @@
+import CloudPlatform
+import LabViews
+import ShardCluster
+
+/// The part of a snapshot that is worth showing, and the facts that several parts of the scene need.
+struct ReplicaView: Equatable {
+    let group: ReplicaGroup
+    let clients: [ReplicaClient]
+    let supervision: ReplicationSnapshot.Supervision?
+    let hardware: ReplicationSnapshot.Hardware?
+    let answeredPerSecond: Double
+    let topic: ReplicasScene.Topic
+    let showsTiers: Bool
+    /// The sets and databases in focus that are not drawn.
+    let others: Int
+    let othersWithFaults: Int
+    /// The indices of the members that are drawn.
+    let shown: [Int]
+    /// A recent loss, unless a new client has started another experiment since.
+    let loss: ReplicaGroup.Loss?
+    let lostWrites: Int
+
+    /// As many as can vote in a replica set.
+    private static let maxMembers = 7
+    private static let maxLossAge = 300.0
+
+    init(
+        _ snapshot: ReplicationSnapshot, topic: ReplicasScene.Topic, showsTiers: Bool, others: Int,
+        othersWithFaults: Int
+    ) {
+        (group, supervision, hardware) = (snapshot.group, snapshot.supervision, snapshot.hardware)
+        answeredPerSecond = snapshot.answeredPerSecond
+        self.topic = topic
+        self.showsTiers = snapshot.hardware != nil && (showsTiers || topic == .hardware)
+        (self.others, self.othersWithFaults) = (others, othersWithFaults)
+        let running = snapshot.clients.filter { $0.status != .ended }
+        let ended = snapshot.clients.filter { $0.status == .ended }
+        let newest = running.map(\.age).min() ?? .infinity
+        // A client that has ended stays until a later one replaces it.
+        clients = snapshot.clients.filter { $0.status != .ended || $0.age <= min(newest, ended.last?.age ?? 0) }
+        let youngest = clients.map(\.age).min() ?? .infinity
+        loss = snapshot.group.loss.flatMap { $0.age < min(youngest, Self.maxLossAge) ? $0 : nil }
+        lostWrites = snapshot.lostWrites ?? loss?.acknowledged ?? 0
+        let members = snapshot.group.members
+        let rank = { (index: Int) in members[index].role == .primary ? 0 : members[index].condition == .normal ? 2 : 1 }
+        shown = members.indices.sorted { (rank($0), $0) < (rank($1), $1) }.prefix(Self.maxMembers).sorted()
+    }
+
+    var isDatabase: Bool { group.engine != .mongoDB }
+    var primary: ReplicaMember? { group.primary.map { group.members[$0] } }
+    var isWriting: Bool { clients.contains { $0.writes > 0 && $0.status != .ended } }
+    var failed: Int { clients.reduce(0) { $0 + $1.failed } }
+    var isFailing: Bool { clients.contains { $0.status == .failing } }
+    var maxLag: Double { group.members.filter { $0.state == .running }.map(\.lag).max() ?? 0 }
+    var maxCPU: Double { group.members.compactMap(\.cpu).max() ?? 0 }
+    var voters: [Int] { group.members.indices.filter { group.members[$0].votes } }
+
+    /// A member with acknowledged writes that it cannot pass on.
+    var endangered: ReplicaMember? {
+        group.members.first { ($0.isCutOff || $0.state == .down) && $0.log?.atRisk ?? 0 > 0 }
+    }
+
+    /// "a" for shard-01-a, "2" for reports-2, and else its number.
+    func letter(_ index: Int) -> String {
+        let name = group.members[index].name
+        let suffix = name.dropFirst(group.name.count + 1)
+        return name.hasPrefix(group.name + "-") && (1...2).contains(suffix.count) ? String(suffix) : String(index + 1)
+    }
+
+    func role(of member: ReplicaMember) -> String {
+        switch member.role {
+        case .primary: "primary"
+        case .secondary: isDatabase ? "replica" : "secondary"
+        case .candidate: "candidate"
+        case .arbiter: "arbiter"
+        }
+    }
+
+    /// What is unusual about a member, in a few words.
+    func remark(on member: ReplicaMember) -> (text: String, ink: Ink)? {
+        if member.failedChecks > 0, let limit = supervision?.maxFailedChecks {
+            return ("check \(member.failedChecks) of \(limit)", .failure)
+        }
+        guard member.state == .running else { return nil }
+        if member.hasFullDisk { return ("disk full", .failure) }
+        if member.isCutOff { return (member.refusesWrites ? "cut off, no writes" : "cut off", .warning) }
+        if member.refusesWrites { return ("refuses writes", .warning) }
+        if member.isHidden { return ("hidden", .dim) }
+        return member.isBehind ? ("\(Figure.span(seconds: member.lag.rounded())) behind", .warning) : nil
+    }
+
+    /// Its role while it runs, and else its state.
+    func title(of member: ReplicaMember) -> String {
+        switch member.state {
+        case .running: role(of: member)
+        case .down: "down"
+        case .paused: "paused"
+        case .starting: "starting"
+        case .copying: "copying"
+        case .recovering: "recovering"
+        case .rollingBack: "rolling back"
+        case .promoting: "taking over"
+        case .replacing: "upgrading"
+        }
+    }
+
+    /// "primary, cut off"
+    func summary(of member: ReplicaMember) -> String {
+        title(of: member) + (remark(on: member).map { ", " + $0.text } ?? "")
+    }
+}
+
+extension ReplicaMember {
+    var ink: Ink { .term(term) }
+
+    /// Oplog times are whole seconds, so a lag of one second may be a single write on its way.
+    var isBehind: Bool { lag >= 2 && log.map { $0.shared == $0.length } == true }
+
+    var condition: Condition {
+        switch state {
+        case .down, .paused: .down
+        case .starting, .copying, .recovering, .replacing: .starting
+        case .running, .rollingBack, .promoting: hasFullDisk ? .overloaded : isCutOff ? .cutOff : .normal
+        }
+    }
+}
+
+extension Ink {
+    static func term(_ term: Int) -> Ink { .owner(max(term - 1, 0)) }
+}
+
+/// "1,250 writes"
+func countedWrites(_ count: Int, _ adjective: String = "") -> String {
+    let noun = count == 1 ? "write" : "writes"
+    return [Figure.grouped(Double(count)), adjective, noun].filter { !$0.isEmpty }.joined(separator: " ")
+}

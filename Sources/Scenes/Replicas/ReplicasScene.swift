@@ -1,0 +1,104 @@
+import CloudPlatform
+package import LabSandbox
+import ShardCluster
+
+/// One replica set or database: its clients, its members in a circle, and their logs or machines.
+package struct ReplicasScene: Scene {
+    /// What the headline and the time chart measure. A step chooses it by naming it among its parts.
+    enum Topic: String, CaseIterable {
+        case availability, lag, latency, cpu
+        /// Also draws the members' caches instead of their logs.
+        case hardware
+    }
+
+    package static let kind = "replicas"
+    package static let title = "Replica set"
+    package static let keywords = [
+        "rs.status", "rs.conf", "rs.reconfig", "rs.add", "rs.remove", "rs.stepDown", "faults.", "databases.",
+        "cluster.members", "cluster.events", "cluster.rollbacks", "cluster.tiers", "changeTier", "writeConcern",
+    ]
+
+    /// Nil if there is nothing to show.
+    let view: ReplicaView?
+
+    package static func subjects(in sandbox: Sandbox) -> [String] {
+        sets(in: sandbox).map { sandbox.cluster[$0].name } + sandbox.platform.databaseNames
+    }
+
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        let names = focus.select(Self.subjects(in: sandbox)) { $0 }
+        let sets = Self.sets(in: sandbox).filter { names.contains(sandbox.cluster[$0].name) }
+        let troubled = sets.filter { !sandbox.cluster.isHealthy($0) }
+        // Of several sets, the one with a fault is of interest, and afterwards the one that has held elections.
+        let set = troubled.first ?? sets.first { sandbox.cluster[$0].replicaSet.term > 1 } ?? sets.first
+        let database = troubled.isEmpty ? names.last.flatMap(sandbox.platform.replicationSnapshot(ofDatabase:)) : nil
+        let snapshot = database ?? set.map { sandbox.platform.replicationSnapshot(of: $0, in: sandbox.cluster) }
+        view = snapshot.map { snapshot in
+            let hasLoad = snapshot.clients.contains { $0.kind == .load }
+            let topic = Topic.allCases.first { focus.names.contains($0.rawValue) }
+            return ReplicaView(
+                snapshot, topic: topic ?? (hasLoad ? .hardware : .availability),
+                showsTiers: sandbox.cluster.tierUpdate != nil, others: names.count - 1,
+                othersWithFaults: max(troubled.count - 1, 0))
+        }
+    }
+
+    private static func sets(in sandbox: Sandbox) -> [ShardID] {
+        guard sandbox.platform.hasCluster else { return [] }
+        return sandbox.cluster.shards.filter { $0.state != .removed }.map(\.id)
+    }
+
+    package func draw(on canvas: Canvas, target: Self?) {
+        guard let view else { return canvas.placeholder(caption) }
+        let circle = MemberCircle(view, target: target?.view)
+        drawTitle(of: view, on: canvas)
+        ReplicaClientColumn(view: view, circle: circle).draw(on: canvas)
+        circle.draw(on: canvas)
+        if view.topic == .hardware, let hardware = view.hardware {
+            CachePanel(view: view, hardware: hardware).draw(on: canvas)
+        } else {
+            LogPanel(view).draw(on: canvas)
+        }
+        ReplicaCard(view).draw(on: canvas)
+    }
+
+    private func drawTitle(of view: ReplicaView, on canvas: Canvas) {
+        canvas.labels(view.group.name, view.group.engine.rawValue, at: Point(0, 16), maxWidth: 124)
+        var notes: [(text: String, ink: Ink)] = []
+        let hidden = view.group.members.indices.filter { !view.shown.contains($0) }.map { view.group.members[$0] }
+        if !hidden.isEmpty {
+            let failing = hidden.count { $0.condition != .normal }
+            notes.append(
+                failing > 0 ? ("+\(hidden.count), \(failing) faulty", .failure) : ("+\(hidden.count) members", .dim))
+        }
+        if view.othersWithFaults > 0 {
+            notes.append(("+\(view.others) sets, \(view.othersWithFaults) faulty", .failure))
+        } else if view.others > 0 {
+            notes.append(("+\(view.others) not shown", .dim))
+        }
+        for (row, note) in notes.enumerated() {
+            canvas.text(note.text, at: Point(0, 292 - Double(row) * 15), .small, note.ink, maxWidth: 130)
+        }
+    }
+
+    package var caption: String { view?.caption ?? "There is no replica set or database yet." }
+    package var headlines: [Headline] { view?.headlines ?? [] }
+    package var tables: [SceneTable] { view?.tables ?? [] }
+    package var level: Level? { view?.level }
+
+    package func events(since earlier: Self) -> [SceneEvent] {
+        guard let view, let before = earlier.view, before.group.name == view.group.name else { return [] }
+        return ReplicaEvents(before: before, now: view).all
+    }
+}
+
+extension Cluster {
+    /// Whether a set has a primary, and no fault affects it.
+    fileprivate func isHealthy(_ shard: ShardID) -> Bool {
+        guard self[shard].replicaSet.isDisturbed else { return true }
+        let hasFault = network.faults.contains { fault in
+            fault.kind.nodes.contains { if case .member(.shard(shard), _) = $0 { true } else { false } }
+        }
+        return !hasFault && self[shard].replicaSet.primary != nil
+    }
+}

@@ -1,0 +1,146 @@
+/// A primary and its replicas at one moment: a MongoDB replica set, or a PostgreSQL or Redis database.
+///
+/// Members are referred to by their index in `members`, and times are in seconds.
+package struct ReplicaGroup: Sendable, Equatable {
+    package enum Engine: String, Sendable {
+        case mongoDB = "MongoDB"
+        case postgres = "PostgreSQL"
+        case redis = "Redis"
+    }
+
+    package struct Link: Sendable, Equatable {
+        package enum State: Sendable, Equatable {
+            case open, cut
+            /// Only the messages of this member are dropped.
+            case oneWay(muted: Int)
+            case lossy(share: Double)
+        }
+
+        package var from: Int
+        package var to: Int
+        package var state: State
+        /// Whether `to` copies the log of `from`.
+        package var carriesLog = false
+        /// Only between regions.
+        package var roundTrip: Double?
+
+        package init(from: Int, to: Int, state: State) { (self.from, self.to, self.state) = (from, to, state) }
+    }
+
+    /// How the current primary won its term.
+    package struct Election: Sendable, Equatable {
+        package var reason: ElectionReason
+        package var voters: [Int]
+        package var timeout: Double
+    }
+
+    /// Writes that were discarded because only a former primary had them.
+    package struct Loss: Sendable, Equatable {
+        package var member: String
+        package var age: Double
+        package var writes: Int
+        package var acknowledged: Int
+        /// Where the discarded entries were in the member's log, and their term; nil if it still has them.
+        package var removed: ReplicaLog.Stretch?
+
+        package init(member: String, age: Double, writes: Int, acknowledged: Int) {
+            (self.member, self.age, self.writes, self.acknowledged) = (member, age, writes, acknowledged)
+        }
+    }
+
+    package struct Update: Sendable, Equatable {
+        package var tier: String
+        /// Whether it cannot continue for now.
+        package var isBlocked: Bool
+    }
+
+    package var name: String
+    package var engine: Engine
+    package var members: [ReplicaMember] = []
+    package var links: [Link] = []
+    /// The primary of the newest term; nil while none is running.
+    package var primary: Int?
+    /// PostgreSQL calls it a timeline.
+    package var term = 1
+    /// The votes that win an election; 0 without elections.
+    package var majority = 0
+    package var election: Election?
+    /// The most recent one.
+    package var loss: Loss?
+    /// A change of tier in progress.
+    package var update: Update?
+    /// The host that `rs.add` would be given next.
+    package var nextHost = ""
+
+    package init(name: String, engine: Engine) { (self.name, self.engine) = (name, engine) }
+}
+
+package struct ReplicaMember: Sendable, Equatable {
+    package enum Role: Sendable { case primary, secondary, candidate, arbiter }
+
+    package enum State: Sendable {
+        case running, down, paused, starting, copying, recovering, rollingBack, promoting
+        /// Stopped by a change of tier.
+        case replacing
+    }
+
+    package var name: String
+    package var role = Role.secondary
+    package var state = State.running
+    package var term = 1
+    package var votes = false
+    /// Running, but a partition separates it from the majority, or in a database from the other members.
+    package var isCutOff = false
+    package var isHidden = false
+    package var hasFullDisk = false
+    /// A primary that runs and takes no writes, to protect them.
+    package var refusesWrites = false
+    /// The share that is left of the timeout after which it starts an election or is no longer primary.
+    package var timeLeft: Double?
+    /// Nil for an arbiter, and until a new member has copied the data.
+    package var log: ReplicaLog?
+    package var lag = 0.0
+    /// Only if the members are in several regions.
+    package var region: String?
+    package var tier: String?
+    /// In percent.
+    package var cpu: Double?
+    /// Failed health checks in a row while a balancer still uses it.
+    package var failedChecks = 0
+    /// Whether a balancer has taken it out.
+    package var isOutOfRotation = false
+
+    package init(name: String) { self.name = name }
+}
+
+/// A member's log. Positions count entries from the beginning, including those that are no longer stored.
+package struct ReplicaLog: Sendable, Equatable {
+    package struct Stretch: Sendable, Equatable {
+        package var term: Int
+        package var positions: Range<Int>
+
+        package init(term: Int, from start: Int, to end: Int) {
+            (self.term, positions) = (term, min(start, end)..<end)
+        }
+    }
+
+    package static let maxStretches = 8
+
+    /// The last few terms, oldest first.
+    package var stretches: [Stretch]
+    package var length: Int
+    /// Up to here it equals the log of the newest primary.
+    package var shared: Int
+    /// Up to here a majority has it. In a database: a replica has applied it, or the primary has passed it on.
+    package var settled: Int
+    /// Acknowledged writes after `settled`.
+    package var atRisk = 0
+
+    package init(stretches: [Stretch], length: Int, shared: Int, settled: Int) {
+        (self.stretches, self.length, self.shared, self.settled) = (stretches, length, shared, settled)
+    }
+
+    package func term(at position: Int) -> Int {
+        (stretches.last { $0.positions.lowerBound <= position } ?? stretches.first)?.term ?? 1
+    }
+}
