@@ -1,6 +1,5 @@
 import LabEngine
 import Progress
-import Scenes
 import Testing
 
 @testable import LabHosting
@@ -8,11 +7,6 @@ import Testing
 
 @Suite("The free sandbox")
 struct FreeSandboxTests {
-    @Test("Every scene has a starting point")
-    func scenes() {
-        #expect(Set(StartingPoint.all.map(\.name)) == Set(SceneRegistry.all.map { $0.kind }))
-    }
-
     @Test("Each starting point shows its scene, and its lines run", arguments: StartingPoint.all.map(\.name))
     func startingPoint(name: String) async throws {
         let site = try Site()

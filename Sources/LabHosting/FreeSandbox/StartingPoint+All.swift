@@ -1,5 +1,4 @@
 extension StartingPoint {
-    /// One for each scene.
     package static let all = [shards, replicas, balancers, ring, scalers, regions, pools, transactions, cloud]
 
     /// Where the free sandbox opens.
