@@ -122,7 +122,7 @@ extension StartingPoint {
             """)
 
     private static let pools = StartingPoint(
-        name: "pools", title: "Connection pool",
+        name: "pools", title: "Pools",
         setup: """
             pools.create("app", { replicaSet: "shard-01", maxPoolSize: 15, waitQueueTimeoutMS: 1000 })
             """,

@@ -20,6 +20,8 @@ final class Thumbnails: Sendable {
     }
 
     static let fileName = "thumbnail.svg"
+    /// Playing a whole lab can take seconds.
+    private static let maxSteps = 2
 
     /// With such a short time slice, the thread drops to a low priority at once, and learners' inputs go first.
     private let pool = FairPool(width: 1, timeSlice: .milliseconds(10))
@@ -39,22 +41,34 @@ final class Thumbnails: Sendable {
         return await task.value
     }
 
-    /// The scene after the solution of the first step that shows the lab's main scene.
+    /// The most detailed scene after the solutions of the first steps, preferably of the lab's own kind.
     private static func draw(_ lab: Lab) -> ScenePicture {
         let identity = SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: 1)
-        guard var session = try? Session(lab, identity: identity, mode: LabAddress(lab, in: nil).mode),
-            (try? session.solveSteps(before: step(in: session.plan))) != nil
-        else { return .neutral }
-        for move in session.demonstration {
-            if let input = session.input(for: move) { _ = session.handle(input) }
+        guard var session = try? Session(lab, identity: identity, mode: LabAddress(lab, in: nil).mode) else {
+            return .neutral
         }
-        guard !SceneRegistry.available(in: session.state.sandbox).isEmpty else { return .neutral }
         var options = RenderOptions()
         options.showsText = false
-        return ScenePicture(RenderedScene(Stage(session, verdicts: []).scene, options: options).file)
+        var best: (rank: (Int, Int), file: String)?
+        for number in 1...min(session.plan.steps.count, maxSteps) {
+            guard enter(step: number, in: &session) else { break }
+            for move in session.demonstration {
+                if let input = session.input(for: move) { _ = session.handle(input) }
+            }
+            let scene = Stage(session, verdicts: []).scene
+            let file = RenderedScene(scene, options: options).file
+            let rank = (scene.kind == lab.scene?.name ? 1 : 0, file.utf8.count { $0 == UInt8(ascii: "<") })
+            if rank > best?.rank ?? (0, 0) { best = (rank, file) }
+        }
+        return best.map { ScenePicture($0.file) } ?? .neutral
     }
 
-    private static func step(in plan: LabPlan) -> Int {
-        plan.steps.first { $0.scene == plan.lab.scene?.name && !$0.isReading }?.number ?? 1
+    /// False if the solution of the step before it does not pass.
+    private static func enter(step number: Int, in session: inout Session) -> Bool {
+        if session.stepNumber < number {
+            _ = session.handle(.check)
+            _ = session.handle(.next)
+        }
+        return session.stepNumber == number
     }
 }
