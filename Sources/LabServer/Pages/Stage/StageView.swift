@@ -60,7 +60,7 @@ struct StageView {
         if page.goal != nil {
             return "<a id=\"goal-link\" class=\"tool on\" href=\"\(page.address.path())\">Hide goal</a>"
         }
-        guard session.offersSolvedState, !page.isOnCopy else { return nil }
+        guard !page.address.isSandbox, session.offersSolvedState, !page.isOnCopy else { return nil }
         return "<a id=\"goal-link\" class=\"tool\" href=\"\(page.address.path("", [("show", "goal")]))\">Goal</a>"
     }
 
