@@ -82,7 +82,7 @@ struct AttemptTests {
         let id = try site.host.store.summaries()[0].attempt.id
         let second = try await site.post(Self.shop, ["do": "again", "n": first.version])
         #expect(second.status == 200)
-        #expect(!second.body.contains("let a"))
+        #expect(!second.body.contains("first attempt"))
         #expect(try await site.post(Self.shop, ["do": "again", "n": first.version]).status == 409)
         #expect(try site.host.store.summaries().count == 2)
         #expect(try await site.get("/").link("Continue") == nil)
@@ -92,7 +92,7 @@ struct AttemptTests {
         let resumed = try await site.post(Self.shop, ["do": "resume", "attempt": "\(id)", "n": second.version])
         #expect(resumed.version == first.version)
         let link = try #require(await site.get("/").link("Continue"))
-        #expect(try await site.get(link).body.contains("let a"))
+        #expect(try await site.get(link).body.contains("first attempt"))
 
         #expect(try await site.post(Self.shop, ["do": "again"]).status == 200)
         #expect(try site.host.store.summaries().count == 3)

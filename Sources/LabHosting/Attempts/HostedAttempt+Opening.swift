@@ -50,7 +50,8 @@ extension HostedAttempt {
         case .library(let labs):
             guard key.start == nil else { throw .notFound("Only shardlab preview can start a lab at a later step.") }
             if let point = StartingPoint.hosted(as: key.lab) {
-                return (try openUnstored(point.edition(), key.identity, isStartingOver), nil)
+                // A replay takes the seed of practice from the journal. Any other seed would depend on a lab's id.
+                return (try openUnstored(point.edition(), key.identity.unrelatedPractice, isStartingOver), nil)
             }
             let lab = try labs.lab(key.lab)
             let identity = try identity(isStartingOver: isStartingOver && key.isStored)
