@@ -55,9 +55,9 @@ extension MembersByRegion {
             guard isWarm, former.region != client.region else { return nil }
             return SceneEvent("Each read from \(region) travels to \(snapshot.regions[former.region]) and back.")
         }
-        guard former.isDown || former.isCutOff && client.maxStalenessSeconds != nil else { return nil }
-        let reason = former.isDown ? "is down" : "is too far behind"
-        let target = snapshot.regions[replicas.members[new].region]
-        return SceneEvent("\(former.name) \(reason), so reads from \(region) now go to \(target).")
+        let target = replicas.members[new].name
+        if former.isDown { return SceneEvent("Reads from \(region) go to \(target) instead.") }
+        guard former.isCutOff, client.maxStalenessSeconds != nil else { return nil }
+        return SceneEvent("\(former.name) is too far behind, so reads from \(region) go to \(target).")
     }
 }

@@ -47,6 +47,9 @@ package struct TransactionsScene: Scene {
     package var caption: String {
         if let saga = sagas.last { return saga.sentence }
         if let stuck { return sentence(aboutStuck: stuck) }
+        if snapshot.open.isEmpty, case .commit? = snapshot.entries.last?.message {
+            return "Every shard has committed its part, so everybody sees the changes."
+        }
         return snapshot.entries.last.map(snapshot.sentence) ?? "No transaction has sent anything yet."
     }
 
