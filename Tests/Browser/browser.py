@@ -118,7 +118,12 @@ class Person:
     @property
     def clock(self) -> str:
         """The virtual time of the sandbox, unless a playback is running."""
+        self.wait_for_scene()
         return self.page.locator("#clock").inner_text()
+
+    def wait_for_scene(self):
+        """While a playback loads, the previous scene stays."""
+        self.page.wait_for_selector("#sandbox:not([data-state=loading])")
 
     def sees(self, part: Locator) -> bool:
         """Whether a part of the page is on the screen as a whole, and nothing covers it."""

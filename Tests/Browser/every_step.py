@@ -50,6 +50,7 @@ def out_of_view(person: Person) -> list[str]:
 
 def problems(person: Person, screenshot: Path | None) -> list[str]:
     page, found = person.page, []
+    person.wait_for_scene()
     for width, height in reversed(SIZES):
         page.set_viewport_size({"width": width, "height": height})
         found += [f"{part} is out of view at {width} x {height}" for part in out_of_view(person)]
