@@ -46,7 +46,7 @@ struct PresentationTestTests {
         "```quiz\nask: \(ask)\n\(answer)\n```\n"
     }
 
-    private func findings(_ kind: ProofResult.Kind, step keys: String = "scene: replicas", _ blocks: String) throws
+    private func findings(_ kind: ProofResult.Kind, step keys: String = "scene: cloud", _ blocks: String) throws
         -> [String]
     {
         try results(step: keys, blocks).filter { $0.kind == kind }.compactMap(\.failure)
@@ -101,7 +101,7 @@ struct PresentationTestTests {
         ] as [(String, String, String?)])
     func sceneFindings(keys: String, limit: String, finding: String?) throws {
         let blocks = check(value: "db.items.countDocuments()", limit: limit)
-        let found = try findings(.scene, step: "scene: replicas\n\(keys)", blocks)
+        let found = try findings(.scene, step: "scene: shards\n\(keys)", blocks)
         #expect(found.count == (finding == nil ? 0 : 1) && found.allSatisfy { $0.contains(finding ?? "") }, "\(found)")
     }
 
