@@ -40,8 +40,9 @@ struct LogPanel {
             let member = view.group.members[index]
             canvas.group("log-" + member.name) {
                 canvas.text(view.letter(index), at: row.left, .bold, maxWidth: 20)
-                guard let log = member.log else {
-                    let text = member.role == .arbiter ? "stores no data" : "no data yet"
+                guard let log = member.log, log.length > 0 else {
+                    let text =
+                        member.role == .arbiter ? "stores no data" : member.log == nil ? "no data yet" : "no writes yet"
                     canvas.text(text, at: Point(Self.cellsStart, row.centre.y), .small, maxWidth: 200)
                     return
                 }

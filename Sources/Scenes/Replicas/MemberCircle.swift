@@ -95,7 +95,7 @@ struct MemberCircle {
         if let remark { lines.append(remark) }
         let isAbove = seat.y < Self.centre.y - 1
         let top = isAbove ? seat.y - radius - 15 - Double(lines.count - 1) * Self.lineHeight : seat.y + radius + 15
-        if seat == seats[0], seats.count > 3 {
+        if seat == seats[0], seats.count > 3 || lines.count > 2 {
             // Lanes to the members on the right pass behind these lines.
             let height = Double(lines.count) * Self.lineHeight
             canvas.rect(Rect(seat.x - 42, top - Self.lineHeight / 2, 84, height), .solid, .card)

@@ -94,7 +94,9 @@ struct ReplicaEvents {
             let checks = counted(now.supervision?.maxFailedChecks ?? 0, "failed check")
             return member.state == .running ? nil : SceneEvent("After \(checks), the balancer stops using \(name).")
         }
-        if member.isBehind, !old.isBehind, member.state == .running, old.state == .running, !member.isCutOff {
+        if member.isBehind, !old.isBehind, member.state == .running, old.state == .running, !member.isCutOff,
+            now.primary?.isCutOff == false
+        {
             return SceneEvent("\(name) falls behind the primary.")
         }
         return nil
@@ -102,7 +104,7 @@ struct ReplicaEvents {
 
     private var risk: SceneEvent? {
         guard let member = now.endangered, before.endangered == nil, member.state == .running else { return nil }
-        return SceneEvent("\(member.name) is cut off, but still acknowledges writes that nobody else has.")
+        return SceneEvent("\(member.name) still acknowledges writes, which nobody else receives.")
     }
 
     private var update: SceneEvent? {
