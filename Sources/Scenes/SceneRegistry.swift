@@ -9,9 +9,9 @@ package enum SceneRegistry {
 
         PoolsScene.self,
 
-        // scalers
+        ScalersScene.self,
 
-        // ring
+        RingScene.self,
 
         BalancersScene.self,
 

@@ -1,0 +1,172 @@
+import CloudPlatform
+package import LabSandbox
+import LabViews
+import Wording
+
+/// The nodes of the elastic store: their data on a hash ring, their heartbeats, or their gossip.
+package struct RingScene: Scene {
+    /// What is drawn. A step chooses one by naming it in `parts`.
+    enum Aspect: String, Sendable {
+        case data, heartbeats, gossip
+    }
+
+    typealias Member = StoreSnapshot.Member
+
+    package static let kind = "ring"
+    package static let title = "Ring and nodes"
+    package static let keywords = ["nodes.", "rebalancer.", "virtualNodes"]
+
+    let store: StoreSnapshot
+    let aspect: Aspect
+    /// Nil unless the data is drawn.
+    let ring: RingSnapshot?
+    /// Nodes that the step names and that do not exist yet.
+    let planned: [String]
+
+    package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.nodeNames }
+
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        store = sandbox.platform.storeSnapshot()
+        aspect = focus.names.lazy.compactMap(Aspect.init).first ?? Self.aspect(for: store)
+        ring = aspect == .data ? sandbox.platform.ringSnapshot() : nil
+        planned = Array(focus.missing(from: store.members.map(\.name)).filter { Aspect(rawValue: $0) == nil }.prefix(2))
+    }
+
+    private static func aspect(for store: StoreSnapshot) -> Aspect {
+        if store.rumour?.isSpreading == true { return .gossip }
+        return store.hasData || store.isConfigured ? .data : .heartbeats
+    }
+
+    package func draw(on canvas: Canvas, target: RingScene?) {
+        guard !store.members.isEmpty else {
+            return canvas.part("add", label: "Add a node", commands: RingMenus(store).add(planned.first)) {
+                canvas.placeholder("The store has no nodes yet.")
+            }
+        }
+        guard let ring else { return NodeCircle(scene: self).draw(on: canvas) }
+        RingWheel(store: store, ring: ring).draw(on: canvas)
+        NodeBars(scene: self, ring: ring, target: target?.store).draw(on: canvas)
+        RingControls(store: store, ring: ring).draw(on: canvas)
+    }
+
+    func name(of id: Int) -> String { store.members.first { $0.id == id }?.name ?? "a node that has left" }
+
+    var largest: Double { store.members.map(\.size).max() ?? 0 }
+    var joinedCount: Int { store.members.count { !$0.isJoining } }
+    /// Including those on nodes whose silence the monitor has not noticed yet.
+    var unavailable: Int { store.members.reduce(0) { $0 + ($1.process == .running ? 0 : $1.partitions) } }
+    private var isDataMissing: Bool { store.hasData && unavailable > 0 }
+
+    package var headlines: [Headline] {
+        guard !store.members.isEmpty else { return [] }
+        if aspect == .gossip, let rumour = store.rumour {
+            let others = store.members.count - 1
+            return [
+                Headline(
+                    "\(rumour.knownBy.count) of \(others)", "nodes know \(name(of: rumour.newcomer))", measure: "known")
+            ]
+        }
+        guard let ring else {
+            let active = "\(store.activeCount) of \(joinedCount)"
+            return [Headline(active, "nodes are active", isFailure: !store.isHealthy, measure: "active")]
+        }
+        var headlines: [Headline] = []
+        if isDataMissing {
+            headlines.append(
+                Headline("\(unavailable)", "partitions are unavailable", isFailure: true, measure: "unavailable"))
+        }
+        if let moves = ring.moves, moves.isPreview {
+            headlines.append(Headline(Figure.percent(moves.share), "of the keys would move"))
+        } else if let run = store.lastRun, run.isUnderWay {
+            headlines.append(Headline(Figure.percent(run.share), "of the keys have moved", measure: "moved"))
+        }
+        let balance =
+            store.hasData
+            ? Headline(Figure.percent(store.imbalance), "imbalance", measure: "imbalance")
+            : Headline(Figure.percent(largest / 100), "of the average on the fullest node", measure: "largest")
+        return headlines + [balance]
+    }
+
+    package var level: Level? {
+        if aspect == .gossip, let rumour = store.rumour {
+            return Level("Nodes that know \(name(of: rumour.newcomer))", Double(rumour.knownBy.count), measure: "known")
+        }
+        if aspect == .data {
+            return Level("Imbalance", 100 * store.imbalance, unit: "%", isFailing: isDataMissing, measure: "imbalance")
+        }
+        return Level("Active nodes", Double(store.activeCount), isFailing: !store.isHealthy, measure: "active")
+    }
+
+    package var tables: [SceneTable] {
+        var columns = ["node", "state"]
+        switch aspect {
+        case .data: columns += ["partitions", "data", "of the average"]
+        case .heartbeats: columns += ["last heartbeat"]
+        case .gossip: columns += ["news"]
+        }
+        let rows: [[String]] = store.members.map { member in
+            let head = [member.name, member.state]
+            switch aspect {
+            case .data:
+                return head + ["\(member.partitions)", Figure.bytes(member.bytes), Figure.percent(member.size / 100)]
+            case .heartbeats: return head + ["\(member.silence) ago"]
+            case .gossip: return head + [news(at: member)]
+            }
+        }
+        var tables = [SceneTable("Nodes", columns: columns, rows: rows)]
+        if let large = ring?.large, !large.isEmpty {
+            let rows = large.map { [$0.name, name(of: $0.mark.node), Figure.percent($0.size / 100)] }
+            tables.append(SceneTable("Large partitions", columns: ["key", "node", "of an average node"], rows: rows))
+        }
+        return tables
+    }
+
+    /// What a node knows of the latest newcomer.
+    func news(at member: Member) -> String {
+        guard let rumour = store.rumour else { return "knows all nodes" }
+        if member.id == rumour.newcomer { return member.isJoining ? "asks its seeds" : "has joined" }
+        return rumour.knownBy.contains(member.id) ? "knows \(name(of: rumour.newcomer))" : "has not heard"
+    }
+
+    /// At most `limit` nodes in their own order. Those in trouble are the last to be left out.
+    func selection(limit: Int) -> (shown: [Member], hidden: [Member]) {
+        let troubled = store.members.filter { $0.condition != .normal || $0.isLeaving }
+        let ids = Set((troubled + store.members.filter { !troubled.contains($0) }).prefix(limit).map(\.id))
+        return (store.members.filter { ids.contains($0.id) }, store.members.filter { !ids.contains($0.id) })
+    }
+
+    /// Such as "12 more nodes, 3 of them not running".
+    static func summary(ofHidden hidden: [Member]) -> (text: String, ink: Ink) {
+        let failing = hidden.count { $0.process != .running }
+        let text = counted(hidden.count, "more node")
+        return failing > 0 ? ("\(text), \(failing) of them not running", .failure) : (text, .dim)
+    }
+}
+
+extension Ink {
+    static func storeNode(_ id: Int) -> Ink { .owner(id - 1) }
+}
+
+extension StoreSnapshot.Member {
+    var ink: Ink { .storeNode(id) }
+    var silence: String { "\(Figure.span(seconds: max(silentSeconds.rounded(.down), 1)))" }
+
+    /// A paused node is alive, but nobody can reach it.
+    var condition: Condition {
+        switch process {
+        case .down: .down
+        case .paused: .cutOff
+        case .starting: .starting
+        case .running: isJoining ? .starting : .normal
+        }
+    }
+
+    var state: String {
+        switch process {
+        case .down: "down"
+        case .paused: "paused"
+        case .starting: "starting"
+        case .running: isJoining ? "joining" : isLeaving ? "leaving" : "running"
+        }
+    }
+}

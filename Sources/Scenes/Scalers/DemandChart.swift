@@ -1,0 +1,133 @@
+import CloudPlatform
+import LabViews
+import SimKernel
+import Wording
+
+/// Demand as a curve and capacity as a staircase, with the gaps between them.
+struct DemandChart {
+    let scene: ScalersScene
+    /// The value at the top of the plot.
+    private let top: Double
+
+    static let plot = Rect(44, 52, 668, 206)
+    /// Below the plot; its red bars are the share of requests that failed.
+    static let strip = Rect(44, 262, 668, 14)
+
+    init(_ scene: ScalersScene) {
+        self.scene = scene
+        var highest = 1.0
+        for lane in scene.lanes {
+            for sample in lane.state.samples + [lane.state.current] {
+                highest = max(highest, sample.demand, sample.orderedCapacity, sample.capacity)
+            }
+            let scheduled = Double(lane.scheduled.max() ?? 0) * lane.unitCapacity
+            highest = max(highest, lane.expectedDemand.max() ?? 0, scheduled)
+        }
+        top = Self.roundNumber(above: highest * 1.12)
+    }
+
+    private static func roundNumber(above value: Double) -> Double {
+        var power = 1.0
+        while power * 10 < value, power < 1e18 { power *= 10 }
+        return power * ([1.2, 1.6, 2, 3, 4, 6, 8].first { $0 * power >= value } ?? 10)
+    }
+
+    func x(_ time: Double) -> Double {
+        let share = (time - scene.window.lowerBound) / (scene.window.upperBound - scene.window.lowerBound)
+        return Self.plot.x + Self.plot.width * min(max(share, 0), 1)
+    }
+
+    func y(_ value: Double) -> Double { Self.plot.maxY - Self.plot.height * min(max(value / top, 0), 1) }
+
+    func draw(on canvas: Canvas, target: ScalersScene?) {
+        drawAxes(on: canvas)
+        let shapes = scene.lanes.map { LaneShapes($0, self) }
+        for lane in scene.lanes { drawCooldowns(of: lane, on: canvas) }
+        for shape in shapes { canvas.fill(shape.unused, .wash, .dim) }
+        for shape in shapes {
+            canvas.fill(shape.missing, .shade, .failure)
+            canvas.fill(shape.starting, .hatched, shape.lane.ink)
+            canvas.fill(shape.failures, .solid, .failure)
+        }
+        for shape in shapes {
+            canvas.stroke(shape.expected, .dim, .dashed)
+            canvas.stroke(shape.planned, shape.lane.ink, .dashed)
+            canvas.stroke(.line(shape.demand), shape.lane.index == 0 ? .text : .dim, width: 1.8)
+        }
+        for shape in shapes { canvas.stroke(.line(shape.stairs), shape.lane.ink, width: 3) }
+        drawAlerts(on: canvas)
+        for shape in shapes {
+            canvas.group("lane-\(shape.lane.index)") {
+                drawLimits(of: shape.lane, target: target, on: canvas)
+                drawActions(of: shape.lane, on: canvas)
+            }
+        }
+        for shape in shapes { drawCounts(of: shape, on: canvas) }
+        let edges = shapes.flatMap(\.failureEdges).sorted()
+        let failing = edges.isEmpty ? nil : edges[0]...edges[edges.count - 1]
+        for shape in shapes { drawLegend(of: shape, failing: failing, on: canvas) }
+    }
+
+    private func drawAxes(on canvas: Canvas) {
+        let (plot, window) = (Self.plot, scene.window)
+        for value in [top / 2, top] {
+            canvas.stroke(.line(Point(plot.x, y(value)), Point(plot.maxX, y(value))), .rule, width: 0.6)
+            canvas.text(Figure.compact(value), at: Point(plot.x - 6, y(value)), .small, anchor: .end, maxWidth: 41)
+        }
+        canvas.text(scene.lanes[0].state.unit, at: Point(0, plot.y - 15), .small, maxWidth: 90)
+        canvas.stroke(.line(Point(plot.x, plot.maxY), Point(plot.maxX, plot.maxY)), .rule)
+        let minutes: [Double] = [1, 2, 5, 10, 15, 30, 60, 120, 180, 240]
+        let span = window.upperBound - window.lowerBound
+        let step = minutes.map { $0 * 60 }.first { span / $0 <= 9 } ?? span / 6
+        for time in stride(from: (window.lowerBound / step).rounded(.up) * step, through: window.upperBound, by: step) {
+            canvas.textIfFree(ScalersScene.clock(time), at: Point(x(time), 289), .small, anchor: .middle)
+        }
+        let now = x(scene.now)
+        canvas.stroke(.line(Point(now, plot.y), Point(now, Self.strip.maxY)), .rule, key: "now")
+    }
+
+    private func drawCooldowns(of lane: ScalerLane, on canvas: Canvas) {
+        var bands = Path()
+        var widest = Rect(0, 0, 0, 0)
+        for action in lane.actions where action.cooldownEnd > action.time {
+            let band = Rect(x(action.time), Self.plot.y, x(action.cooldownEnd) - x(action.time), Self.plot.height)
+            bands += .box(band)
+            if band.width > widest.width { widest = band }
+        }
+        canvas.fill(bands, .wash, .warning)
+        if widest.width > 20 {
+            canvas.textIfFree("cooldown", at: widest.top.moved(0, 10), .small, .warning, anchor: .middle)
+        }
+    }
+
+    private func drawAlerts(on canvas: Canvas) {
+        var lastX = -Double.infinity
+        for alert in scene.alerts.suffix(12) {
+            let (start, end) = (Point(x(alert.start), Self.plot.y - 12), x(alert.end ?? scene.now))
+            canvas.rect(Rect(start.x, Self.plot.y - 2, max(end - start.x, 2), 4), .solid, .warning, radius: 2)
+            guard start.x - lastX >= 16, start.x > 90 else { continue }
+            lastX = start.x
+            let commands = [
+                SceneCommand("Show its history", "alerts.history(\(alert.name))"),
+                SceneCommand("Remove the alert", "alerts.remove(\(alert.name))"),
+            ]
+            let label = "The alert \(alert.name) fired at \(ScalersScene.clock(alert.start))"
+            canvas.part("alert-\(Int(alert.start))", name: alert.name, label: label, ink: .warning, commands: commands)
+            {
+                let outline: [(Double, Double)] = [(0, -8), (3.5, -6), (4.8, -2), (5, 2), (7.5, 5)]
+                let bell = outline.map { start.moved($0, $1) } + outline.reversed().map { start.moved(-$0, $1) }
+                canvas.fill(.polygon(bell), .solid, .warning)
+                canvas.circle(start.moved(0, 6.5), radius: 2, .solid, .warning)
+                canvas.textIfFree(TextStyle.bold.fitting(alert.name, in: 110), at: start.moved(12, -1), .bold, .warning)
+            }
+        }
+    }
+}
+
+extension Path {
+    static func box(_ rect: Rect) -> Path {
+        .polygon([
+            Point(rect.x, rect.y), Point(rect.maxX, rect.y), Point(rect.maxX, rect.maxY), Point(rect.x, rect.maxY),
+        ])
+    }
+}

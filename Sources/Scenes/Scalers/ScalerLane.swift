@@ -1,0 +1,65 @@
+import CloudPlatform
+import SimKernel
+
+/// One target in the scalers scene: its past, and what is known of its future.
+struct ScalerLane: Sendable, Equatable {
+    let state: ScalingSnapshot
+    let index: Int
+    /// Future times, the demand that the running loads will cause, and the counts of a schedule if there is one.
+    let times: [Double]
+    let expectedDemand: [Double]
+    let scheduled: [Int]
+
+    private static let forecastPoints = 192
+
+    init(_ state: ScalingSnapshot, index: Int, future: ClosedRange<Double>, _ platform: Platform) {
+        (self.state, self.index) = (state, index)
+        let step = (future.upperBound - future.lowerBound) / Double(Self.forecastPoints)
+        times = step > 0 ? (0...Self.forecastPoints).map { future.lowerBound + step * Double($0) } : []
+        expectedDemand = platform.expectedDemand(on: state.target, at: times)
+        scheduled = platform.scheduledCounts(of: state.target, at: times)
+    }
+
+    var ink: Ink { .owner(index) }
+    var name: String { state.scaler?.name ?? state.target.subject }
+    var actions: [ScalingSnapshot.Action] { state.scaler?.actions ?? [] }
+
+    /// The capacity of one instance, on average.
+    var unitCapacity: Double {
+        let sample = ([state.current] + state.samples.reversed()).first { $0.ready > 0 }
+        return sample.map { $0.capacity / Double($0.ready) } ?? 0
+    }
+
+    /// What has been paid for since the scaler last changed.
+    var instanceMinutes: Double {
+        state.samples.reduce(0) { sum, sample in
+            let seconds = sample.end.inSeconds - max(sample.start.inSeconds, state.since)
+            return sum + Double(sample.ready + sample.starting) * max(seconds, 0) / 60
+        }
+    }
+}
+
+extension CapacitySample {
+    /// A few requests fail or are late at any load.
+    var hasFailures: Bool { failed > 0.01 * requests && failed >= 1 }
+}
+
+extension ScalingSnapshot {
+    var noun: String {
+        switch target {
+        case .nodes: "node"
+        case .service: "server"
+        case .database: "member"
+        }
+    }
+
+    var unit: String { noun == "member" ? "% CPU" : "requests/s" }
+
+    /// Without an elastic run the nodes get a rate, but no single requests whose failures could be counted.
+    var countsRequests: Bool { noun == "server" || run != nil }
+
+    /// Looks back half a minute, so that it does not flicker.
+    var isFailing: Bool {
+        countsRequests ? recent.suffix(3).contains(where: \.hasFailures) : current.demand > current.capacity
+    }
+}

@@ -1,0 +1,98 @@
+import CloudPlatform
+import LabViews
+import Wording
+
+extension ScalersScene {
+    package var caption: String {
+        guard let lane = lanes.first(where: \.state.isFailing) ?? lanes.first else {
+            return "There are no servers or nodes to scale yet."
+        }
+        let (state, noun) = (lane.state, lane.state.noun)
+        if let failures = state.scaler?.failures, failures > 0 {
+            return "\(counted(failures, "order")) of \(lane.name) \(failures == 1 ? "has" : "in a row have") failed."
+        }
+        if state.isFailing { return lane.failureSentence(isOnly: lanes.count == 1) }
+        if let alert = alerts.last(where: { $0.end == nil }) { return "The alert \(alert.name) is firing." }
+        if state.current.starting > 0 {
+            return
+                "\(counted(state.current.starting, "new \(noun) is", plural: "new \(noun)s are")) starting, and cannot take requests yet."
+        }
+        if let test, state.current.demand == 0 || now - test.end < 30 {
+            return test.hasPassed ? "The stress test has passed." : "The stress test has failed."
+        }
+        guard lanes.count == 1 else {
+            let sizes = lanes.map { "\($0.state.target.optionValue) has \(counted($0.state.current.ready, noun))" }
+            return listed(sizes) + "."
+        }
+        return "\(capitalised(lane.balance))."
+    }
+
+    package func events(since earlier: ScalersScene) -> [SceneEvent] {
+        var events: [SceneEvent] = []
+        for alert in alerts where alert.start > earlier.now {
+            events.append(SceneEvent("The alert \(alert.name) fires."))
+        }
+        if let test, test != earlier.test {
+            events.append(
+                SceneEvent("The stress test has \(test.hasPassed ? "passed" : "failed").", isFailure: !test.hasPassed))
+        }
+        for lane in lanes {
+            guard let before = earlier.lanes.first(where: { $0.state.target == lane.state.target }) else { continue }
+            events += lane.events(since: before.state, at: earlier.now, isOnly: lanes.count == 1)
+        }
+        for alert in alerts where alert.end ?? 0 > earlier.now {
+            events.append(SceneEvent("The alert \(alert.name) has ended."))
+        }
+        return events
+    }
+}
+
+extension ScalerLane {
+    /// Such as "the demand is 100 requests/s, and 3 servers can handle 60".
+    var balance: String {
+        let supply =
+            "\(counted(state.current.ready, state.noun)) can handle \(Figure.decimal(state.current.capacity, places: 0))"
+        guard state.current.demand >= 0.5 else { return "there is no load; \(supply) \(state.unit)" }
+        return "the demand is \(Figure.decimal(state.current.demand, places: 0)) \(state.unit), and \(supply)"
+    }
+
+    /// Names the target if the scene has several.
+    private func place(isOnly: Bool) -> String { isOnly ? "" : " for \(state.target.optionValue)" }
+
+    func failureSentence(isOnly: Bool) -> String {
+        guard state.countsRequests else { return "The \(state.noun)s are overloaded: \(balance)." }
+        let problem = "Requests\(place(isOnly: isOnly)) \(state.run == nil ? "fail" : "are late")"
+        if state.current.demand > 0.9 * state.current.capacity { return "\(problem): \(balance)." }
+        let cause = state.run == nil ? "many are still waiting in the queues" : "some nodes have more than they can do"
+        return "\(problem) although the capacity is enough: \(cause)."
+    }
+
+    func sentence(for action: ScalingSnapshot.Action) -> String {
+        let (change, isUp) = (counted(abs(action.to - action.from), state.noun), action.to > action.from)
+        if let failure = action.failure { return "\(name) cannot \(isUp ? "add" : "remove") \(change): \(failure)." }
+        return "\(name) \(isUp ? "orders" : "removes") \(change): \(action.reason)."
+    }
+
+    fileprivate func events(since earlier: ScalingSnapshot, at time: Double, isOnly: Bool) -> [SceneEvent] {
+        var events: [SceneEvent] = []
+        let place = place(isOnly: isOnly)
+        let isStillFailing = earlier.scaler?.failures ?? 0 > 0
+        if let action = actions.last, action.time > time, action.failure == nil || !isStillFailing {
+            events.append(SceneEvent(sentence(for: action), isFailure: action.failure != nil))
+        }
+        if state.isFailing, !earlier.isFailing {
+            events.append(SceneEvent(failureSentence(isOnly: isOnly), isFailure: true))
+        }
+        let added = state.current.ready - earlier.current.ready
+        if added > 0, earlier.current.starting > 0 {
+            let subject = counted(added, "new \(state.noun) is", plural: "new \(state.noun)s are")
+            let capacity = Figure.decimal(state.current.capacity, places: 0)
+            events.append(SceneEvent("\(subject) ready\(place), and the capacity rises to \(capacity) \(state.unit)."))
+        }
+        if earlier.isFailing, !state.isFailing, state.current.demand >= 0.5 {
+            let result = state.countsRequests ? "Requests\(place) are answered in time again" : "The overload is over"
+            events.append(SceneEvent("\(result)."))
+        }
+        return events
+    }
+}

@@ -1,0 +1,137 @@
+import CloudPlatform
+package import LabSandbox
+import LabViews
+import SimKernel
+import Wording
+
+/// Demand and capacity over time, and what scalers did about the gap between them.
+package struct ScalersScene: Scene {
+    package static let kind = "scalers"
+    package static let title = "Scalers"
+    package static let keywords = ["scaler.", "elastic.", "policy:", "scaler_"]
+
+    /// The staircases, which share one pair of axes.
+    let lanes: [ScalerLane]
+    /// Targets in focus that are not drawn, and how many of them are failing.
+    let hiddenCount: Int
+    let hiddenFailing: Int
+    /// Scalers that the step names and that do not exist yet.
+    let planned: [String]
+    let now: Double
+    /// The times on the axis.
+    let window: ClosedRange<Double>
+    let alerts: [AlertPeriod]
+    let test: StressVerdict?
+
+    private static let maxLanes = 2
+    /// Lengths of the axis in minutes. It grows in steps, so that the picture does not shift all the time.
+    private static let spans: [Double] = [6, 12, 20, 30, 40, 65, 90, 125, 185, 250, 370, 500, 740, 1_100, 1_460, 1_600]
+
+    package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.scaledTargets.map(\.name) }
+
+    package init(_ sandbox: Sandbox, focus: Focus) {
+        let platform = sandbox.platform
+        let (scaled, all) = (platform.scaledTargets, platform.scalableTargets)
+        let named = Set(scaled.filter { focus.names.contains($0.name) }.map(\.target))
+        var targets = all.filter { named.contains($0) || focus.names.contains($0.subject) }
+        if targets.isEmpty { targets = scaled.isEmpty ? all : all.filter(Set(scaled.map(\.target)).contains) }
+        let snapshots = targets.map(platform.scalingSnapshot)
+        let shown = Self.selection(of: snapshots)
+        let hidden = snapshots.filter { snapshot in !shown.contains { $0.target == snapshot.target } }
+        let now = sandbox.now.inSeconds
+        let start = shown.compactMap { $0.samples.first?.start.inSeconds }.min() ?? now
+        let needed = (shown.map(\.horizon) + [now]).reduce(start, max) - start
+        let window = start...start + 60 * (Self.spans.first { $0 * 60 >= needed } ?? needed / 60)
+        lanes = shown.enumerated().map {
+            ScalerLane($1, index: $0, future: now...max(now, window.upperBound), platform)
+        }
+        (hiddenCount, hiddenFailing) = (hidden.count, hidden.count(where: \.isFailing))
+        planned = focus.missing(from: scaled.map(\.name) + all.map(\.subject))
+        (self.now, self.window) = (now, window)
+        alerts = platform.alertPeriods(since: start)
+        test = platform.lastStressVerdict.flatMap { $0.end > shown.first?.since ?? now ? $0 : nil }
+    }
+
+    /// The first targets of the same kind, preferring those that fail.
+    private static func selection(of snapshots: [ScalingSnapshot]) -> [ScalingSnapshot] {
+        let ranked = snapshots.filter(\.isFailing) + snapshots.filter { !$0.isFailing }
+        let chosen = ranked.filter { $0.noun == ranked[0].noun }.prefix(maxLanes).map(\.target)
+        return snapshots.filter { chosen.contains($0.target) }
+    }
+
+    package func draw(on canvas: Canvas, target: ScalersScene?) {
+        guard !lanes.isEmpty else { return canvas.placeholder("There are no servers or nodes to scale yet.") }
+        ScalerHeader(scene: self).draw(on: canvas)
+        DemandChart(self).draw(on: canvas, target: target)
+    }
+
+    package var headlines: [Headline] {
+        guard let lane = lanes.first else { return [] }
+        var headlines: [Headline] = []
+        let failed = lanes.reduce(0) { $0 + ($1.state.run == nil ? $1.state.failed : 0) }
+        if failed > 0 {
+            headlines.append(Headline(Figure.compact(failed), "requests failed", isFailure: true, measure: "failed"))
+        }
+        if let test, !test.hasPassed { headlines.append(Headline("failed", "the stress test", isFailure: true)) }
+        guard lanes.count == 1 else {
+            return lanes.map { lane in
+                Headline(Figure.decimal(lane.instanceMinutes, places: 0), "\(lane.state.noun)-minutes for \(lane.name)")
+            } + headlines
+        }
+        if let run = lane.state.run {
+            if let level = run.serviceLevel {
+                let isMissed = level < run.objective
+                headlines.append(
+                    Headline(Self.percent(level), "answered in time", isFailure: isMissed, measure: "answered"))
+            }
+            let cents = Int(min(run.cost * 100, 1e15).rounded())
+            let dollars = "$\(cents / 100).\(cents % 100 / 10)\(cents % 10)"
+            headlines.append(Headline(dollars, "since \(Self.clock(lane.state.since))", measure: "cost"))
+        } else if lane.state.requests > 0 {
+            let share = 1 - lane.state.failed / lane.state.requests
+            headlines.append(Headline(Self.percent(share), "answered", isFailure: share < 0.99, measure: "answered"))
+        }
+        let ready = lane.state.current.ready
+        let label = "\(inflected(lane.state.noun, for: ready)) running"
+        return headlines + [Headline("\(ready)", label, measure: "size")]
+    }
+
+    package var level: Level? {
+        guard let state = lanes.first?.state else { return nil }
+        let ready = lanes.reduce(0) { $0 + $1.state.current.ready }
+        return Level(
+            capitalised(state.noun) + "s", Double(ready), isFailing: lanes.contains(where: \.state.isFailing),
+            measure: "size")
+    }
+
+    package var tables: [SceneTable] {
+        let targets: [[String]] = lanes.map { lane in
+            let (state, current) = (lane.state, lane.state.current)
+            let figures = [current.demand, current.capacity, state.failed].map { Figure.decimal($0, places: 0) }
+            let scaler = state.scaler.map { "\($0.name), \($0.policy), \($0.minimum) to \($0.maximum)" } ?? "none"
+            return [state.target.subject, scaler, "\(current.ready)", "\(current.starting)"] + figures
+        }
+        let actions: [[String]] = lanes.flatMap { lane in
+            lane.actions.suffix(12).map {
+                [Self.clock($0.time), lane.name, "\($0.from)", "\($0.to)", $0.failure ?? $0.reason]
+            }
+        }
+        let fired = alerts.map { [$0.name, Self.clock($0.start), $0.end.map(Self.clock) ?? "still firing"] }
+        let columns = ["target", "scaler", "ready", "starting", "demand", "capacity", "failed or late"]
+        return [
+            SceneTable("Capacity", columns: columns, rows: targets),
+            SceneTable("Decisions", columns: ["time", "scaler", "from", "to", "reason"], rows: actions),
+            SceneTable("Alerts", columns: ["alert", "from", "until"], rows: fired),
+        ]
+    }
+
+    /// The time of day, such as "9:05".
+    static func clock(_ seconds: Double) -> String {
+        String(Figure.clock(seconds: Int64(seconds) % 86_400).dropLast(3))
+    }
+
+    /// Rounded down, so that "100 %" means all.
+    private static func percent(_ share: Double) -> String {
+        "\(Figure.decimal((share * 1_000 + 1e-3).rounded(.down) / 10, places: 1)) %"
+    }
+}

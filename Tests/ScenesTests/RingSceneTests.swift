@@ -1,0 +1,154 @@
+import BSON
+import CloudPlatform
+import LabSandbox
+import LabViews
+import SimKernel
+import Testing
+
+@testable import Scenes
+
+@Suite struct RingSceneTests {
+    private func store(nodes: Int = 4, points: Int = 8, keys: Int = 0, seed: UInt64 = 1) throws -> Playground {
+        var playground = Playground(seed: seed)
+        try playground.run("for (let i = 1; i <= \(nodes); i++) nodes.add('n' + i)")
+        try playground.run("rebalancer.configure({ virtualNodes: \(points), partitions: 2400 })")
+        if keys > 0 { try playground.run("rebalancer.insert({ keys: \(keys), bytes: 100000 })") }
+        return playground
+    }
+
+    /// The sentences of a playback with one snapshot a second.
+    private func events(_ playground: inout Playground, seconds: Int, _ aspect: String) throws -> [SceneEvent] {
+        var before = playground.scene(RingScene.self, parts: [aspect])
+        return try (0..<seconds).flatMap { _ in
+            try playground.run("wait('1s')")
+            let scene = playground.scene(RingScene.self, parts: [aspect])
+            defer { before = scene }
+            return scene.events(since: before)
+        }
+    }
+
+    @Test func drawsTheRingAPlanHeartbeatsAndGossip() throws {
+        var playground = try store()
+        try playground.run("rebalancer.locate('ada')")
+        try expectGolden(playground.scene(RingScene.self), "ring-points")
+        try playground.run(
+            "rebalancer.insert({ keys: 20000 }); rebalancer.insert({ keys: 2000, partitionKey: 'acme' })")
+        try playground.run("nodes.add('east'); rebalancer.plan()")
+        try expectGolden(playground.scene(RingScene.self), "ring-plan")
+        try playground.run("nodes.kill('n1'); wait('25s'); nodes.pause('n3'); wait('15s')")
+        try expectGolden(playground.scene(RingScene.self, parts: ["heartbeats"]), "ring-heartbeats")
+        try playground.run("nodes.add('guest', { seeds: ['n1', 'n2'] }); wait('1s')")
+        try expectGolden(playground.scene(RingScene.self), "ring-gossip")
+    }
+
+    @Test(arguments: 1...12 as ClosedRange<UInt64>) func figuresEqualTheShells(seed: UInt64) throws {
+        var random = Generator(seed: seed)
+        let (count, points) = (3 + Int(random.below(5)), 1 + Int(random.below(60)))
+        var playground = try store(nodes: count, points: points, keys: 5_000, seed: seed)
+        try playground.run("nodes.add('east'); rebalancer.run({ force: true }); wait('\(random.below(20))s')")
+        if random.below(2) == 0 { try playground.run("nodes.kill('n2'); wait('\(random.below(60))s')") }
+        let scene = playground.scene(RingScene.self)
+        let listed = try #require(try playground.run("nodes.list()").array).compactMap(\.document)
+        #expect(scene.store.members.map(\.name) == listed.compactMap { $0["node"]?.string })
+        #expect(scene.store.members.map { Int64($0.partitions) } == listed.compactMap { $0["partitions"]?.int64 })
+        #expect(try playground.run("nodes.health().active").int64 == Int64(scene.store.activeCount))
+        let imbalance = try #require(try playground.run("rebalancer.status().imbalance").double)
+        #expect(abs(scene.store.imbalance - imbalance) < 1e-3)
+        let mean = try #require(
+            try playground.run(
+                "(l => l.reduce((s, n) => s + n.bytes, 0) / l.length)(nodes.list().filter(n => n.active))"
+            ).double)
+        for (member, document) in zip(scene.store.members, listed) {
+            #expect(abs(member.size - 100 * (document["bytes"]?.double ?? -1) / mean) < 1e-6)
+        }
+        playground.expectUsable(scene)
+    }
+
+    @Test(arguments: ["ada", "bo", "cam", "dee", "eve"]) func aKeyLiesOnAnArcOfItsNode(key: String) throws {
+        var playground = try store()
+        let owner = try playground.run("rebalancer.locate('\(key)').node").string
+        let scene = playground.scene(RingScene.self)
+        let ring = try #require(scene.ring)
+        let position = try #require(ring.lookup).mark.position
+        let arc = try #require(ring.arcs.first { position <= $0.to } ?? ring.arcs.first)
+        #expect(scene.name(of: arc.node) == owner)
+        #expect(ring.points.count == 32)
+    }
+
+    @Test(arguments: [("ROUND_ROBIN", 0.8), ("CONSISTENT_HASHING", 0.2)])
+    func aPlanIsStripedUntilTheStoreChanges(strategy: String, expected: Double) throws {
+        var playground = try store(points: 500, keys: 20_000)
+        try playground.run("nodes.add('east')")
+        let share = try #require(try playground.run("rebalancer.plan({ strategy: '\(strategy)' }).share").double)
+        let moves = try #require(playground.scene(RingScene.self).ring?.moves)
+        #expect(abs(moves.share - share) < 1e-3)
+        #expect(abs(moves.arcs.reduce(0) { $0 + $1.to - $1.from } - expected) < 0.08)
+        try playground.run("nodes.add('west')")
+        #expect(playground.scene(RingScene.self).ring?.moves == nil)
+    }
+
+    @Test func readingLeavesTheHashAlone() throws {
+        var playground = try store(keys: 100)
+        let before = playground.sandbox.contentsHash()
+        try playground.run("rebalancer.plan({ strategy: 'ROUND_ROBIN' }); rebalancer.locate(7)")
+        #expect(playground.sandbox.contentsHash() == before)
+    }
+
+    /// The limit of elastic/rebalancing's first step must not reject a number that is better than one it accepts.
+    @Test(arguments: [3, 4]) func allUsualLargeNumbersOfPointsAreEvenEnough(nodes: Int) throws {
+        for points in [100, 128, 150, 200, 250, 256, 300, 400, 500, 512, 600, 750, 800, 1_000] {
+            #expect(try store(nodes: nodes, points: points).scene(RingScene.self).largest <= 115, "\(points)")
+        }
+    }
+
+    @Test func explainsSilence() throws {
+        var playground = try store(nodes: 3)
+        try playground.run("nodes.pause('n1', '10s'); nodes.kill('n2')")
+        #expect(
+            try events(&playground, seconds: 35, "heartbeats") == [
+                SceneEvent("n1 is back before the time-out, so the monitor noticed nothing."),
+                SceneEvent("n2 is marked as inactive after 30 s without a heartbeat.", isFailure: true),
+            ])
+    }
+
+    @Test func explainsAFailedRebalance() throws {
+        var playground = try store(keys: 100_000)
+        try playground.run("nodes.add('east'); rebalancer.run(); wait('5s')")
+        let before = playground.scene(RingScene.self)
+        #expect(before.ring?.moves?.underWay.count == 1)
+        try playground.run("nodes.kill('east')")
+        let scene = playground.scene(RingScene.self)
+        #expect(
+            scene.events(since: before).first == SceneEvent("The rebalance has failed: east has died.", isFailure: true)
+        )
+        #expect(scene.headlines.first?.isFailure == true)
+    }
+
+    @Test func explainsGossip() throws {
+        var playground = try store(nodes: 6)
+        try playground.run("nodes.kill('n2'); nodes.add('guest', { seeds: ['n2', 'n3'] })")
+        let sentences = try events(&playground, seconds: 15, "gossip").map(\.sentence)
+        #expect(sentences.first == "The seed n3 answers, and tells guest who else is in the store.")
+        #expect(playground.scene(RingScene.self, parts: ["gossip"]).caption == "n2 has not heard of guest yet.")
+    }
+
+    @Test(arguments: [0, 1, 9, 10, 64], ["data", "heartbeats", "gossip"]) func staysReadable(count: Int, aspect: String)
+        throws
+    {
+        var playground = Playground()
+        let prefix = "<\\\"&" + String(repeating: "W", count: 50)
+        try playground.run(
+            "for (let i = 1; i <= \(count); i++) nodes.add('\(prefix)' + i, i == 9 ? { seeds: ['\(prefix)1'] } : {})")
+        try playground.run(
+            "rebalancer.configure({ virtualNodes: \(count == 9 ? 22 : 1_000), partitions: 4096 }); wait('1s')")
+        playground.expectUsable(playground.scene(RingScene.self, parts: [aspect, "later"]))
+        guard count > 1 else { return }
+        try playground.run(
+            "rebalancer.insert({ keys: 5000 }); rebalancer.insert({ keys: 9000, partitionKey: '\(prefix)' })")
+        try playground.run("nodes.kill('\(prefix)\(count)'); wait('40s'); rebalancer.plan({ strategy: 'ROUND_ROBIN' })")
+        let scene = playground.scene(RingScene.self, parts: [aspect])
+        playground.expectUsable(scene)
+        #expect(RenderedScene(scene).texts.contains { $0.text.hasPrefix("down") })
+        #expect(!RenderedScene(scene).markup.source.contains("<\"&"))
+    }
+}

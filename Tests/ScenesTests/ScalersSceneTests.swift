@@ -1,0 +1,155 @@
+import BSON
+import CloudPlatform
+import LabViews
+import SimKernel
+import Testing
+
+@testable import Scenes
+
+@Suite struct ScalersSceneTests {
+    private static let hpa = "policy: 'HPA', min: 3, max: 10, metrics: [{ name: 'cpu', averageUtilization: 70 }]"
+
+    /// Three servers that can answer 20 requests a second each.
+    private func app(rate: Int, seed: UInt64 = 1) throws -> Playground {
+        var playground = Playground(seed: seed)
+        try playground.run("traffic.service('api', { servers: 3, workers: 4, time: '200ms', startup: '20s' })")
+        try playground.run("traffic.start('visits', { to: 'api', rate: \(rate), timeout: '3s' })")
+        return playground
+    }
+
+    private func events(_ playground: inout Playground, seconds: Int) throws -> [SceneEvent] {
+        var before = playground.scene(ScalersScene.self)
+        return try (0..<seconds).flatMap { _ in
+            try playground.run("wait('1s')")
+            let scene = playground.scene(ScalersScene.self)
+            defer { before = scene }
+            return scene.events(since: before)
+        }
+    }
+
+    @Test func drawsAnOverloadAndItsEnd() throws {
+        var playground = try app(rate: 100)
+        try playground.run("alerts.add({ name: 'errors', metric: 'traffic_success', under: 0.9 }); wait('1m')")
+        try playground.run("scaler.create('hpa', { target: 'service/api', \(Self.hpa) }); wait('4m')")
+        try expectGolden(playground.scene(ScalersScene.self), "scalers-service")
+    }
+
+    @Test func drawsADayAndWhatIsStillExpected() throws {
+        var playground = Playground()
+        try playground.run(
+            "nodes.add('n1'); rebalancer.configure({ partitions: 64 }); rebalancer.insert({ keys: 2000 })")
+        try playground.run("scaler.create('store', { target: 'nodes', policy: 'AUTOMATIC', triggers: { cpu: 75 } })")
+        try playground.run("elastic.start({ load: { shape: 'daily', low: 500, high: 5000 } }); wait('11h')")
+        let scene = playground.scene(ScalersScene.self)
+        try expectGolden(scene, "scalers-day")
+        let run = try #require(scene.lanes.first?.state.run)
+        #expect(abs(run.cost - (try playground.run("elastic.report().cost").double ?? -1)) < 1e-3)
+        #expect(abs((run.serviceLevel ?? -1) - (try playground.run("elastic.report().sloRequests").double ?? 2)) < 1e-3)
+    }
+
+    @Test(arguments: 1...10 as ClosedRange<UInt64>) func figuresEqualTheShells(seed: UInt64) throws {
+        var random = Generator(seed: seed)
+        var playground = try app(rate: 20 + Int(random.below(120)), seed: seed)
+        try playground.run("scaler.create('hpa', { target: 'service/api', \(Self.hpa) })")
+        try playground.run("wait('\(10 * (1 + random.below(30)))s')")
+        let scene = playground.scene(ScalersScene.self)
+        let state = try #require(scene.lanes.first).state
+        #expect(try playground.run("scaler.status('hpa').ready").int64 == Int64(state.current.ready))
+        #expect(
+            try playground.run("scaler.status('hpa').size").int64 == Int64(state.current.ready + state.current.starting)
+        )
+        #expect(abs(state.current.capacity - 20 * Double(state.current.ready)) < 1e-6)
+        #expect(try playground.run("metrics.series('traffic_failures').at(-1).value").double == state.failed)
+        #expect(state.samples.reduce(0) { $0 + $1.failed } == state.failed)
+        let wanted = try playground.run("scaler.history('hpa').map(d => d.wanted)").array?.compactMap(\.int64)
+        #expect(state.scaler?.actions.map { Int64($0.to) } == wanted)
+        playground.expectUsable(scene)
+    }
+
+    @Test func anOutageIsTheFirstThingThatIsShown() throws {
+        var playground = try app(rate: 100)
+        try playground.run("scaler.create('manual', { target: 'service/api', policy: 'MANUAL', count: 4 }); wait('4m')")
+        let scene = playground.scene(ScalersScene.self)
+        #expect(scene.caption.hasPrefix("Requests fail: the demand is"))
+        #expect(scene.headlines.first?.isFailure == true)
+        #expect(scene.level?.isFailing == true)
+        let rendered = RenderedScene(scene)
+        #expect(rendered.markup.source.contains("shade k-bad") && !rendered.markup.source.contains("k-good"))
+        #expect(rendered.parts.flatMap(\.commands).map(\.code).contains("scaler.scale(\"manual\", 5)"))
+    }
+
+    @Test func aFailedStressTestIsAFailure() throws {
+        var playground = try app(rate: 1)
+        try playground.run(
+            "stress.run({ to: 'api', rate: 100, duration: '1m', timeout: '3s', targets: { success: 0.99 } })")
+        let headlines = playground.scene(ScalersScene.self).headlines
+        #expect(headlines.contains(Headline("failed", "the stress test", isFailure: true)))
+    }
+
+    @Test func explainsEachDecisionAndOnlyTheFirstFailure() throws {
+        var playground = try app(rate: 100)
+        try playground.run(
+            "scaler.capacity({ available: 0 }); scaler.create('hpa', { target: 'service/api', \(Self.hpa) })")
+        let failures = try events(&playground, seconds: 70).map(\.sentence).filter { $0.hasPrefix("hpa") }
+        #expect(
+            failures == ["hpa cannot add 2 servers: insufficient capacity: 2 more instances were wanted, none is left."]
+        )
+        try playground.run("scaler.capacity({ available: 2 })")
+        #expect(
+            try events(&playground, seconds: 30).map(\.sentence).filter { !$0.contains("cannot") } == [
+                "hpa orders 2 servers: the CPU is at 100 %, and the target is 70 %.",
+                "2 new servers are ready, and the capacity rises to 100 requests/s.",
+            ])
+    }
+
+    @Test func theHistoryIsBoundedAndRestartsWithANewPolicy() throws {
+        var playground = Playground()
+        try playground.run(
+            "nodes.add('n1'); rebalancer.configure({ partitions: 16 }); rebalancer.insert({ keys: 99, requests: 900 })")
+        try playground.run("scaler.create('store', { target: 'nodes', policy: 'MANUAL', count: 1 }); wait('30h')")
+        let long = try #require(playground.scene(ScalersScene.self).lanes.first).state
+        #expect(long.samples.count <= 144)
+        #expect(long.samples.allSatisfy { abs($0.demand - 900) < 1e-6 })
+        try playground.run("scaler.configure('store', { policy: 'SCHEDULED', schedule: [{ at: '9:00', count: 3 }] })")
+        let scene = playground.scene(ScalersScene.self)
+        #expect(scene.now - scene.window.lowerBound <= 70)
+        #expect(scene.lanes.first?.scheduled.last == 3)
+    }
+
+    @Test(arguments: [0, 1, 2, 12]) func staysReadable(count: Int) throws {
+        var playground = Playground()
+        let prefix = "<\\\"&" + String(repeating: "W", count: 40)
+        playground.expectUsable(playground.scene(ScalersScene.self))
+        for index in 0..<count {
+            let servers = index == count - 1 ? 1 : 64
+            try playground.run("traffic.service('s\(index)', { servers: \(servers), time: '200ms', startup: '20s' })")
+            try playground.run("traffic.start('c\(index)', { to: 's\(index)', rate: 10, timeout: '1s' })")
+            let policy = "policy: 'MANUAL', count: \(servers), max: 64"
+            try playground.run("scaler.create('\(prefix)\(index)', { target: 'service/s\(index)', \(policy) })")
+        }
+        playground.expectUsable(playground.scene(ScalersScene.self))
+        try playground.run("wait('2m')")
+        let scene = playground.scene(ScalersScene.self)
+        playground.expectUsable(scene)
+        #expect(count == 0 || scene.lanes.last?.state.isFailing == true)
+        #expect(!RenderedScene(scene).markup.source.contains("<\"&"))
+    }
+
+    @Test func aScalerThatNeverSettlesStaysReadable() throws {
+        var playground = try app(rate: 26)
+        let triggers =
+            "triggers: { cpu: { up: 50, down: 49 } }, lookAhead: false, cooldownUp: '20s', cooldownDown: '20s'"
+        try playground.run("scaler.create('busy', { target: 'service/api', policy: 'AUTOMATIC', \(triggers) })")
+        try playground.run("alerts.add({ name: 'size', metric: 'scaler_size', over: 3 }); wait('47m')")
+        playground.expectUsable(playground.scene(ScalersScene.self))
+    }
+
+    @Test func drawsADatabase() throws {
+        var playground = Playground()
+        try playground.run("databases.create({ name: 'orders', replicas: 1 })")
+        try playground.run("scaler.create('db', { target: 'database/orders', policy: 'MANUAL', count: 2 }); wait('5m')")
+        let scene = playground.scene(ScalersScene.self)
+        #expect(scene.lanes.first?.state.current.ready == 3)
+        playground.expectUsable(scene)
+    }
+}
