@@ -146,7 +146,7 @@ import Testing
 
     @Test func drawsADatabase() throws {
         var playground = Playground()
-        try playground.run("databases.create({ name: 'orders', replicas: 1 })")
+        try playground.run("databases.create({ name: 'orders', engine: 'postgres', replicas: 1, dataGB: 1 })")
         try playground.run("scaler.create('db', { target: 'database/orders', policy: 'MANUAL', count: 2 }); wait('5m')")
         let scene = playground.scene(ScalersScene.self)
         #expect(scene.lanes.first?.state.current.ready == 3)
