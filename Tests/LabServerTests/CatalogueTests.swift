@@ -55,7 +55,7 @@ struct CatalogueTests {
     func thumbnail() async throws {
         let site = try Site.withCourses()
         defer { site.remove() }
-        let picture = try await site.get("/labs/sample/two/thumbnail.svg")
+        let picture = try await site.thumbnail("two")
         #expect(picture.headers[.contentType] == "image/svg+xml")
         #expect(picture.body.contains("data-scene") && !picture.body.contains("<text"))
         let style = try #require(picture.body.firstMatch(of: /(?s)<style>(.*)<\/style>/)).1

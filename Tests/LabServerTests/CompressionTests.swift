@@ -28,6 +28,7 @@ struct CompressionTests {
         let site = try Site()
         defer { site.remove() }
         try await site.type("for (let i = 0; i < 900; i++) { print('x'.repeat(90), i) }", at: Self.shop)
+        _ = try await site.thumbnail("shop")
         let output = Self.shop + "/output?n=1"
         #expect(try await site.get(output).bytes.count > 64 << 10)
         for path in ["/", Self.shop, output, PageFiles.address("site.css"), Self.shop + "/thumbnail.svg"] {

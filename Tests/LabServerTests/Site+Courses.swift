@@ -49,6 +49,13 @@ extension Site {
         try await type("db.items.insertOne({ _id: 1 })", ":check", at: "/labs/sample/\(name)", headers: headers)
     }
 
+    /// Follows the redirects with which a thumbnail waits.
+    func thumbnail(_ name: String) async throws -> Answer {
+        var answer = try await get("/labs/sample/\(name)/thumbnail.svg")
+        while let next = answer.headers[.location] { answer = try await get(next) }
+        return answer
+    }
+
     /// Joins; returns the headers of that learner's requests.
     func join(_ name: String) async throws -> [String: String] {
         let cookie = try #require(await post("/name", ["name": name]).headers[.setCookie])

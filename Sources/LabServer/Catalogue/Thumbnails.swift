@@ -41,6 +41,14 @@ final class Thumbnails: Sendable {
         return await task.value
     }
 
+    /// Nil if it is not ready in time. It is still computed.
+    func picture(of lab: Lab, timeoutSeconds: Double) async -> ScenePicture? {
+        // Unlike waiting for a task, waiting for a stream ends when it is cancelled.
+        let (stream, continuation) = AsyncStream<ScenePicture>.makeStream()
+        Task { continuation.yield(await picture(of: lab)) }
+        return try? await Deadline.within(seconds: timeoutSeconds) { await stream.first { _ in true } }
+    }
+
     /// The most detailed scene after the solutions of the first steps, preferably of the lab's own kind.
     private static func draw(_ lab: Lab) -> ScenePicture {
         let identity = SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: 1)

@@ -13,6 +13,12 @@ struct PictureRoutes: Sendable {
     /// The learner's own sandbox, as the lab's page shows it.
     static let currentScene = "scene.svg"
 
+    /// A browser has only six connections to a server. A thumbnail that takes longer redirects to itself, which frees
+    /// its connection for the lab that the learner clicks.
+    private static let waitSeconds = 1.5
+    /// Browsers follow up to 20 redirects.
+    private static let maxRetries = 18
+
     func add(to router: Router<BasicRequestContext>) {
         router.get("\(LabAddress.route)/\(Thumbnails.fileName)") { try await thumbnail($0, $1) }
         router.get("\(LabAddress.route)/\(Self.currentScene)") { try await scene($0, $1) }
@@ -23,8 +29,14 @@ struct PictureRoutes: Sendable {
         guard let lab = await host.pages.run(for: "", { labs.catalogue().labs[id] }) else {
             throw SiteError(.notFound, "There is no lab \"\(id)\".")
         }
-        return await thumbnails.picture(of: lab)
-            .response(to: request, cacheControl: "max-age=60, stale-while-revalidate=86400")
+        if let picture = await thumbnails.picture(of: lab, timeoutSeconds: Self.waitSeconds) {
+            return picture.response(to: request, cacheControl: "max-age=60, stale-while-revalidate=86400")
+        }
+        let retries = request.query.number("retry") ?? 0
+        guard retries < Self.maxRetries else {
+            return ScenePicture.neutral.response(to: request, cacheControl: "no-store")
+        }
+        return .seeOther(LabAddress(lab: id).path(Thumbnails.fileName, [("retry", String(retries + 1))]))
     }
 
     private func scene(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
