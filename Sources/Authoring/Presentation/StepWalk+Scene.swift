@@ -19,10 +19,11 @@ extension StepWalk {
     }
 
     private var parts: [ProofResult] {
-        step.parts.map { name in
-            let known = listed(subjects.sorted().prefix(12).map { "\"\($0)\"" })
+        let names: Set<String> = subjects.union(views.flatMap { $0.stage.scene.extraParts })
+        return step.parts.map { name in
+            let known = listed(names.sorted().prefix(12).map { "\"\($0)\"" })
             let problem = "The scene `\(entry.stage.scene.kind)` never has this part. It has \(known)."
-            return result("part \(name)", failure: subjects.contains(name) ? nil : problem)
+            return result("part \(name)", failure: names.contains(name) ? nil : problem)
         }
     }
 

@@ -27,6 +27,9 @@ package struct CloudScene: Scene {
         clusterName = snapshot.cluster?.name ?? planned(2) ?? "cluster"
     }
 
+    /// The whole way is drawn from the first step on, so a step names stops that only later steps create.
+    package var extraParts: [String] { [hostName, projectName, clusterName] }
+
     package var caption: String {
         if let obstacle { return "A test connection stops: \(obstacle.reason)." }
         guard let script = snapshot.script else { return "A test connection gets all the way to \(clusterName)." }

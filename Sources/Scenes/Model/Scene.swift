@@ -27,6 +27,8 @@ package protocol Scene: Sendable, Equatable {
     var tables: [SceneTable] { get }
     /// The value that the time chart plots.
     var level: Level? { get }
+    /// Names in `parts:` that are not subjects but mean something to this scene, such as a document to show.
+    var extraParts: [String] { get }
 
     /// What happened since an earlier snapshot, the most important first. A playback slows down at each event.
     func events(since earlier: Self) -> [SceneEvent]
@@ -35,6 +37,7 @@ package protocol Scene: Sendable, Equatable {
 extension Scene {
     package var kind: String { Self.kind }
     package var title: String { Self.title }
+    package var extraParts: [String] { [] }
 
     package func events(sinceAny earlier: any Scene) -> [SceneEvent] { (earlier as? Self).map(events) ?? [] }
 

@@ -40,6 +40,8 @@ package struct RegionsScene: Scene {
     package var caption: String { snapshot.regions.isEmpty ? "Nothing spans regions yet." : content.caption }
     package var headlines: [Headline] { content.headlines }
     package var level: Level? { content.level }
+    /// These choose what the headline and the time chart measure.
+    package var extraParts: [String] { ["age", "writes"] }
 
     package var tables: [SceneTable] {
         let rows: [[String]] = snapshot.links.map { link in

@@ -30,6 +30,15 @@ package struct TransactionsScene: Scene {
         self.sagas = sagas
     }
 
+    /// Sessions and documents.
+    package var extraParts: [String] {
+        let documents: [String] = snapshot.records.map { record in
+            let id: String = record.id.string ?? ValueText.of(record.id)
+            return "\(record.namespace.database).\(record.namespace.collection)/\(id)"
+        }
+        return snapshot.sessionNames.values.sorted() + documents
+    }
+
     var locks: Int { snapshot.records.count(where: \.isLocked) }
     var stuck: TransactionsSnapshot.Open? { snapshot.open.first { !$0.unreached.isEmpty } }
 
