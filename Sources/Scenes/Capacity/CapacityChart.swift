@@ -53,6 +53,7 @@ struct CapacityChart {
         let slope = base.throughput / base.perHour
         let cost = min(grid.maxX, grid.maxY / slope)
         let end = grid.point(cost, cost * slope)
+        guard end.x + 150 < grid.area.maxX else { return }
         canvas.stroke(.line(grid.point(0, 0), end), .dim, .dashed, width: 1, key: "proportion")
         canvas.textIfFree("if it grew like the price", at: end.moved(8, 12), .small)
     }
@@ -92,7 +93,12 @@ struct CapacityChart {
     private func label(_ text: String, near point: Point, _ style: TextStyle, _ ink: Ink) {
         let shown = style.fitting(text, in: 130)
         let width = style.width(of: shown)
-        for (right, down) in [(9.0, 12.0), (-9, -12), (9, -12), (-9, 12)] {
+        let hasRightNeighbour = scene.data.measurements.contains { other in
+            Rect(point.x + 1, point.y - 10, 30, 20).contains(
+                Rect(centre: grid.point(other.perHour, other.throughput), 0, 0))
+        }
+        let corners: [(Double, Double)] = hasRightNeighbour ? [(-9, -12), (-9, 12)] : [(9, 12), (9, -12), (-9, -12)]
+        for (right, down) in corners {
             let left = right > 0 ? point.x + right : point.x + right - width
             guard left > grid.area.x, left + width < grid.area.maxX + 20, point.y + down < grid.area.maxY else {
                 continue

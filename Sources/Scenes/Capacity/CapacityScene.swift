@@ -64,7 +64,9 @@ package struct CapacityScene: Scene {
             return [Headline(Self.dollars(data.perHour), "an hour for this cluster", measure: "cost")]
         }
         return [
-            Headline(Figure.compact(last.throughput.rounded()), "per second with \(last.label)", measure: "throughput"),
+            Headline(
+                Figure.compact(last.throughput.rounded()), "documents per second in the last measurement",
+                measure: "throughput"),
             Headline(Self.dollars(last.perHour), "an hour", measure: "cost"),
         ]
     }

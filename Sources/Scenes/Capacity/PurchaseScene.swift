@@ -58,7 +58,7 @@ package struct PurchaseScene: Scene {
 
     package var headlines: [Headline] {
         guard let data else { return [] }
-        let price = Headline(CapacityScene.dollars(data.owned), "a month if bought, used or not")
+        let price = Headline(CapacityScene.dollars(data.owned), "a month if bought")
         guard data.breakEvenUse < 1 else { return [price] }
         let hours = Figure.decimal(24 * data.breakEvenUse, places: 1)
         return [Headline("\(hours) h", "of use a day make both cost the same"), price]
