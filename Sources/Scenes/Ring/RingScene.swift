@@ -32,6 +32,8 @@ package struct RingScene: Scene {
         planned = Array(focus.missing(from: store.members.map(\.name)).filter { Aspect(rawValue: $0) == nil }.prefix(2))
     }
 
+    package var extraParts: [String] { [aspect.rawValue] }
+
     private static func aspect(for store: StoreSnapshot) -> Aspect {
         if store.rumour?.isSpreading == true { return .gossip }
         return store.hasData || store.isConfigured ? .data : .heartbeats

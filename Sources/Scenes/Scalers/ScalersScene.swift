@@ -52,6 +52,9 @@ package struct ScalersScene: Scene {
         test = platform.lastStressVerdict.flatMap { $0.end > shown.first?.since ?? now ? $0 : nil }
     }
 
+    /// A target can be drawn before it has a scaler.
+    package var extraParts: [String] { lanes.map { $0.state.target.subject } }
+
     /// The first targets of the same kind, preferring those that fail.
     private static func selection(of snapshots: [ScalingSnapshot]) -> [ScalingSnapshot] {
         let ranked = snapshots.filter(\.isFailing) + snapshots.filter { !$0.isFailing }
