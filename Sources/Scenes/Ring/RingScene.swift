@@ -79,8 +79,9 @@ package struct RingScene: Scene {
         }
         if let moves = ring.moves, moves.isPreview {
             headlines.append(Headline(Figure.percent(moves.share), "of the keys would move"))
-        } else if let run = store.lastRun, run.isUnderWay {
-            headlines.append(Headline(Figure.percent(run.share), "of the keys have moved", measure: "moved"))
+        } else if let run = store.lastRun {
+            let label = run.isUnderWay ? "of the keys have moved" : "of the keys moved in the last rebalance"
+            headlines.append(Headline(Figure.percent(run.share), label, measure: "moved"))
         }
         let balance =
             store.hasData
