@@ -64,11 +64,11 @@ struct PresentationTestTests {
         ("That is ${count} %.", "answer: ${count} / 100\nwithin: 0.001", true),
         ("There are 1,231.", "answer: 1231", true), ("You need 7 crates.", "answer: 7", true),
         ("Use a hashed key.", "text: Hashed", true), ("Look at web-7.", "answer: 7", false),
-        ("Wait 7 minutes.", "answer: 7", false), ("Wait 100 seconds.", "answer: 100", false),
+        ("Use 7 shelves.", "answer: 7", false), ("Wait 100 seconds.", "answer: 100", false),
         ("It is 0:37:00.", "answer: 37", false), ("Use a rehashed key.", "text: hashed", false),
     ])
     func adviceLeaksUnlessByCoincidence(advice: String, answer: String, isLeak: Bool) throws {
-        let blocks = check(advice: advice) + quiz(answer, ask: "How many crates?")
+        let blocks = check(advice: advice) + quiz(answer, ask: "How many crates are on the shelves?")
         #expect(try findings(.leak, blocks).count == (isLeak ? 1 : 0))
     }
 

@@ -87,7 +87,7 @@ private struct AnswerSearch {
     }
 
     private func sightings(of number: Double, _ answer: String) -> [Sighting] {
-        let topic = question.keywords
+        let topic = question.topic
         var found: [Sighting] = []
         for (free, tokens, pattern) in texts {
             for case (let index, .number(let shown)) in tokens.tokens.enumerated() {

@@ -32,6 +32,12 @@ struct TextTokens {
     /// The words that carry meaning, in the singular.
     var keywords: Set<Substring> { Self.keywords(tokens[...]) }
 
+    /// What a question asks for: "range" in "How many ranges moved to the shard?".
+    var topic: Set<Substring> {
+        guard let index = tokens.lastIndex(of: .word("many")) else { return keywords }
+        return Self.keywords(tokens[index...].prefix(3))
+    }
+
     /// The keywords that tell what the number at an index counts: the one before it and two after it.
     func keywords(around index: Int) -> Set<Substring> {
         Self.keywords(tokens[max(index - 1, 0)..<min(index + 3, tokens.count)])
