@@ -276,66 +276,106 @@ static const unsigned char file_67[] = {
 };
 
 static const unsigned char file_68[] = {
-#embed "released/0.2.0/elastic/multi-region.md"
+#embed "released/0.2.0/elastic/consensus.md"
 };
 
 static const unsigned char file_69[] = {
-#embed "released/0.2.0/elastic/transactions.md"
+#embed "released/0.2.0/elastic/manager.md"
 };
 
 static const unsigned char file_70[] = {
-#embed "released/0.2.0/mongodb/connection-pools.md"
+#embed "released/0.2.0/elastic/multi-region.md"
 };
 
 static const unsigned char file_71[] = {
-#embed "released/0.2.0/mongodb/regional-reads.md"
+#embed "released/0.2.0/elastic/nodes.md"
 };
 
 static const unsigned char file_72[] = {
-#embed "released/0.2.0/mongodb/shard-keys.md"
+#embed "released/0.2.0/elastic/rebalancing.md"
 };
 
 static const unsigned char file_73[] = {
-#embed "released/0.2.0/mongodb/sharded-cluster.md"
+#embed "released/0.2.0/elastic/resource-scaling.md"
 };
 
 static const unsigned char file_74[] = {
-#embed "released/0.2.0/patterns/architecture.md"
+#embed "released/0.2.0/elastic/transactions.md"
 };
 
 static const unsigned char file_75[] = {
-#embed "released/0.2.0/patterns/load-balancing.md"
+#embed "released/0.2.0/mongodb/auto-scaling.md"
 };
 
 static const unsigned char file_76[] = {
-#embed "released/0.2.0/patterns/partitioning.md"
+#embed "released/0.2.0/mongodb/connection-pools.md"
 };
 
 static const unsigned char file_77[] = {
-#embed "released/0.2.0/patterns/scaling.md"
+#embed "released/0.2.0/mongodb/regional-reads.md"
 };
 
 static const unsigned char file_78[] = {
-#embed "released/0.2.0/patterns/statelessness.md"
+#embed "released/0.2.0/mongodb/shard-keys.md"
 };
 
 static const unsigned char file_79[] = {
-#embed "released/0.2.0/platform/stress-test.md"
+#embed "released/0.2.0/mongodb/sharded-cluster.md"
 };
 
 static const unsigned char file_80[] = {
-#embed "released/0.2.0/scale-out/execute.md"
+#embed "released/0.2.0/patterns/architecture.md"
 };
 
 static const unsigned char file_81[] = {
-#embed "released/0.2.0/scale-out/overview.md"
+#embed "released/0.2.0/patterns/cap.md"
 };
 
 static const unsigned char file_82[] = {
-#embed "released/0.2.0/scale-out/setup.md"
+#embed "released/0.2.0/patterns/load-balancing.md"
 };
 
 static const unsigned char file_83[] = {
+#embed "released/0.2.0/patterns/partitioning.md"
+};
+
+static const unsigned char file_84[] = {
+#embed "released/0.2.0/patterns/scaling.md"
+};
+
+static const unsigned char file_85[] = {
+#embed "released/0.2.0/patterns/statelessness.md"
+};
+
+static const unsigned char file_86[] = {
+#embed "released/0.2.0/platform/database-scaling.md"
+};
+
+static const unsigned char file_87[] = {
+#embed "released/0.2.0/platform/stress-test.md"
+};
+
+static const unsigned char file_88[] = {
+#embed "released/0.2.0/scale-out/execute.md"
+};
+
+static const unsigned char file_89[] = {
+#embed "released/0.2.0/scale-out/overview.md"
+};
+
+static const unsigned char file_90[] = {
+#embed "released/0.2.0/scale-out/setup.md"
+};
+
+static const unsigned char file_91[] = {
+#embed "released/0.2.0/scale-up/execute.md"
+};
+
+static const unsigned char file_92[] = {
+#embed "released/0.2.0/scale-up/overview.md"
+};
+
+static const unsigned char file_93[] = {
 #embed "released/0.2.0/scale-up/setup.md"
 };
 
@@ -408,22 +448,32 @@ static const struct carried_file files[] = {
     {"released/0.1.0/scale-up/execute.md", file_65, sizeof file_65},
     {"released/0.1.0/scale-up/overview.md", file_66, sizeof file_66},
     {"released/0.1.0/scale-up/setup.md", file_67, sizeof file_67},
-    {"released/0.2.0/elastic/multi-region.md", file_68, sizeof file_68},
-    {"released/0.2.0/elastic/transactions.md", file_69, sizeof file_69},
-    {"released/0.2.0/mongodb/connection-pools.md", file_70, sizeof file_70},
-    {"released/0.2.0/mongodb/regional-reads.md", file_71, sizeof file_71},
-    {"released/0.2.0/mongodb/shard-keys.md", file_72, sizeof file_72},
-    {"released/0.2.0/mongodb/sharded-cluster.md", file_73, sizeof file_73},
-    {"released/0.2.0/patterns/architecture.md", file_74, sizeof file_74},
-    {"released/0.2.0/patterns/load-balancing.md", file_75, sizeof file_75},
-    {"released/0.2.0/patterns/partitioning.md", file_76, sizeof file_76},
-    {"released/0.2.0/patterns/scaling.md", file_77, sizeof file_77},
-    {"released/0.2.0/patterns/statelessness.md", file_78, sizeof file_78},
-    {"released/0.2.0/platform/stress-test.md", file_79, sizeof file_79},
-    {"released/0.2.0/scale-out/execute.md", file_80, sizeof file_80},
-    {"released/0.2.0/scale-out/overview.md", file_81, sizeof file_81},
-    {"released/0.2.0/scale-out/setup.md", file_82, sizeof file_82},
-    {"released/0.2.0/scale-up/setup.md", file_83, sizeof file_83},
+    {"released/0.2.0/elastic/consensus.md", file_68, sizeof file_68},
+    {"released/0.2.0/elastic/manager.md", file_69, sizeof file_69},
+    {"released/0.2.0/elastic/multi-region.md", file_70, sizeof file_70},
+    {"released/0.2.0/elastic/nodes.md", file_71, sizeof file_71},
+    {"released/0.2.0/elastic/rebalancing.md", file_72, sizeof file_72},
+    {"released/0.2.0/elastic/resource-scaling.md", file_73, sizeof file_73},
+    {"released/0.2.0/elastic/transactions.md", file_74, sizeof file_74},
+    {"released/0.2.0/mongodb/auto-scaling.md", file_75, sizeof file_75},
+    {"released/0.2.0/mongodb/connection-pools.md", file_76, sizeof file_76},
+    {"released/0.2.0/mongodb/regional-reads.md", file_77, sizeof file_77},
+    {"released/0.2.0/mongodb/shard-keys.md", file_78, sizeof file_78},
+    {"released/0.2.0/mongodb/sharded-cluster.md", file_79, sizeof file_79},
+    {"released/0.2.0/patterns/architecture.md", file_80, sizeof file_80},
+    {"released/0.2.0/patterns/cap.md", file_81, sizeof file_81},
+    {"released/0.2.0/patterns/load-balancing.md", file_82, sizeof file_82},
+    {"released/0.2.0/patterns/partitioning.md", file_83, sizeof file_83},
+    {"released/0.2.0/patterns/scaling.md", file_84, sizeof file_84},
+    {"released/0.2.0/patterns/statelessness.md", file_85, sizeof file_85},
+    {"released/0.2.0/platform/database-scaling.md", file_86, sizeof file_86},
+    {"released/0.2.0/platform/stress-test.md", file_87, sizeof file_87},
+    {"released/0.2.0/scale-out/execute.md", file_88, sizeof file_88},
+    {"released/0.2.0/scale-out/overview.md", file_89, sizeof file_89},
+    {"released/0.2.0/scale-out/setup.md", file_90, sizeof file_90},
+    {"released/0.2.0/scale-up/execute.md", file_91, sizeof file_91},
+    {"released/0.2.0/scale-up/overview.md", file_92, sizeof file_92},
+    {"released/0.2.0/scale-up/setup.md", file_93, sizeof file_93},
 };
 
 size_t carried_file_count(void) { return sizeof files / sizeof files[0]; }

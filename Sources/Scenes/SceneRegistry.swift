@@ -4,21 +4,16 @@ package enum SceneRegistry {
     /// If several scenes fit a step equally well, the first one is shown.
     package static let all: [any Scene.Type] = [
         TransactionsScene.self,
-
         RegionsScene.self,
-
         PoolsScene.self,
-
         ScalersScene.self,
-
         RingScene.self,
-
         BalancersScene.self,
-
-        HashingScene.self, PurchaseScene.self, CapacityScene.self, ShardsScene.self,
-
+        HashingScene.self,
+        PurchaseScene.self,
+        CapacityScene.self,
+        ShardsScene.self,
         ReplicasScene.self,
-
         CloudScene.self,
     ]
 
