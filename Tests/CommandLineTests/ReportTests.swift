@@ -23,7 +23,9 @@ extension CommandLineTests {
                 #expect(!text.contains("<script"))
             }
             let page = try shardlab.read("one/report.html")
-            let parts = ["The Shop", "An item", "db.items.insertOne({ _id: 1", "hint 1 (1 point)", "Seed", "data-scene="]
+            let parts = [
+                "The Shop", "An item", "db.items.insertOne({ _id: 1", "hint 1 (1 point)", "Seed", "data-scene=",
+            ]
             for part in parts { #expect(page.contains(part), "\(part)") }
             #expect(try shardlab("report", "sample/shop", "-o", "one").status == 0)
         }
