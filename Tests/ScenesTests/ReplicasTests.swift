@@ -104,7 +104,7 @@ import Testing
         #expect(left[0] == nil && left[1...].allSatisfy { (0.2...0.7).contains($0 ?? 0) })
         let events = try events(in: &playground, seconds: 10)
         #expect(
-            events.count { $0.hasSuffix("heard no primary for 10 s, called an election and won 2 of 3 votes.") } == 1)
+            events.count { $0.hasSuffix("saw no primary for 10 s, called an election and won 2 of 3 votes.") } == 1)
     }
 
     @Test(arguments: 1...6 as ClosedRange<UInt64>) func figuresOfASetEqualTheShells(seed: UInt64) throws {

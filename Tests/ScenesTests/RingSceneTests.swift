@@ -106,7 +106,7 @@ import Testing
         try playground.run("nodes.pause('n1', '10s'); nodes.kill('n2')")
         #expect(
             try events(&playground, seconds: 35, "heartbeats") == [
-                SceneEvent("n1 is back before the time-out, so the monitor noticed nothing."),
+                SceneEvent("n1 is back before the timeout, so the monitor noticed nothing."),
                 SceneEvent("n2 is marked as inactive after 30 s without a heartbeat.", isFailure: true),
             ])
     }

@@ -53,7 +53,7 @@ struct BalancersDrawing {
 
     private func draw(_ client: TrafficSnapshot.Client, in box: Rect) {
         let isOpen = client.isRunning && client.breaker ?? .closed != .closed
-        let detail = isOpen ? (client.breaker == .open ? "breaker open" : "breaker on trial") : client.loadText
+        let detail = isOpen ? (client.breaker == .open ? "breaker open" : "half-open") : client.loadText
         let name = client.test?.name ?? client.name
         let isBad = client.isFailing || client.test?.state == .failed
         canvas.part(

@@ -158,7 +158,7 @@ extension BalancersScene {
                 case .pending: "is pending: \(alert.metric) has crossed its bound"
                 case .firing where old.state == .pending: "fires: \(alert.metric) has been beyond its bound for \(hold)"
                 case .firing: "fires: \(alert.metric) has crossed its bound"
-                case .quiet: old.state == .firing ? "is resolved" : "is quiet again, and has not fired"
+                case .quiet: old.state == .firing ? "is resolved" : "has cleared without firing"
                 }
             return SceneEvent("The alert \(alert.name) \(change).", isFailure: alert.state == .firing)
         }

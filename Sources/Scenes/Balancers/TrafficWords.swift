@@ -66,7 +66,7 @@ extension TrafficSnapshot.Failures {
         case .ok, .timeout: ("timed out", "their clients give up before an answer comes")
         case .refused: ("sent to a dead server", "they are sent to a server that is down")
         case .reset: ("lost with a server", "their server stopped before it answered")
-        case .overloaded: ("met a full queue", "the queues are full, so the servers refuse them")
+        case .overloaded: ("hit a full queue", "the queues are full, so the servers refuse them")
         case .noServer: ("found no server", "the balancer has no healthy server left")
         case .notFound: ("had an unknown path", "no route or endpoint matches their path")
         case .sessionLost: ("lost their session", "users reach a server that does not have their session")

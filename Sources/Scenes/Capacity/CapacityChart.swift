@@ -55,7 +55,7 @@ struct CapacityChart {
         let end = grid.point(cost, cost * slope)
         guard end.x + 150 < grid.area.maxX else { return }
         canvas.stroke(.line(grid.point(0, 0), end), .dim, .dashed, width: 1, key: "proportion")
-        canvas.textIfFree("if it grew like the price", at: end.moved(8, 12), .small)
+        canvas.textIfFree("if it scaled with price", at: end.moved(8, 12), .small)
     }
 
     private func draw(_ curve: CapacitySnapshot.Curve) {

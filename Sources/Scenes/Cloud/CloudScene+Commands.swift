@@ -18,7 +18,7 @@ extension CloudScene {
                     "ec2.revokeIngress(\(group.name), { port: \(rule.port), source: \(rule.sourceText) })")
             }
             return [
-                SceneCommand("Let an address in", "ec2.authorizeIngress(\(group.name), { port: 22, source: \"\" })")
+                SceneCommand("Allow an address", "ec2.authorizeIngress(\(group.name), { port: 22, source: \"\" })")
             ] + removals
         case .host: return hostCommands
         case .accessList:

@@ -52,7 +52,7 @@ extension CloudScene {
             canvas.text(detail ?? "", at: name.right.moved(6, 0), .small, ink, maxWidth: 130)
         }
         guard let project = snapshot.project, project.apiKeys > 0 else { return }
-        let text = project.mayChangeClusters ? "API key: manages" : "API key: only reads"
+        let text = project.mayChangeClusters ? "API key: manages" : "API key: read-only"
         let commands = [SceneCommand("List the API keys", "atlas.apiKeys(\(projectName))")]
         canvas.part("key", name: "API key", label: text, commands: commands) {
             canvas.rect(Rect(574, 9, 136, 22), .outline, .rule, radius: 11)

@@ -33,7 +33,7 @@ package struct CloudScene: Scene {
     package var caption: String {
         if let obstacle { return "A test connection stops: \(obstacle.reason)." }
         guard let script = snapshot.script else { return "A test connection gets all the way to \(clusterName)." }
-        return "The way is open, and \(script.name) \(script.state == .ended ? "has ended" : "is running")."
+        return "The path is open, and \(script.name) \(script.state == .ended ? "has ended" : "is running")."
     }
 
     /// How many stations a test connection passes.

@@ -46,7 +46,7 @@ struct BalancersByRegion: RegionContent {
         let slowest: Double? = balancing.clients.compactMap(\.p90Ms).max()
         return [Headline(Figure.count(Int(failed)), "requests failed", isFailure: failed > 0, measure: "failed")]
             + (slowest.map {
-                [Headline(RegionMap.text(ms: $0), "for 90 of 100 in the slowest region", measure: "latency")]
+                [Headline(RegionMap.text(ms: $0), "p90 in the slowest region", measure: "latency")]
             } ?? [])
     }
 

@@ -45,14 +45,14 @@ struct MembersByRegion: RegionContent {
             return "\(down.name) in \(snapshot.regions[down.region]) is down, and \(writes)."
         }
         if let member = replicas.members.first(where: \.isCutOff) {
-            return "\(member.name) in \(snapshot.regions[member.region]) runs, but is cut off from the other members."
+            return "\(member.name) in \(snapshot.regions[member.region]) is up, but cut off from the other members."
         }
-        guard let primary else { return "\(replicas.name) has no primary, so nobody can write." }
+        guard let primary else { return "\(replicas.name) has no primary to accept writes." }
         let home = snapshot.regions[replicas.members[primary].region]
         guard let slowest = replicas.clients.max(by: { $0.readMs ?? 0 < $1.readMs ?? 0 }), let ms = slowest.readMs
         else {
             if let ms = slowestWriteMs { return "The primary is in \(home). A write takes \(RegionMap.text(ms: ms))." }
-            return "The primary of \(replicas.name) is in \(home). Each link shows the time there and back."
+            return "The primary of \(replicas.name) is in \(home). Each link shows the round-trip time."
         }
         return
             "The primary is in \(home). Reads from \(snapshot.regions[slowest.region]) take \(RegionMap.text(ms: ms))."

@@ -32,7 +32,7 @@ struct ReplicaCard {
             describe(supervision, in: view)
         } else if view.topic == .hardware, let hardware = view.hardware, view.primary != nil {
             (title, share) = ("\(Figure.percent(hardware.busy)) busy", hardware.busy)
-            text = "The time that the primary spends on computing and on reading from disk."
+            text = "The time that the primary spends computing and reading from disk."
             commands = [SceneCommand("List the tiers", "cluster.tiers()")]
         } else {
             describeVotes(in: view)

@@ -56,7 +56,7 @@ struct ReplicaClientColumn {
     private func status(of client: ReplicaClient) -> (text: String, ink: Ink) {
         switch client.status {
         case .waiting: return ("waiting", .warning)
-        case .stale: return ("gets old data", .failure)
+        case .stale: return ("stale reads", .failure)
         case .failing, .served, .ended:
             if client.failed > 0 { return ("\(Figure.grouped(Double(client.failed))) failed", .failure) }
             return (client.status == .ended ? "finished" : "none failed", .dim)

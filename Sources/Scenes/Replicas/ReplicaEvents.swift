@@ -47,7 +47,7 @@ struct ReplicaEvents {
         let votes = "\(election.voters.count) of \(now.voters.count) votes"
         return switch election.reason {
         case .electionTimeout:
-            "\(name) heard no primary for \(Figure.span(seconds: election.timeout)), called an election and won \(votes)."
+            "\(name) saw no primary for \(Figure.span(seconds: election.timeout)), called an election and won \(votes)."
         case .priorityTakeover: "\(name) has a higher priority, so it called an election and won \(votes)."
         case .catchupTakeover: "\(name) has the newest log, so it called an election and won \(votes)."
         case .stepUpRequest, .stepUpRequestSkipDryRun: "\(name) was asked to take over and won \(votes)."
@@ -59,7 +59,7 @@ struct ReplicaEvents {
         let name = member.name
         switch (old.state, member.state) {
         case (_, .down): return SceneEvent("The \(before.role(of: old)) \(name) is down.", isFailure: true)
-        case (_, .paused): return SceneEvent("\(name) is paused and answers nobody.", isFailure: true)
+        case (_, .paused): return SceneEvent("\(name) is paused and unresponsive.", isFailure: true)
         case (_, .replacing):
             return SceneEvent("\(name) is stopped and moves to an \(now.group.update?.tier ?? "new") server.")
         case (_, .copying): return SceneEvent("\(name) has to copy all data before it can serve.")
@@ -79,7 +79,7 @@ struct ReplicaEvents {
         }
         if old.role == .primary, member.role != .primary, !now.isDatabase {
             if member.isCutOff || old.timeLeft != nil {
-                return SceneEvent("\(name) no longer hears a majority, so it steps down.")
+                return SceneEvent("\(name) cannot reach a majority, so it steps down.")
             }
             return now.primary == nil ? SceneEvent("\(name) steps down. Writes wait for its successor.") : nil
         }
@@ -133,7 +133,7 @@ struct ReplicaEvents {
 
     private func cause(_ client: ReplicaClient) -> String {
         guard let target = client.targets.first.map({ now.group.members[$0] }) else {
-            return ", because no suitable member is in reach"
+            return ", because no suitable member is reachable"
         }
         if target.state == .down { return ", because the balancer still sends them to \(target.name)" }
         return target.isCutOff && !now.isDatabase ? ", because \(target.name) cannot reach a majority" : ""

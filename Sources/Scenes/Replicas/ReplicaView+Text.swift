@@ -74,7 +74,7 @@ extension ReplicaView {
         switch topic {
         case .availability: nil
         case .lag: Headline(maxLag == 0 ? "0 s" : Figure.span(seconds: maxLag), "largest lag", measure: "lag")
-        case .cpu: Headline(Figure.percent(maxCPU / 100), "busiest processor", measure: "cpu")
+        case .cpu: Headline(Figure.percent(maxCPU / 100), "busiest CPU", measure: "cpu")
         case .latency: latency.map { Headline(Figure.span(seconds: $0), "for the last request", measure: "latency") }
         case .hardware: latency.map { Headline(Figure.span(seconds: $0), "for the last batch", measure: "latency") }
         }
@@ -85,7 +85,7 @@ extension ReplicaView {
         return switch topic {
         case .availability: Level("Requests answered", answeredPerSecond, unit: "/s", isFailing: isFailing)
         case .lag: Level("Largest lag", maxLag, unit: "s", isFailing: isFailing, measure: "lag")
-        case .cpu: Level("Busiest processor", maxCPU, unit: "%", isFailing: isFailing, measure: "cpu")
+        case .cpu: Level("Busiest CPU", maxCPU, unit: "%", isFailing: isFailing, measure: "cpu")
         case .latency:
             latency.map { Level("Request time", $0 * 1_000, unit: "ms", isFailing: isFailing, measure: "latency") }
         case .hardware: latency.map { Level("Batch time", $0, unit: "s", isFailing: isFailing, measure: "latency") }

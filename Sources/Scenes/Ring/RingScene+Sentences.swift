@@ -123,7 +123,7 @@ extension RingScene {
         }
         report("is", "are", "being restarted") { $0.process != .starting && $1.process == .starting }
         report("sends", "send", "heartbeats again, and the monitor has noticed") { !$0.isActive && $1.isActive }
-        report("is", "are", "back before the time-out, so the monitor noticed nothing") {
+        report("is", "are", "back before the timeout, so the monitor noticed nothing") {
             $0.isActive && $0.process != .running && $1.process == .running
         }
         return events

@@ -70,7 +70,7 @@ struct HostPlan: Sendable, Equatable {
             let name = set.replicaSet ?? Self.family(of: set.hosts[0].host)
             return set.hosts.allSatisfy { $0.state == .uninitiated || $0.state == .empty }
                 ? "The processes of \(name) do not know each other until the set is initiated."
-                : "\(name) has no primary. An election needs some seconds, and a majority of the members."
+                : "\(name) has no primary. An election needs a few seconds and a majority of the members."
         }
         if let name = sets.first(where: { !$0.isEmpty && $0.shard == nil })?.replicaSet {
             return "\(name) is a replica set, but the cluster does not know it yet."
@@ -82,7 +82,7 @@ struct HostPlan: Sendable, Equatable {
             "The cluster has \(counted(routers, "router")) and \(shards == 0 ? "no shard yet" : counted(shards, "shard"))."
     }
 
-    var headlines: [Headline] { [Headline("\(processes) of \(hosts.count)", "processes run", measure: "processes")] }
+    var headlines: [Headline] { [Headline("\(processes) of \(hosts.count)", "processes up", measure: "processes")] }
 
     var level: Level {
         Level("Working processes", Double(hosts.count { [.primary, .secondary, .running].contains($0.state) }))

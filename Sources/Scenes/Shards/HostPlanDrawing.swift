@@ -21,7 +21,7 @@ struct HostPlanDrawing {
         link(.line(Self.app.right, Self.routers.left), isUp: isRouting, key: "app-link")
         let foot = Point(Self.routers.centre.x, Self.config.y)
         link(.line(Self.routers.bottom, foot), isUp: isRouting, key: "config-link")
-        canvas.text("where is what?", at: foot.moved(-10, -25), .small, anchor: .end, maxWidth: 130)
+        canvas.text("metadata", at: foot.moved(-10, -25), .small, anchor: .end, maxWidth: 130)
         canvas.group("app") { canvas.node(Self.app, "App") }
         drawGroup(routers, in: Self.routers, title: "Routers", note: "", ink: .accent)
         drawGroup(config, in: Self.config, title: "Config servers", note: config.replicaSet ?? "", ink: .owner(4))

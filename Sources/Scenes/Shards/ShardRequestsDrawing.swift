@@ -84,7 +84,7 @@ struct ShardRequestsDrawing {
         let (word, ink): (String, Ink) =
             switch scene.data.balancer {
             case .off: ("off", .warning)
-            case .offForCollection: ("off for this one", .warning)
+            case .offForCollection: ("disabled here", .warning)
             case .idle: ("idle", .dim)
             case .working:
                 (scene.data.moves.isEmpty && !scene.data.hasJustMoved ? "has work" : "moving ranges", .accent)

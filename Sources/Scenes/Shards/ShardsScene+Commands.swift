@@ -49,7 +49,7 @@ extension ShardsScene {
     var appCommands: [SceneCommand] {
         guard load != nil else { return [] }
         var commands = [
-            SceneCommand("Measure the time of a batch", "load.p95({ last: \"5m\" })"),
+            SceneCommand("Measure the batch time", "load.p95({ last: \"5m\" })"),
             SceneCommand("Measure the throughput", "load.throughput({ last: \"1m\" })"),
         ]
         if load?.failedBatches ?? 0 > 0 { commands.insert(SceneCommand("List the errors", "load.errors()"), at: 0) }
@@ -64,7 +64,7 @@ extension ShardsScene {
             SceneCommand("List its moves", "cluster.migrations()"),
         ]
         if data.axis != nil, let namespace = data.namespace?.text {
-            commands.append(SceneCommand("Ask whether it has work", "sh.balancerCollectionStatus(\(namespace))"))
+            commands.append(SceneCommand("Show its status", "sh.balancerCollectionStatus(\(namespace))"))
         }
         return commands
     }

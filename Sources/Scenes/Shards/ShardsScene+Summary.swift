@@ -8,7 +8,7 @@ extension ShardsScene {
         if let hosts { return hosts.caption }
         guard !data.shards.isEmpty else {
             return atlas == nil
-                ? "There is no cluster yet." : "Atlas is creating the cluster, which takes some minutes."
+                ? "There is no cluster yet." : "Atlas is creating the cluster, which takes a few minutes."
         }
         return trouble ?? request ?? movement ?? rest
     }
@@ -88,7 +88,7 @@ extension ShardsScene {
             headlines.append(Headline(Figure.count(Int(failed)), label, isFailure: true))
         }
         if let asked = data.axis?.query?.shards.count {
-            headlines.append(Headline("\(asked) of \(data.shards.count)", "shards are asked", measure: "asked"))
+            headlines.append(Headline("\(asked) of \(data.shards.count)", "shards queried", measure: "asked"))
         }
         if data.axis?.inserted != nil, let hottest {
             let label = "of the new documents went to \(hottest.name)"

@@ -87,7 +87,7 @@ struct ShellBox {
     private var note: String? {
         if page.isOnCopy { return "You are on a copy. Nothing here affects your sandbox or your points." }
         return page.live.session.predictionToMake == nil
-            ? nil : "Make your prediction first. Until then, only commands that read will run."
+            ? nil : "Make your prediction first. Until then, only read-only commands will run."
     }
 }
 
