@@ -81,6 +81,8 @@ package struct ReplicasScene: Scene {
         }
     }
 
+    package var extraParts: [String] { Topic.allCases.map(\.rawValue) }
+
     package var caption: String { view?.caption ?? "There is no replica set or database yet." }
     package var headlines: [Headline] { view?.headlines ?? [] }
     package var tables: [SceneTable] { view?.tables ?? [] }
