@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import LabSandbox
 import ShardCluster
 import SimKernel
