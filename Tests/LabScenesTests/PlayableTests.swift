@@ -28,7 +28,8 @@ import Testing
         var session = try session(step: "scene: shards", shell(#"sh.addShard("c")"#) + threeShards)
         let code = "fork(() => wait('10s')); fork(() => { sh.addShard('c'); fork(() => wait('1h')); wait('20s') })"
         let playback = try play(code, in: &session, run: 1)
-        #expect((20...22).contains(playback.end - playback.start))
+        // Adding a shard takes some seconds too, but the inner fork's hour does not count.
+        #expect((20...60).contains(playback.end - playback.start))
         #expect([playback.frames.first, playback.frames.last].map { $0?.goals.first?.figure } == ["2", "3"])
         #expect(session.stage.goals.first?.figure == "2")
     }

@@ -40,7 +40,7 @@ extension Session {
     @Test(arguments: [
         (#"sh.shardCollection("shop.orders", { key: 1 })"#, "shards"),
         (#"rs.stepDown()"#, "replicas"),
-        (#"traffic.service("web", { servers: 2 })"#, "balancers"),
+        (#"traffic.service("web", { servers: 2, time: "20ms" })"#, "balancers"),
         (#"nodes.add("n1"); rebalancer.configure({ virtualNodes: 8 })"#, "ring"),
         (#"ec2.instances()"#, "cloud"),
     ])
@@ -60,9 +60,9 @@ extension Session {
     }
 
     @Test func subjectsOfEarlierStepsStayOutButNewOnesComeIn() throws {
-        let setup = #"for (const name of ["old", "web"]) traffic.service(name, { servers: 2 })"#
+        let setup = #"for (const name of ["old", "web"]) traffic.service(name, { servers: 2, time: "20ms" })"#
         var session = try session(step: "scene: balancers\nparts: [web]", shell(setup, "setup") + "Look.")
-        _ = session.handle(.command(#"traffic.service("mine", { servers: 1 })"#))
+        _ = session.handle(.command(#"traffic.service("mine", { servers: 1, time: "20ms" })"#))
         #expect(session.stage.focus.names == ["web", "mine"])
     }
 

@@ -31,7 +31,11 @@ struct PageSecretsTests {
     @Test("No hint, solution or explanation is in the source of a lab's first page", arguments: labs)
     func secrets(id: String) throws {
         let session = try Self.session(id)
-        let page = LabPage(live: LiveAttempt(session), address: LabAddress(lab: id), learner: "ada").markup()
+        let whole = LabPage(live: LiveAttempt(session), address: LabAddress(lab: id), learner: "ada").markup()
+        // The scene's menus list commands to choose from, such as every algorithm, unless the step hides the method.
+        let menus = try #require(whole.firstMatch(of: /<div id="part-menus">.*?<div class="stage-controls">/)).output
+        for method in session.hiddenMethods { #expect(!menus.contains(method + "("), "A menu offers \(method).") }
+        let page = whole.replacing(menus, with: "")
         let told = Self.told(on: session.plan.steps[0])
         for step in session.plan.steps {
             let shown = told + step.commands.map { $0.text(entered: [:]) }
@@ -43,7 +47,7 @@ struct PageSecretsTests {
                 #expect(!isGivenAway, "Step \(step.number) gives away: \(secret)")
             }
         }
-        #expect(page.utf8.count <= Self.maxBytes)
+        #expect(whole.utf8.count <= Self.maxBytes)
     }
 
     /// Real answers are often as short as "3", which any page contains, so these are unmistakable.

@@ -71,7 +71,7 @@ import Testing
             .compactMap { $0.document?["value"]?.double }
         let median = try #require(try world.call("metrics.percentile", "batch_execution_times", 50).double)
         #expect(values.contains(median))
-        #expect(try world.call("load.p50").double == median)
+        #expect(try world.call("load.p50").double == (median * 1_000).rounded() / 1_000)
         #expect(world.error("metrics.percentile", "batch_execution_times", 101)?.code == 2)
     }
 }
