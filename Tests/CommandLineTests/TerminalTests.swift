@@ -110,7 +110,6 @@ extension CommandLineTests {
                 #expect(terminal.shows("insertedId: 41"), "\(terminal.text)")
                 terminal.type("\u{1B}[A")
                 #expect(terminal.shows("shop> db.items.insertOne({ _id: 41 })"), "\(terminal.text)")
-                terminal.type("\u{15}")
             }
         }
 

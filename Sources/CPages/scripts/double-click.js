@@ -20,6 +20,9 @@ document.addEventListener('click', (event) => {
   if (isRepeated && !button.closest('.prompt')) event.preventDefault()
 })
 
+// After another option was chosen, the same button sends something new.
+document.addEventListener('change', () => { last.button = null })
+
 // Only the learner's own scrolling separates two clicks on the same spot.
 document.addEventListener('page:update', () => { last.scrolled = scrolled() })
 
