@@ -23,7 +23,7 @@ def by_forms(world: World):
             person.press(f"Run line {command}")
         expect(person.sees(person.button("Run line 3")), "After a line the page begins at its top again.")
         person.press("Check")
-        expect(person.sees(person.page.get_by_text("Not passed yet")), "The outcome of a check is out of sight.")
+        expect(person.sees(person.page.get_by_text("Not passed yet", exact=True)), "The outcome of a check is out of sight.")
 
 
 @ability("finish a lab without JavaScript")
