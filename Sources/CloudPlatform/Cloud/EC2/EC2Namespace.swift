@@ -64,10 +64,8 @@ extension Platform {
         },
         .writes(
             "exec", [instance, .string("commandLine")], "Runs a command line on a host.", #""load-host", "ls""#,
-            onlyReads: { Platform.isReading(commandLine: $0.last?.string ?? "") }
-        ) {
-            (platform, call, cluster) throws(CommandError) in try platform.exec(call, cluster: &cluster)
-        },
+            onlyReads: { Platform.isReading(commandLine: $0.last?.string ?? "") },
+            body: { (platform, call, cluster) throws(CommandError) in try platform.exec(call, cluster: &cluster) }),
     ]
 }
 
