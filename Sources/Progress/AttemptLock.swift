@@ -37,6 +37,8 @@ package final class AttemptLock: Sendable {
     }
 
     deinit {
+        // Closing alone keeps the lock while a child process that is being started has a copy of the descriptor.
+        release()
         close(descriptor)
     }
 
