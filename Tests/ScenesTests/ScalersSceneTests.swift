@@ -76,6 +76,26 @@ import Testing
         let rendered = RenderedScene(scene)
         #expect(rendered.markup.source.contains("shade k-bad") && !rendered.markup.source.contains("k-good"))
         #expect(rendered.parts.flatMap(\.commands).map(\.code).contains("scaler.scale(\"manual\", 5)"))
+        var options = RenderOptions()
+        options.hiddenMethods = ["scaler.scale"]
+        #expect(!RenderedScene(scene, options: options).markup.source.contains("plus-0"))
+    }
+
+    @Test func noLabelCoversACurveOrTheStripes() throws {
+        var playground = try app(rate: 64)
+        try playground.run("wait('1m'); scaler.create('hpa', { target: 'service/api', \(Self.hpa) }); wait('3m')")
+        let scene = playground.scene(ScalersScene.self)
+        let shapes = LaneShapes(try #require(scene.lanes.first), DemandChart(scene))
+        let marks = shapes.startingBoxes + shapes.demand.map { Rect(centre: $0, 1, 1) }
+        let texts = RenderedScene(scene).texts
+        #expect(texts.map(\.text).contains("demand") && texts.map(\.text).contains("3 servers"))
+        #expect(texts.filter { marks.contains(where: $0.box.intersects) }.isEmpty)
+    }
+
+    @Test func twoScalersCountTheirFailuresSeparately() throws {
+        var playground = try app(rate: 100)
+        try playground.run("traffic.service('idle', { servers: 1, time: '1ms' }); wait('1m')")
+        #expect(playground.scene(ScalersScene.self).headlines.last?.label == "failed with api")
     }
 
     @Test func aFailedStressTestIsAFailure() throws {
@@ -84,6 +104,7 @@ import Testing
             "stress.run({ to: 'api', rate: 100, duration: '1m', timeout: '3s', targets: { success: 0.99 } })")
         let headlines = playground.scene(ScalersScene.self).headlines
         #expect(headlines.contains(Headline("failed", "the stress test", isFailure: true)))
+        #expect(playground.scene(ScalersScene.self).caption == "The stress test has failed.")
     }
 
     @Test func explainsEachDecisionAndOnlyTheFirstFailure() throws {

@@ -12,7 +12,7 @@ package final class Canvas {
     private(set) var parts: [Part] = []
     private(set) var texts: [DrawnText] = []
 
-    private let options: RenderOptions
+    let options: RenderOptions
     private var ids: ElementIDs
     private var isInsidePart = false
 
@@ -136,7 +136,7 @@ package final class Canvas {
         return true
     }
 
-    private static func box(of text: String, at point: Point, _ style: TextStyle, anchor: Anchor) -> Rect {
+    static func box(of text: String, at point: Point, _ style: TextStyle, anchor: Anchor) -> Rect {
         let width = style.width(of: text)
         let left = anchor == .start ? point.x : anchor == .middle ? point.x - width / 2 : point.x - width
         return Rect(left, point.y - style.height / 2, width, style.height)

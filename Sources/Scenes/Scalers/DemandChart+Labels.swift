@@ -6,11 +6,15 @@ extension DemandChart {
     private static let maxActionMarks = 14
 
     /// The scaler's maximum where it is in view, the step's goal, and the size after the step's solution.
-    func drawLimits(of lane: ScalerLane, target: ScalersScene?, on canvas: Canvas) {
+    func drawLimits(of lane: ScalerLane, labels: inout ChartLabels) {
+        let canvas = labels.canvas
         func line(_ count: Double, _ text: String, _ ink: Ink) {
             let level = y(count * lane.unitCapacity)
-            canvas.stroke(.line(Point(Self.plot.x, level), Point(Self.plot.maxX, level)), ink, .dashed, width: 1)
-            canvas.textIfFree(text, at: Point(Self.plot.maxX, level - 10), .small, ink, anchor: .end)
+            let ends = [Point(Self.plot.x, level), Point(Self.plot.maxX, level)]
+            canvas.stroke(.line(ends), ink, .dashed, width: 1)
+            let places = [ends[1].moved(0, -10), ends[1].moved(0, 11), Point(x(scene.now) - 6, level - 10)]
+            labels.place(text, at: places, .small, ink, anchor: .end)
+            labels.avoid(line: ends)
         }
         if let goal = canvas.goal(for: "size") { line(goal.limit, "goal: \(goal.limitText)", .accent) }
         let solved = target?.lanes.first { $0.state.target == lane.state.target }?.state.current.ready
@@ -28,7 +32,8 @@ extension DemandChart {
     }
 
     /// A dot on the staircase for each decision, and a cross for each one that failed.
-    func drawActions(of lane: ScalerLane, on canvas: Canvas) {
+    func drawActions(of lane: ScalerLane, labels: inout ChartLabels) {
+        let canvas = labels.canvas
         var marked: [(action: ScalingSnapshot.Action, place: Point)] = []
         for action in lane.actions where action.time >= scene.window.lowerBound {
             let before = lane.state.samples.last { $0.end.inSeconds <= action.time } ?? lane.state.current
@@ -39,6 +44,7 @@ extension DemandChart {
         let command = SceneCommand("List its decisions, with their reasons", "scaler.history(\(lane.name))")
         for (action, place) in marked.suffix(Self.maxActionMarks) {
             let label = "\(ScalersScene.clock(action.time)): \(lane.sentence(for: action))"
+            labels.avoid([Rect(centre: place, 10, action.failure == nil ? 7 : 14)])
             canvas.part("at-\(Int(action.time))", label: label, commands: [command]) {
                 if action.failure == nil {
                     canvas.circle(place, radius: 4.5, .outline, lane.ink)
@@ -47,48 +53,43 @@ extension DemandChart {
                 }
             }
         }
+        let failures = marked.suffix(Self.maxActionMarks).filter { $0.action.failure != nil }
+        labels.place("orders fail", at: failures.map { $0.place.moved(-7, 17) }, .small, .failure, anchor: .start)
     }
 
     /// The number of instances on each stair, the longest stairs first.
-    func drawCounts(of shape: LaneShapes, on canvas: Canvas) {
-        let isAbove = shape.lane.index == 0
-        for stair in shape.levels.sorted(by: { $0.width > $1.width }).prefix(16) {
-            let point = stair.start.moved(7, isAbove ? -12 : 13)
-            let long = counted(stair.count, shape.lane.state.noun)
-            let text = stair.width > TextStyle.bold.width(of: long) + 8 ? long : "\(stair.count)"
-            guard stair.width > 36, point.y < Self.plot.maxY - 6 else { continue }
-            canvas.textIfFree(text, at: point, .bold, shape.lane.ink)
+    func drawCounts(of shape: LaneShapes, labels: ChartLabels) {
+        for stair in shape.levels.sorted(by: { $0.width > $1.width }).prefix(16) where stair.width > 22 {
+            let (above, below) = (stair.start.moved(7, -12), stair.start.moved(7, 13))
+            let sides = stair.isShort ? [below] : shape.lane.index == 0 ? [above, below] : [below, above]
+            let texts = [counted(stair.count, shape.lane.state.noun), "\(stair.count)"]
+            for text in texts where TextStyle.bold.width(of: text) + 8 < stair.width {
+                if labels.place(text, at: sides, .bold, shape.lane.ink, anchor: .start) { break }
+            }
         }
     }
 
     /// Names the curve and the areas where there is room.
-    func drawLegend(of shape: LaneShapes, failing: ClosedRange<Double>?, on canvas: Canvas) {
-        func label(
-            _ text: String, near points: [Point], _ style: TextStyle = .small, _ ink: Ink, anchor: Anchor = .middle
-        ) {
-            guard !canvas.texts.contains(where: { $0.text == text }) else { return }
-            let half = TextStyle.bold.width(of: text) / 2
-            for point in points where point.y < Self.strip.maxY {
-                let inside =
-                    anchor == .middle
-                    ? Point(min(max(point.x, Self.plot.x + half), Self.plot.maxX - half), point.y) : point
-                if canvas.textIfFree(text, at: inside, style, ink, anchor: anchor) { return }
-            }
+    func drawLegend(of shape: LaneShapes, labels: ChartLabels) {
+        func label(_ text: String, _ points: [Point], _ style: TextStyle, _ ink: Ink, anchor: Anchor = .middle) {
+            guard !labels.canvas.texts.contains(where: { $0.text == text }) else { return }
+            labels.place(text, at: points, style, ink, anchor: anchor)
         }
-        let state = shape.lane.state
-        if let failing {
-            let (text, y) = (state.run == nil ? "requests fail" : "requests are late", Self.strip.centre.y)
-            label(text, near: [Point(failing.upperBound + 6, y)], .bold, .failure, anchor: .start)
-            label(text, near: [Point(failing.lowerBound - 6, y)], .bold, .failure, anchor: .end)
-        }
-        if let first = shape.demandLabel { label("demand", near: [first, first.moved(70, 0)], .bold, .text) }
-        if let place = shape.startingLabel { label("starting", near: [place], .small, shape.lane.ink, anchor: .end) }
-        if let place = shape.missingLabel { label("too few \(state.noun)s", near: [place], .bold, .failure) }
-        if let place = shape.unusedLabel, scene.lanes.count == 1 {
-            label("paid, not used", near: [place], .small, .dim)
-        }
-        if let place = shape.expectedLabel {
-            label("expected demand", near: [place, place.moved(0, 26)], .small, .dim)
-        }
+        label("too few \(shape.lane.state.noun)s", shape.missingLabels, .bold, .failure)
+        label("demand", shape.demandLabels, .bold, .text)
+        label("starting", shape.startingLabels, .small, shape.lane.ink, anchor: .end)
+        if scene.lanes.count == 1 { label("paid, not used", shape.unusedLabels, .small, .dim) }
+        label("expected demand", shape.expectedLabels, .small, .dim)
+        label("cooldown", shape.cooldownLabels, .small, .warning)
+    }
+
+    /// Beside the red bars below the axis.
+    func labelFailures(of shapes: [LaneShapes], on canvas: Canvas) {
+        let edges = shapes.flatMap(\.failureEdges)
+        guard let left = edges.min(), let right = edges.max() else { return }
+        let text = scene.lanes[0].state.run == nil ? "requests fail" : "requests are late"
+        let y = Self.strip.centre.y
+        if canvas.textIfFree(text, at: Point(right + 6, y), .bold, .failure) { return }
+        canvas.textIfFree(text, at: Point(left - 6, y), .bold, .failure, anchor: .end)
     }
 }

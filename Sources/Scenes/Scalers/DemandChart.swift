@@ -6,6 +6,8 @@ import Wording
 /// Demand as a curve and capacity as a staircase, with the gaps between them.
 struct DemandChart {
     let scene: ScalersScene
+    /// The scene after the step's solution.
+    let target: ScalersScene?
     /// The value at the top of the plot.
     private let top: Double
 
@@ -13,9 +15,9 @@ struct DemandChart {
     /// Below the plot; its red bars are the share of requests that failed.
     static let strip = Rect(44, 262, 668, 14)
 
-    init(_ scene: ScalersScene) {
-        self.scene = scene
-        var highest = 1.0
+    init(_ scene: ScalersScene, target: ScalersScene? = nil) {
+        (self.scene, self.target) = (scene, target)
+        var highest: Double = (target?.lanes ?? []).reduce(1) { max($0, $1.state.current.capacity) }
         for lane in scene.lanes {
             for sample in lane.state.samples + [lane.state.current] {
                 highest = max(highest, sample.demand, sample.orderedCapacity, sample.capacity)
@@ -23,13 +25,13 @@ struct DemandChart {
             let scheduled = Double(lane.scheduled.max() ?? 0) * lane.unitCapacity
             highest = max(highest, lane.expectedDemand.max() ?? 0, scheduled)
         }
-        top = Self.roundNumber(above: highest * 1.12)
+        top = Self.roundNumber(above: highest * 1.1)
     }
 
     private static func roundNumber(above value: Double) -> Double {
         var power = 1.0
         while power * 10 < value, power < 1e18 { power *= 10 }
-        return power * ([1.2, 1.6, 2, 3, 4, 6, 8].first { $0 * power >= value } ?? 10)
+        return power * ([1.2, 1.6, 2, 2.4, 3, 4, 5, 6, 7, 8, 9].first { $0 * power >= value } ?? 10)
     }
 
     func x(_ time: Double) -> Double {
@@ -39,33 +41,43 @@ struct DemandChart {
 
     func y(_ value: Double) -> Double { Self.plot.maxY - Self.plot.height * min(max(value / top, 0), 1) }
 
-    func draw(on canvas: Canvas, target: ScalersScene?) {
+    func draw(on canvas: Canvas) {
         drawAxes(on: canvas)
         let shapes = scene.lanes.map { LaneShapes($0, self) }
-        for lane in scene.lanes { drawCooldowns(of: lane, on: canvas) }
+        for shape in shapes { canvas.fill(shape.cooldowns.reduce(Path()) { $0 + .box($1) }, .wash, .warning) }
         for shape in shapes { canvas.fill(shape.unused, .wash, .dim) }
         for shape in shapes {
-            canvas.fill(shape.missing, .shade, .failure)
+            canvas.fill(shape.expectedShortfall, .wash, .failure)
             canvas.fill(shape.starting, .hatched, shape.lane.ink)
+            canvas.fill(shape.missing, .shade, .failure)
             canvas.fill(shape.failures, .solid, .failure)
         }
         for shape in shapes {
-            canvas.stroke(shape.expected, .dim, .dashed)
-            canvas.stroke(shape.planned, shape.lane.ink, .dashed)
+            canvas.stroke(.line(shape.expected), .dim, .dashed)
+            canvas.stroke(.line(shape.planned), shape.lane.ink, .dashed)
             canvas.stroke(.line(shape.demand), shape.lane.index == 0 ? .text : .dim, width: 1.8)
         }
         for shape in shapes { canvas.stroke(.line(shape.stairs), shape.lane.ink, width: 3) }
         drawAlerts(on: canvas)
+        drawLabels(of: shapes, on: canvas)
+    }
+
+    private func drawLabels(of shapes: [LaneShapes], on canvas: Canvas) {
+        var labels = ChartLabels(canvas)
+        labels.avoid(line: [Point(Self.plot.x, Self.plot.maxY), Point(Self.plot.maxX, Self.plot.maxY)])
+        for shape in shapes {
+            for line in [shape.demand, shape.stairs, shape.expected, shape.planned] { labels.avoid(line: line) }
+            labels.avoid(shape.startingBoxes)
+        }
         for shape in shapes {
             canvas.group("lane-\(shape.lane.index)") {
-                drawLimits(of: shape.lane, target: target, on: canvas)
-                drawActions(of: shape.lane, on: canvas)
+                drawLimits(of: shape.lane, labels: &labels)
+                drawActions(of: shape.lane, labels: &labels)
             }
         }
-        for shape in shapes { drawCounts(of: shape, on: canvas) }
-        let edges = shapes.flatMap(\.failureEdges).sorted()
-        let failing = edges.isEmpty ? nil : edges[0]...edges[edges.count - 1]
-        for shape in shapes { drawLegend(of: shape, failing: failing, on: canvas) }
+        for shape in shapes { drawCounts(of: shape, labels: labels) }
+        for shape in shapes { drawLegend(of: shape, labels: labels) }
+        labelFailures(of: shapes, on: canvas)
     }
 
     private func drawAxes(on canvas: Canvas) {
@@ -84,20 +96,6 @@ struct DemandChart {
         }
         let now = x(scene.now)
         canvas.stroke(.line(Point(now, plot.y), Point(now, Self.strip.maxY)), .rule, key: "now")
-    }
-
-    private func drawCooldowns(of lane: ScalerLane, on canvas: Canvas) {
-        var bands = Path()
-        var widest = Rect(0, 0, 0, 0)
-        for action in lane.actions where action.cooldownEnd > action.time {
-            let band = Rect(x(action.time), Self.plot.y, x(action.cooldownEnd) - x(action.time), Self.plot.height)
-            bands += .box(band)
-            if band.width > widest.width { widest = band }
-        }
-        canvas.fill(bands, .wash, .warning)
-        if widest.width > 20 {
-            canvas.textIfFree("cooldown", at: widest.top.moved(0, 10), .small, .warning, anchor: .middle)
-        }
     }
 
     private func drawAlerts(on canvas: Canvas) {

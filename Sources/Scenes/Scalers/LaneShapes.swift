@@ -1,16 +1,18 @@
 import CloudPlatform
 import SimKernel
 
-/// The lines and areas of one target in the chart, and places for their labels.
+/// The lines and areas of one target in the chart.
 struct LaneShapes {
     struct Stair {
         let start: Point
         var width: Double
         let count: Int
+        /// Whether the demand is above it where it begins.
+        let isShort: Bool
     }
 
     /// A sample in the chart's coordinates.
-    private struct Column {
+    struct Column {
         let sample: CapacitySample
         let left: Double
         let right: Double
@@ -22,12 +24,14 @@ struct LaneShapes {
 
     let lane: ScalerLane
     private let chart: DemandChart
-    private let columns: [Column]
+    let columns: [Column]
+
+    /// The second staircase is a little lower, so that both stay visible where they are equal.
+    private static let laneOffset = 3.5
 
     init(_ lane: ScalerLane, _ chart: DemandChart) {
         (self.lane, self.chart) = (lane, chart)
-        // The second staircase is a little lower, so that both stay visible where they are equal.
-        let offset = 3.5 * Double(lane.index)
+        let offset = Self.laneOffset * Double(lane.index)
         var samples = lane.state.samples
         if samples.last?.end != lane.state.current.end || samples.last?.ready != lane.state.current.ready {
             samples.append(lane.state.current)
@@ -49,7 +53,8 @@ struct LaneShapes {
         var levels: [Stair] = []
         for column in columns {
             if levels.last?.count != column.sample.ready {
-                levels.append(Stair(start: Point(column.left, column.capacity), width: 0, count: column.sample.ready))
+                let start = Point(column.left, column.capacity)
+                levels.append(Stair(start: start, width: 0, count: column.sample.ready, isShort: isShort(column)))
             }
             levels[levels.count - 1].width += column.right - column.left
         }
@@ -78,6 +83,13 @@ struct LaneShapes {
         }
     }
 
+    var startingBoxes: [Rect] {
+        columns.filter { $0.sample.starting > 0 }.map { column in
+            let top = chart.y(column.sample.orderedCapacity)
+            return Rect(column.left, top, column.right - column.left, column.capacity - top)
+        }
+    }
+
     var failures: Path {
         let strip = DemandChart.strip
         return runs(where: \.sample.hasFailures).reduce(Path()) { path, run in
@@ -90,20 +102,40 @@ struct LaneShapes {
         }
     }
 
-    private var expectedPoints: [Point] {
+    var expectedPoints: [Point] {
         guard lane.expectedDemand.contains(where: { $0 > 0 }) else { return [] }
         return zip(lane.times, lane.expectedDemand).map { Point(chart.x($0), chart.y($1)) }
     }
 
-    var expected: Path { .line(Self.thinned(expectedPoints)) }
+    var expected: [Point] { Self.thinned(expectedPoints) }
+
+    /// Where the expected demand is above a capacity that will not change by itself.
+    var expectedShortfall: Path {
+        guard isFixed else { return Path() }
+        let level = columns[columns.count - 1].capacity
+        return expectedPoints.split { $0.y >= level - Self.laneOffset * Double(lane.index) }.reduce(Path()) {
+            path, run in
+            let corners = [Point(run[run.endIndex - 1].x, level), Point(run[run.startIndex].x, level)]
+            return path + .polygon(Self.thinned(Array(run)) + corners)
+        }
+    }
+
+    var cooldowns: [Rect] {
+        lane.actions.filter { $0.cooldownEnd > $0.time }.map { action in
+            let (left, plot) = (chart.x(action.time), DemandChart.plot)
+            return Rect(left, plot.y, chart.x(action.cooldownEnd) - left, plot.height)
+        }
+    }
+
+    private var isFixed: Bool {
+        lane.state.scaler == nil || lane.state.scaler?.manualCount == lane.state.current.ready
+    }
 
     /// What a schedule will do. Without a policy that could change it, the capacity stays as it is.
-    var planned: Path {
+    var planned: [Point] {
         let last = columns[columns.count - 1]
         guard !lane.scheduled.isEmpty else {
-            let isFixed = lane.state.scaler == nil || lane.state.scaler?.manualCount == last.sample.ready
-            return isFixed
-                ? .line(Point(last.right, last.capacity), Point(DemandChart.plot.maxX, last.capacity)) : Path()
+            return isFixed ? [Point(last.right, last.capacity), Point(DemandChart.plot.maxX, last.capacity)] : []
         }
         let unit = lane.unitCapacity
         var points: [Point] = []
@@ -111,63 +143,16 @@ struct LaneShapes {
             let point = Point(chart.x(time), chart.y(Double(count) * unit))
             points += [Point(point.x, points.last?.y ?? last.capacity), point]
         }
-        return .line(Self.thinned(points))
-    }
-
-    // MARK: Labels
-
-    var failureEdges: [Double] { columns.filter(\.sample.hasFailures).flatMap { [$0.left, $0.right] } }
-
-    /// On the side of the curve that faces away from the staircase.
-    var demandLabel: Point? {
-        let plot = DemandChart.plot
-        guard let column = columns.first(where: { $0.left > plot.x + 20 && $0.demand < plot.maxY - 22 }) else {
-            return nil
-        }
-        let near = columns.filter { $0.left >= column.left && $0.left < column.left + 64 }.map(\.demand)
-        let y = column.demand < column.capacity ? (near.min() ?? 0) - 12 : (near.max() ?? 0) + 12
-        return Point(column.left + 32, y)
-    }
-
-    var startingLabel: Point? {
-        let column = columns.first { $0.sample.starting > 0 && $0.left > DemandChart.plot.x + 56 }
-        return column.map { Point($0.left - 5, chart.y($0.sample.orderedCapacity) + 5) }
-    }
-
-    var missingLabel: Point? { place(width: 116) { ($0.demand, $0.capacity) } }
-    var unusedLabel: Point? { place(width: 96) { ($0.capacity + 16, $0.demand) } }
-
-    var expectedLabel: Point? {
-        let points = expectedPoints
-        guard let first = points.first, DemandChart.plot.maxX - first.x > 150, let top = points.map(\.y).min() else {
-            return nil
-        }
-        let peak = points.filter { $0.y < top + 1 }
-        return Point(max(peak[peak.count / 2].x, first.x + 62), top - 11)
-    }
-
-    /// The centre of the highest box of this width that fits between two edges.
-    private func place(width: Double, _ edges: (Column) -> (top: Double, bottom: Double)) -> Point? {
-        var best: (point: Point, height: Double)?
-        for index in stride(from: 0, to: columns.count, by: 3) {
-            let left = columns[index].left
-            guard left + width <= columns[columns.count - 1].right else { break }
-            var (top, bottom) = (-Double.infinity, Double.infinity)
-            for column in columns[index...].prefix(while: { $0.left < left + width }) {
-                (top, bottom) = (max(top, edges(column).top), min(bottom, edges(column).bottom))
-            }
-            if bottom - top > best?.height ?? 16 { best = (Point(left + width / 2, (top + bottom) / 2), bottom - top) }
-        }
-        return best?.point
+        return Self.thinned(points)
     }
 
     // MARK: Geometry
 
-    private func isShort(_ column: Column) -> Bool {
+    func isShort(_ column: Column) -> Bool {
         column.demand < column.capacity && column.sample.demand > column.sample.capacity
     }
 
-    private func runs(where test: (Column) -> Bool) -> [ArraySlice<Column>] { columns.split { !test($0) } }
+    func runs(where test: (Column) -> Bool) -> [ArraySlice<Column>] { columns.split { !test($0) } }
 
     private func gaps(where test: (Column) -> Bool) -> Path { runs(where: test).reduce(Path()) { $0 + gap($1) } }
 

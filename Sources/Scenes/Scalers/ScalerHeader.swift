@@ -65,6 +65,7 @@ struct ScalerHeader {
         where next >= scaler.minimum && next <= scaler.maximum {
             let title = "Scale to \(counted(next, lane.state.noun))"
             let command = SceneCommand(title, "scaler.scale(\(name), \(next))")
+            guard canvas.options.offers(command) else { continue }
             canvas.part("\(next > count ? "plus" : "minus")-\(lane.index)", label: title, commands: [command]) {
                 canvas.roundButton(at: Point(x, cell.centre.y), isPlus: next > count)
             }
@@ -79,7 +80,7 @@ struct ScalerHeader {
             """
         var commands = [SceneCommand("Create a scaler", create)]
         if lane.state.run != nil { commands.append(SceneCommand("Show the report", "elastic.report()")) }
-        let detail = name == nil ? "no scaler" : "not created yet, for \(target.optionValue)"
+        let detail = name == nil ? "no scaler" : "a scaler for \(target.optionValue), not created yet"
         let title = name ?? target.subject
         canvas.part(
             "scaler-\(lane.index)", name: title, label: "\(title), \(detail)", ink: lane.ink, commands: commands

@@ -9,9 +9,11 @@ extension ScalersScene {
         }
         let (state, noun) = (lane.state, lane.state.noun)
         if let failures = state.scaler?.failures, failures > 0 {
-            return "\(counted(failures, "order")) of \(lane.name) \(failures == 1 ? "has" : "in a row have") failed."
+            return "\(lane.name) has failed to scale \(failures == 1 ? "once" : "\(failures) times in a row")."
         }
-        if state.isFailing { return lane.failureSentence(isOnly: lanes.count == 1) }
+        if state.isFailing, test.map({ now - $0.end >= 30 }) ?? true {
+            return lane.failureSentence(isOnly: lanes.count == 1)
+        }
         if let alert = alerts.last(where: { $0.end == nil }) { return "The alert \(alert.name) is firing." }
         if state.current.starting > 0 {
             return
@@ -21,8 +23,7 @@ extension ScalersScene {
             return test.hasPassed ? "The stress test has passed." : "The stress test has failed."
         }
         guard lanes.count == 1 else {
-            let sizes = lanes.map { "\($0.state.target.optionValue) has \(counted($0.state.current.ready, noun))" }
-            return listed(sizes) + "."
+            return lanes.map(\.sizeSentence).joined(separator: " ")
         }
         return "\(capitalised(lane.balance))."
     }
@@ -51,9 +52,15 @@ extension ScalerLane {
     /// Such as "the demand is 100 requests/s, and 3 servers can handle 60".
     var balance: String {
         let supply =
-            "\(counted(state.current.ready, state.noun)) can handle \(Figure.decimal(state.current.capacity, places: 0))"
+            "\(counted(state.current.ready, state.noun)) can handle \(Figure.grouped(state.current.capacity.rounded()))"
         guard state.current.demand >= 0.5 else { return "there is no load; \(supply) \(state.unit)" }
-        return "the demand is \(Figure.decimal(state.current.demand, places: 0)) \(state.unit), and \(supply)"
+        return "the demand is \(Figure.grouped(state.current.demand.rounded())) \(state.unit), and \(supply)"
+    }
+
+    fileprivate var sizeSentence: String {
+        let (ready, peak) = (state.current.ready, state.samples.map(\.ready).max() ?? 0)
+        let past = peak > ready ? ", after a peak of \(peak)" : ""
+        return "\(state.target.optionValue) has \(counted(ready, state.noun))\(past)."
     }
 
     /// Names the target if the scene has several.
@@ -86,7 +93,7 @@ extension ScalerLane {
         let added = state.current.ready - earlier.current.ready
         if added > 0, earlier.current.starting > 0 {
             let subject = counted(added, "new \(state.noun) is", plural: "new \(state.noun)s are")
-            let capacity = Figure.decimal(state.current.capacity, places: 0)
+            let capacity = Figure.grouped(state.current.capacity.rounded())
             events.append(SceneEvent("\(subject) ready\(place), and the capacity rises to \(capacity) \(state.unit)."))
         }
         if earlier.isFailing, !state.isFailing, state.current.demand >= 0.5 {

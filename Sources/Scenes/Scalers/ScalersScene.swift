@@ -65,20 +65,24 @@ package struct ScalersScene: Scene {
     package func draw(on canvas: Canvas, target: ScalersScene?) {
         guard !lanes.isEmpty else { return canvas.placeholder("There are no servers or nodes to scale yet.") }
         ScalerHeader(scene: self).draw(on: canvas)
-        DemandChart(self).draw(on: canvas, target: target)
+        DemandChart(self, target: target).draw(on: canvas)
     }
 
     package var headlines: [Headline] {
         guard let lane = lanes.first else { return [] }
         var headlines: [Headline] = []
-        let failed = lanes.reduce(0) { $0 + ($1.state.run == nil ? $1.state.failed : 0) }
-        if failed > 0 {
-            headlines.append(Headline(Figure.compact(failed), "requests failed", isFailure: true, measure: "failed"))
+        let failing = lanes.filter { $0.state.run == nil && $0.state.failed >= 1 }
+        if let worst = failing.max(by: { $0.state.failed < $1.state.failed }) {
+            let label = lanes.count == 1 ? "requests failed" : "failed with \(worst.name)"
+            let other = failing.first { $0.index != worst.index }
+            let rest = other.map { ", \(Figure.whole(Int($0.state.failed))) with \($0.name)" } ?? ""
+            let figure = Figure.whole(Int(worst.state.failed))
+            headlines.append(Headline(figure, label + rest, isFailure: true, measure: "failed"))
         }
         if let test, !test.hasPassed { headlines.append(Headline("failed", "the stress test", isFailure: true)) }
         guard lanes.count == 1 else {
             return lanes.map { lane in
-                Headline(Figure.decimal(lane.instanceMinutes, places: 0), "\(lane.state.noun)-minutes for \(lane.name)")
+                Headline(Figure.decimal(lane.instanceMinutes, places: 0), "\(lane.state.noun) minutes for \(lane.name)")
             } + headlines
         }
         if let run = lane.state.run {
@@ -103,7 +107,8 @@ package struct ScalersScene: Scene {
         guard let state = lanes.first?.state else { return nil }
         let ready = lanes.reduce(0) { $0 + $1.state.current.ready }
         return Level(
-            capitalised(state.noun) + "s", Double(ready), isFailing: lanes.contains(where: \.state.isFailing),
+            capitalised(state.noun) + (lanes.count > 1 ? "s in total" : "s"), Double(ready),
+            isFailing: lanes.contains(where: \.state.isFailing),
             measure: "size")
     }
 
