@@ -15,7 +15,7 @@ extension BalancersDrawing {
                 continue
             }
             let seen = own.flatMap { members[$0.name] ?? [] }
-            let isOpen = !balancer.isDown && seen.contains(where: \.isEligible)
+            let isOpen = !balancer.isDown && (isSending || !balancer.isDirect) && seen.contains(where: \.isEligible)
             let routeInk: Ink? =
                 balancer.settings.routes.count > 1
                 ? seen.first.map { ink(of: balancer.settings.routes[$0.route]) } : nil
@@ -27,7 +27,10 @@ extension BalancersDrawing {
                     let checks = balancer.settings.check.map { $0.isRequest ? 1 / $0.interval.inSeconds : 0 } ?? 0
                     // Travelling requests stop before a queue, so that the two cannot be confused.
                     let end = own.contains { $0.queued > 0 } ? Point(Self.bendEnd, box.centre.y) : box.left
-                    canvas.traffic(lane(start, end), rate: own.reduce(0) { $0 + $1.rate - checks }, key: "flow")
+                    let isSlow = seen.allSatisfy { service.slowPaths.contains(balancer.settings.routes[$0.route].path) }
+                    let request: TrafficSnapshot.Request = isSlow && routeInk != nil ? .slow : .ordinary
+                    let rate = own.reduce(0) { $0 + $1.rate - checks }
+                    canvas.traffic(lane(start, end), rate: rate, request.dot.ink, key: "flow")
                 }
                 if own.count == 1, let member = seen.first, let check = balancer.settings.check {
                     drawCheck(member, fall: check.fall, at: Point(Self.bendEnd, box.centre.y))

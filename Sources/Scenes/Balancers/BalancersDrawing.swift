@@ -87,7 +87,7 @@ struct BalancersDrawing {
         guard balancers.count == 1 else { return }
         let settings = balancer.settings
         let extras = [
-            balancer.checkText, settings.hasAffinity ? "cookie" : settings.layer == .transport ? "layer 4" : nil,
+            balancer.checkText, settings.hasAffinity ? "sticky cookie" : settings.layer == .transport ? "layer 4" : nil,
         ]
         for (row, text) in extras.compactMap({ $0 }).enumerated() {
             canvas.text(text, at: box.bottom.moved(0, 12 + Double(row) * 15), .small, anchor: .middle, maxWidth: 150)

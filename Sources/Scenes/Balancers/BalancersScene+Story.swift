@@ -23,8 +23,14 @@ extension BalancersScene {
         guard let balancer = traffic.balancers.last(where: { !$0.isDirect }) else {
             return isQuiet ? "No clients are sending requests." : "Requests go directly to the servers, which keep up."
         }
+        if !isQuiet, balancer.settings.routes.count == 2 {
+            return "\(balancer.name) sends \(balancer.settings.routes.map(\.text).joined(separator: ", and "))."
+        }
         let rule = "\(balancer.name) \(balancer.settings.algorithm.rule)"
         if isQuiet { return "\(rule). No clients are sending requests." }
+        if let store = traffic.services.first(where: \.isStore) {
+            return "\(rule), and all sessions are in \(store.name)."
+        }
         return balancer.settings.hasAffinity ? "\(rule), and a cookie keeps each user there." : "\(rule)."
     }
 

@@ -30,6 +30,7 @@ struct LatencyChart {
                 mark(name, ms: latency, isMissed ? .failure : .text, .solid, on: canvas)
             }
             if let target { mark("target", ms: target.bound, .accent, .dashed, on: canvas) }
+            canvas.textIfFree("response times", at: Point(area.x - 10, area.y - 11), .small)
         }
     }
 
@@ -37,8 +38,9 @@ struct LatencyChart {
         let top = Point(x(ms: ms), Self.area.y - 3)
         canvas.stroke(.line(top, Point(top.x, Self.area.maxY)), ink, style, key: label)
         let point = top.moved(0, -8)
-        for anchor in [Anchor.middle, .start, .end] {
-            if canvas.textIfFree(label, at: point, .small, ink, anchor: anchor, key: label + "-text") { return }
+        for (anchor, offset) in [(Anchor.middle, 0.0), (.start, 0), (.end, 0), (.start, 17), (.end, -17)] {
+            let place = point.moved(offset, 0)
+            if canvas.textIfFree(label, at: place, .small, ink, anchor: anchor, key: label + "-text") { return }
         }
     }
 

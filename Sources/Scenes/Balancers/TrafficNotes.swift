@@ -62,7 +62,7 @@ struct TrafficNotes {
             + ordered.prefix(3).map { target in
                 Line(
                     mark: !isJudged ? .open : target.isMet ? .met : .missed,
-                    text: "\(target.name) \(target.measuredText) (\(target.boundText))",
+                    text: "\(target.name) \(target.measuredText); target \(target.boundText)",
                     ink: isJudged && !target.isMet ? .failure : nil)
             }
     }

@@ -12,7 +12,11 @@ struct PoolCard {
     let box: Rect
     let rows: [(pool: PoolsSnapshot.Pool, area: Rect)]
 
+    /// How far the middle of the slots is below the middle of the card.
+    static let laneOffset = (headerHeight - footerHeight) / 2
+
     private static let headerHeight = 27.0
+    private static let footerHeight = 7.0
     private static let maxRoundedSlots = 24
     private static let maxSlots = 100
 
@@ -27,7 +31,8 @@ struct PoolCard {
         (self.client, self.box) = (client, box)
         let busiest = client.pools.sorted { ($0.queued, $0.inUse) > ($1.queued, $1.inUse) }.prefix(rowCount).map(\.host)
         let shown = client.pools.filter { busiest.contains($0.host) }
-        let area = Rect(box.x + 11, box.y + Self.headerHeight, box.width - 20, box.height - Self.headerHeight - 7)
+        let area = Rect(
+            box.x + 11, box.y + Self.headerHeight, box.width - 20, box.height - Self.headerHeight - Self.footerHeight)
         rows = zip(shown, area.rows(shown.count, gap: 4)).map { ($0, $1) }
     }
 

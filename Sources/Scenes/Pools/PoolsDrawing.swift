@@ -12,7 +12,7 @@ struct PoolsDrawing {
     private let outlines: [(name: String, box: Rect)]
     private let servers: [(server: PoolsSnapshot.Server, box: Rect)]
 
-    private static let loadArea = Rect(0, 20, 104, 200)
+    private static let loadArea = Rect(0, 34, 104, 194)
     private static let poolArea = Rect(270, 2, 240, 238)
     private static let serverArea = Rect(548, 2, 170, 238)
     private static let bendEnd = 140.0
@@ -54,10 +54,12 @@ struct PoolsDrawing {
     private func draw(_ load: PoolsSnapshot.Load, ink: Ink, in box: Rect) {
         let commands = [SceneCommand("Show its figures", "pools.figures(\(load.name))")]
         let label = "\(load.name), \(load.detail), \(load.failed) failed"
+        let outcome = load.isRunning ? load.detail : "\(Figure.whole(load.answered)) done"
+        let detail = load.failed > 0 ? "\(Figure.whole(load.failed)) failed" : outcome
         canvas.part("load-" + load.name, name: load.name, label: label, ink: ink, commands: commands) {
             canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             canvas.labels(
-                load.name, load.failed > 0 ? "\(Figure.whole(load.failed)) failed" : load.detail, at: box.centre,
+                load.name, detail, at: box.centre,
                 detailInk: load.failed > 0 ? .failure : .dim, anchor: .middle, maxWidth: box.width - 10)
         }
     }
@@ -65,16 +67,19 @@ struct PoolsDrawing {
     private func drawMissingLoad() {
         let box = Self.loadArea.rows(1, gap: 0, maxHeight: 52)[0]
         for end in cards.map(\.box) + outlines.map(\.box) {
-            canvas.stroke(lane(box.right, end.left), .rule, .dashed, width: 2)
+            canvas.stroke(lane(box.right, end.left.moved(0, PoolCard.laneOffset)), .rule, .dashed, width: 2)
         }
         canvas.group("no-load") { canvas.node(box, "Load", "none yet", border: .dim, fill: .dashed) }
     }
 
     private func drawOutline(_ name: String, in box: Rect) {
         let wanted = target?.pools.clients.first { $0.name == name }
-        let detail = wanted.map { "goal: \(counted($0.maxPoolSize, "connection"))" } ?? "not created yet"
+        let detail = wanted.map { "goal: \(counted($0.maxPoolSize, "connection"))" } ?? "does not exist"
         let set: ShellCode = scene.pools.replicaSet.map { "replicaSet: \($0), " } ?? ""
         let create = SceneCommand("Create this pool", "pools.create(\(name), { \(set)maxPoolSize: 10 })")
+        if let primary = servers.first(where: { $0.server.role == .primary }) {
+            canvas.stroke(.lane(box.right.moved(0, PoolCard.laneOffset), primary.box.left), .rule, .dashed, width: 2)
+        }
         canvas.part("planned-" + name, name: name, label: "\(name), \(detail)", commands: [create]) {
             canvas.node(box, name, detail, border: wanted == nil ? .dim : .accent, fill: .dashed)
         }

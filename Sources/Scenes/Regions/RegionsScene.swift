@@ -40,8 +40,12 @@ package struct RegionsScene: Scene {
     package var caption: String { snapshot.regions.isEmpty ? "Nothing spans regions yet." : content.caption }
     package var headlines: [Headline] { content.headlines }
     package var level: Level? { content.level }
-    /// These choose what the headline and the time chart measure.
-    package var extraParts: [String] { ["age", "writes"] }
+
+    /// `age` and `writes` choose what the headline and the time chart measure.
+    package var extraParts: [String] {
+        guard case .balancing(let balancing) = snapshot.subject else { return ["age", "writes"] }
+        return balancing.members.map(\.name)
+    }
 
     package var tables: [SceneTable] {
         let rows: [[String]] = snapshot.links.map { link in
