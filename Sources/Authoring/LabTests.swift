@@ -46,7 +46,6 @@ extension LabTest {
     fileprivate var allPartCount: Int { partCount + (options.isStrict ? 1 : 0) }
 
     fileprivate func allResults(ofPart index: Int) -> [ProofResult] {
-        guard index >= partCount else { return results(ofPart: index) }
-        return PresentationTest(test: self).results().map { $0.passed ? $0 : PresentationTest.asWarning($0) }
+        index < partCount ? results(ofPart: index) : PresentationTest(test: self).results()
     }
 }

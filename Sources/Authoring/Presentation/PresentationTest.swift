@@ -65,7 +65,7 @@ struct PresentationTest: Sendable {
         return try? Session(lab, enhancements: test.source.enhancements, identity: identity, mode: test.primaryMode)
     }
 
-    static func asWarning(_ result: ProofResult) -> ProofResult {
+    private static func asWarning(_ result: ProofResult) -> ProofResult {
         var result = result
         (result.warning, result.failure) = (result.failure, nil)
         return result
