@@ -4,6 +4,7 @@ from abilities import World, ability, expect
 from first_lab import PATH, Player
 
 LEARNER = "Ada Lovelace"
+DOUBLE_TAP_MS = 500
 
 
 @ability("finish a lab with the keyboard alone, on a wide dark screen, and submit it for its course")
@@ -38,6 +39,8 @@ def with_fingers(world: World):
         person.page.wait_for_selector("#tasks")
 
         def press(button):
+            # Two taps on one spot within this time are a double tap, of which the page ignores the second.
+            person.page.wait_for_timeout(DOUBLE_TAP_MS)
             button.tap()
             person.wait()
 
