@@ -125,6 +125,10 @@ class Person:
         """While a playback loads, the previous scene stays."""
         self.page.wait_for_selector("#sandbox:not([data-state=loading])")
 
+    def wait_for_present(self):
+        """Until no playback is loading or running."""
+        self.page.wait_for_selector("#sandbox[data-state=now]")
+
     def sees(self, part: Locator) -> bool:
         """Whether a part of the page is on the screen as a whole, and nothing covers it."""
         return part.first.evaluate("""part => {

@@ -35,7 +35,9 @@ class Player:
 
     def divide(self):
         self.run_lines(3)
-        self.enter(1, re.search(r"(\d+) ranges? moved", self.person.answers[-1])[1])
+        self.person.wait_for_present()
+        first, second = map(float, re.findall(r"^([\d.]+) MB", "\n".join(self.scene_texts), re.MULTILINE)[:2])
+        self.enter(1, f"{abs(first - second):.0f}")
         self.choose(2, "too small to be worth a move")
 
     def add_shard(self) -> str:
@@ -50,6 +52,10 @@ class Player:
         self.choose(1, "has to read and send it", "has to store it")
         self.enter(2, self.run(f'load.p95({{ since: load.joined("{shard}"), for: "5m" }})').split()[-1])
         self.run('charts.create({ title: "Batches", metric: "batch_execution_times" })')
+
+    @property
+    def scene_texts(self) -> list[str]:
+        return self.person.page.locator("#scene text").all_text_contents()
 
     def run_lines(self, count: int):
         for line in range(1, count + 1):
