@@ -92,7 +92,7 @@ package struct Playable: Sendable {
 extension Input {
     fileprivate var runsCode: Bool {
         switch self {
-        case .command, .runShown: true
+        case .command, .runShown, .solution(run: true): true
         default: false
         }
     }

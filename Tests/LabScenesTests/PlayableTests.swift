@@ -24,6 +24,14 @@ import Testing
         #expect(playback.frames.last?.scene.isEqual(to: session.stage.scene) == true)
     }
 
+    @Test func aSolutionThatIsRunPlaysAllOfItsWaits() throws {
+        var session = try session(shell("wait('1m')\nsh.addShard('c')\nwait('2m')", "solution") + threeShards)
+        let playable = try #require(Playable.handle(.solution(run: true), in: &session).playable)
+        let playback = playable.playback(of: playable.runs[0], on: session.stage)
+        #expect(playback.frames.contains { (30...50).contains($0.time - playback.start) })
+        #expect(playback.end - playback.start >= 180)
+    }
+
     @Test func eachForkIsARunOfItsOwn() throws {
         var session = try session(step: "scene: shards", shell(#"sh.addShard("c")"#) + threeShards)
         let code = "fork(() => wait('10s')); fork(() => { sh.addShard('c'); fork(() => wait('1h')); wait('20s') })"

@@ -1,4 +1,5 @@
 import LabFormat
+import LabShell
 
 extension Session {
     /// The moves of the current step's first solution, for a demonstration.
@@ -26,7 +27,7 @@ extension Session {
     }
 
     /// Plays a route within one input: undo takes it back as one.
-    mutating func play(_ route: Route?) -> [Effect] {
+    mutating func play(_ route: Route?, spectator: Spectator? = nil) -> [Effect] {
         let depth = undoHistory.count
         var effects: [Effect] = []
         for move in step.moves(route) {
@@ -36,7 +37,7 @@ extension Session {
             }
             guard let input = input(for: move) else { continue }
             if case .command(let text) = input { effects.append(.echo(text)) }
-            effects += perform(input)
+            effects += perform(input, spectator: spectator)
         }
         undoHistory.merge(downTo: depth, as: "the solution")
         return effects

@@ -1,3 +1,5 @@
+import LabShell
+
 extension Session {
     /// The step's next hint.
     mutating func hint() -> [Effect] {
@@ -28,14 +30,14 @@ extension Session {
     }
 
     /// The step's reference solutions; with `run`, the first one is played as well.
-    mutating func solution(run: Bool) -> [Effect] {
+    mutating func solution(run: Bool, spectator: Spectator? = nil) -> [Effect] {
         guard !step.solutions.isEmpty || !step.quizzes.isEmpty || !step.fills.isEmpty else {
             return [.refused("This step has nothing to solve.", .next)]
         }
         records[current].score.revealSolution()
         let shown = step.solutions.map { NamedSolution(name: $0.name, text: $0.text) }
         var effects: [Effect] = [.solution(shown)]
-        if run { effects += play(step.solutions.first) }
+        if run { effects += play(step.solutions.first, spectator: spectator) }
         return effects + [.points(points(ofStep: stepNumber))]
     }
 }

@@ -108,7 +108,7 @@ package struct Session: Sendable {
         case .check: check()
         case .next: enterNext()
         case .hint: hint()
-        case .solution(let run): solution(run: run)
+        case .solution(let run): solution(run: run, spectator: spectator)
         case .fill(let number, let text): fill(number, text)
         case .reveal(let number): reveal(number)
         case .answer(let number, let text): answer(number, text)
