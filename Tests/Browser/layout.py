@@ -103,6 +103,11 @@ def on_a_phone(world: World):
         person.open(PATH)
         scene = person.page.locator("#scene")
         expect(scene.bounding_box()["y"] < person.page.locator("#step").bounding_box()["y"], "The scene is not above the text.")
+        picture = person.page.locator("#scene > svg")
+        expect(picture.bounding_box()["width"] <= PHONE["width"], "The scene is cut off.")
+        person.page.get_by_text("Zoom").tap()
+        expect(picture.bounding_box()["width"] > 2 * PHONE["width"], "Zoom does not enlarge the scene.")
+        person.page.get_by_text("Zoom").tap()
         person.press("Run line 2")
         answer = person.page.locator("#line-2").get_by_text("Load is running")
         for name, part in (("scene", scene), ("main button", person.button("Check")), ("answer", answer)):

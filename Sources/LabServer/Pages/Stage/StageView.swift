@@ -25,6 +25,7 @@ struct StageView {
                 <span id="clock" translate="no">\(Figure.clock(seconds: Int64(seconds)))</span>
                 <span id="on-fork" class="tag warn"\(if: page.still?.run.fork == nil, " hidden")>on a copy</span>
                 <p id="caption"\(class: frame?.event?.isFailure == true ? "failure" : "")>\(caption)</p>
+                <label id="zoom" class="tool"><input type="checkbox" class="visually-hidden">Zoom</label>
                 <div id="stage-tools">\(chooser)\(goalLink)\(copyButton)\(table(of: scene))</div>
               </div>
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="Scene">\(rendered.markup)</div>
