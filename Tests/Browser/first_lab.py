@@ -14,7 +14,7 @@ PATH = "/labs/scale-out/overview"
 
 @dataclass
 class Player:
-    """`press`, `fill` and `tick` are how this person uses a button, a field and a checkbox."""
+    """`press`, `fill` and `tick` are how this person uses a button, a field and an option."""
 
     person: Person
     press: Callable[[Locator], None]
@@ -72,7 +72,7 @@ class Player:
 
     def choose(self, question: int, *options: str):
         for option in options:
-            self.tick(self.person.page.get_by_role("checkbox", name=option))
+            self.tick(self.person.page.get_by_label(option))
         self.answer(question)
 
     def answer(self, question: int):

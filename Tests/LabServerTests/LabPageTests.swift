@@ -71,6 +71,21 @@ struct LabPageTests {
         try await Site.page(of: Self.lab, after: lines, query: query)
     }
 
+    @Test("A correct answer stays on the page")
+    func correctAnswer() async throws {
+        #expect(try await page(after: ":answer 3", ":answer 2").contains("Correct: 2</p>"))
+    }
+
+    @Test(
+        "Only a prediction with one correct option has radio buttons",
+        arguments: [(true, false, "radio"), (true, true, "checkbox"), (false, false, "checkbox")])
+    func options(predict: Bool, isSecondRight: Bool, type: String) async throws {
+        let second = isSecondRight ? "right: true" : "why: There are two."
+        let options = "predict: \(predict)\noptions:\n  - { text: Two, right: true }\n  - { text: Even, \(second) }"
+        let page = try await Site.page(of: Self.lab.replacing("answer: 2", with: options), after: [])
+        #expect(page.ranges(of: "<input type=\"\(type)\" name=\"choice\"").count == 2)
+    }
+
     @Test("A task shows its quantity with a meter")
     func quantity() async throws {
         let page = try await page(after: "stock(1)")

@@ -43,16 +43,18 @@ struct QuestionBox {
     }
 
     private func choices(_ options: [QuizOption], of quiz: QuizPlan) -> Markup {
-        let checkboxes = zip(1..., options).map { number, option -> Markup in
+        // The outcomes of a prediction exclude each other. Other questions do not reveal how many options are correct.
+        let isExclusive = quiz.predict && options.count(where: \.right) == 1
+        let inputs = zip(1..., options).map { number, option -> Markup in
             """
             <label class="option">
-              <input type="checkbox" name="choice" value="\(number)" id="choice-\(quiz.number)-\(number)">
+              <input type="\(isExclusive ? "radio" : "checkbox")" name="choice" value="\(number)"
+                id="choice-\(quiz.number)-\(number)">
               <span>\(Markup.prose(option.text))</span>
             </label>
             """
         }
-        // Questions with one correct option look like those with several.
-        return "<p class=\"dim\">Select all that apply.</p>\(checkboxes)"
+        return isExclusive ? "\(inputs)" : "<p class=\"dim\">Select all that apply.</p>\(inputs)"
     }
 
     private func result(_ quiz: QuizPlan, _ state: QuizRecord.State) -> Markup {
@@ -63,9 +65,21 @@ struct QuestionBox {
             let rows: [Markup] = options.map { "<p class=\"option other\">\(Markup.prose($0.text))</p>" }
             return "\(rows)\(if: state != .open, pending)"
         case (_, .waiting(let text)): return "<p>You predicted \(text).</p>\(pending)"
-        case (_, .right): return "<p class=\"option right\">\(Markup.tick)Correct.</p>"
+        case (_, .right):
+            let text = lastAnswer(to: quiz.number).map { "Correct: \($0)" } ?? "Correct."
+            return "<p class=\"option right\">\(Markup.tick)\(text)</p>"
         case (_, .open): return ""
         }
+    }
+
+    /// Nil if the solution has answered the question.
+    private func lastAnswer(to question: Int) -> String? {
+        let session = page.live.session
+        for line in session.journal.lines.reversed().prefix(while: { $0.record.step == session.stepNumber }) {
+            if line.input == .solution(run: true) { return nil }
+            if case .answer(question, let text) = line.input, line.record.refused != true { return text }
+        }
+        return nil
     }
 
     private func marked(_ option: QuizOption) -> Markup {

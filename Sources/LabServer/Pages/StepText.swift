@@ -70,8 +70,13 @@ struct StepText {
     }
 
     private func given(_ source: String, summary: String?) -> Markup {
-        let summary = Markup.prose(page.replaced(summary ?? "Already defined in your shell"))
-        return "<details class=\"given\"><summary>\(summary)</summary>\(ProseMarkup.code(source))</details>"
+        let sentence = Markup.prose(page.replaced(summary ?? "Already defined in your shell."))
+        return """
+            <details class="given">
+              <summary>\(sentence) <span class="more">Show the code</span></summary>
+              \(ProseMarkup.code(source))
+            </details>
+            """
     }
 
     private var firstShell: ShellPlan? {
@@ -108,7 +113,13 @@ struct StepText {
     /// The methods that the solution uses, without their arguments.
     private var methods: Markup {
         let names = step.words.map { "`\($0.call.prefix { $0 != "(" })`" }
-        let rows: [Markup] = step.words.map { "<dt><code>\($0.call)</code></dt><dd>\($0.summary)</dd>" }
+        let rows: [Markup] = step.words.map { word in
+            let help = page.address.path("", [("line", "help(\"\(word.call.prefix { $0 != "(" })\")")])
+            return """
+                <dt><code>\(word.call)</code></dt>
+                <dd>\(word.summary) <a class="edit" href="\(help)#command">Options and example</a></dd>
+                """
+        }
         return """
             <details id="methods">
               <summary>You will need \(Markup.prose(listed(names))).</summary>

@@ -83,7 +83,8 @@ struct TaskList {
               aria-hidden="true"></progress>
             """
         }
-        return "<div class=\"quantity\">\(quantity.sentence)\(meter)</div>"
+        let sentence = quantity.sentence.replacing(" %", with: "\u{A0}%")
+        return "<div class=\"quantity\">\(sentence)\(meter)</div>"
     }
 
     /// The findings of a check are never shown: its inner values mean nothing to a learner, and can give answers away.
