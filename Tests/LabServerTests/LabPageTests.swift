@@ -127,7 +127,7 @@ struct LabPageTests {
 
     @Test("Given source is folded behind its sentence")
     func given() async throws {
-        #expect(try await page().contains(/<details[^>]*><summary>stock\(\) adds items.<\/summary><pre/))
+        #expect(try await page().contains(/<details[^>]*><summary>stock\(\) adds items. <span.*?<\/summary><pre/))
     }
 
     @Test("The status line keeps a value apart from the count of tasks")
