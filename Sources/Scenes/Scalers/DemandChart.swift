@@ -101,9 +101,11 @@ struct DemandChart {
     private func drawAlerts(on canvas: Canvas) {
         var lastX = -Double.infinity
         for alert in scene.alerts.suffix(12) {
-            let (start, end) = (Point(x(alert.start), Self.plot.y - 12), x(alert.end ?? scene.now))
-            canvas.rect(Rect(start.x, Self.plot.y - 2, max(end - start.x, 2), 4), .solid, .warning, radius: 2)
-            guard start.x - lastX >= 16, start.x > 90 else { continue }
+            let (left, right) = (x(alert.start), x(alert.end ?? scene.now))
+            canvas.rect(Rect(left, Self.plot.y - 2, max(right - left, 2), 4), .solid, .warning, radius: 2)
+            // An early bell moves aside for the unit of the axis.
+            let start = Point(max(left, 76), Self.plot.y - 12)
+            guard start.x - lastX >= 16 else { continue }
             lastX = start.x
             let commands = [
                 SceneCommand("Show its history", "alerts.history(\(alert.name))"),
