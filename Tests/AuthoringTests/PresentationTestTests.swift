@@ -105,6 +105,13 @@ struct PresentationTestTests {
         #expect(found.count == (finding == nil ? 0 : 1) && found.allSatisfy { $0.contains(finding ?? "") }, "\(found)")
     }
 
+    @Test(arguments: [("later, shop, later-too", 0), ("later, shpo", 1), ("a, shop, c, d", 1)])
+    func theCloudSceneOnlyAcceptsNamesOfItsStops(parts: String, unknown: Int) throws {
+        let blocks = "```shell\natlas.createProject({ name: 'shop' })\n```\n\n" + check()
+        let found = try findings(.scene, step: "scene: cloud\nparts: [\(parts)]", blocks)
+        #expect(found.count == unknown && found.allSatisfy { $0.contains("never has this part") }, "\(found)")
+    }
+
     @Test func theTemplatePassesStrictTests() throws {
         let workspace = try Workspace()
         var options = LabTest.Options()

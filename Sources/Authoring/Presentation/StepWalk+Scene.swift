@@ -19,7 +19,8 @@ extension StepWalk {
     }
 
     private var parts: [ProofResult] {
-        let names: Set<String> = subjects.union(views.flatMap { $0.stage.scene.extraParts })
+        let extra: [String] = views.flatMap { $0.stage.scene.extraParts }
+        let names: Set<String> = subjects.union(extra + solved.stage.scene.plannedParts)
         return step.parts.map { name in
             let known = listed(names.sorted().prefix(12).map { "\"\($0)\"" })
             let problem = "The scene `\(entry.stage.scene.kind)` never has this part. It has \(known)."

@@ -28,7 +28,7 @@ package struct CloudScene: Scene {
     }
 
     /// The whole way is drawn from the first step on, so a step names stops that only later steps create.
-    package var extraParts: [String] { [hostName, projectName, clusterName] }
+    package var plannedParts: [String] { [hostName, projectName, clusterName] }
 
     package var caption: String {
         if let obstacle { return "A test connection stops: \(obstacle.reason)." }

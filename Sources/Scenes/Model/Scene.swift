@@ -29,6 +29,8 @@ package protocol Scene: Sendable, Equatable {
     var level: Level? { get }
     /// Names in `parts:` that are not subjects but mean something to this scene, such as a document to show.
     var extraParts: [String] { get }
+    /// Names in `parts:` that may still be missing after the step's solution, because a later step creates them.
+    var plannedParts: [String] { get }
 
     /// What happened since an earlier snapshot, the most important first. A playback slows down at each event.
     func events(since earlier: Self) -> [SceneEvent]
@@ -38,6 +40,7 @@ extension Scene {
     package var kind: String { Self.kind }
     package var title: String { Self.title }
     package var extraParts: [String] { [] }
+    package var plannedParts: [String] { [] }
 
     package func events(sinceAny earlier: any Scene) -> [SceneEvent] { (earlier as? Self).map(events) ?? [] }
 
