@@ -29,6 +29,18 @@ import Testing
         playground.expectUsable(scene)
     }
 
+    @Test func closeMeasurementsAllKeepTheirLabels() throws {
+        var playground = Playground()
+        try playground.run(
+            """
+            for (const n of [0, 1, 2, 3, 4]) cost.plot({ label: n + " x M30", throughput: 20000, perHour: 3 + n / 10 })
+            """)
+        let scene = playground.scene(CapacityScene.self)
+        #expect(Set((0...4).map { "\($0) x M30" }).isSubset(of: texts(scene)))
+        #expect(scene.headlines.last?.figure == "$3.40")
+        playground.expectUsable(scene)
+    }
+
     @Test(arguments: [1, 4, 50])
     func theLivePointEqualsTheShellsFigures(shards: Int) throws {
         var playground = Playground(SandboxConfiguration(shards: shards), seed: UInt64(shards))

@@ -1,6 +1,7 @@
 import BSON
 import CloudPlatform
 import LabSandbox
+import LabViews
 import ShardCluster
 import SimKernel
 import Testing
@@ -42,6 +43,17 @@ import Testing
         playground.expectUsable(scene)
     }
 
+    @Test func aRangeBehindAValueIsNotNamedAfterIt() throws {
+        var playground = try shop(key: "{ country: 1, n: 1 }")
+        try playground.run(
+            """
+            for (const n of [MinKey(), MaxKey()]) sh.splitAt("shop.orders", { country: "FR", n })
+            db.orders.insertMany([{ country: "FR", n: 1 }, { country: "US", n: 2 }, { country: "US", n: 3 }])
+            """)
+        let shown = texts(playground.scene(ShardsScene.self))
+        #expect(shown.contains("FR") && shown.contains("after FR \u{2013} MaxKey"))
+    }
+
     @Test func aQueryLightsTheShardsThatExplainNames() throws {
         var playground = try shop(key: #"{ c: "hashed" }"#)
         try playground.run("db.orders.insertMany(orders(0, 300))")
@@ -70,6 +82,8 @@ import Testing
         #expect(events[0].hasPrefix("A range moves to shard-02, because shard-01 holds "))
         #expect(events[1] == "While the range is being copied, shard-01 still serves it.")
         #expect(events[2] == "shard-02 now owns its first range, and the router sends those keys there.")
+        let arrived = try #require(scenes.first { $0.data.shards[1].chunks > 0 })
+        #expect(RenderedScene(arrived).markup.source.contains("lane-shard-02-dots"))
         let moving = try #require(scenes.first { $0.data.moves.first?.progress ?? 0 > 0.5 })
         try expectGolden(moving, "shards-moving")
         playground.expectUsable(moving)

@@ -29,9 +29,9 @@ struct CapacityChart {
             on: canvas, xTitle: "dollars an hour", yTitle: "Documents per second", xLabel: CapacityScene.dollars,
             yLabel: Figure.compact)
         if let curve = scene.data.curve { draw(curve) }
-        if let throughput = scene.throughput { drawNow(at: grid.point(scene.data.perHour, throughput)) }
         for measurement in scene.data.measurements.reversed() { draw(measurement) }
-        drawProportion()
+        if let throughput = scene.throughput { drawNow(at: grid.point(scene.data.perHour, throughput)) }
+        if minThroughput == nil, maxCost == nil { drawProportion() }
         if scene.data.measurements.isEmpty, scene.throughput == nil {
             canvas.textIfFree("nothing measured yet", at: grid.area.centre.moved(0, 28), .body, .dim, anchor: .middle)
         }
@@ -58,9 +58,13 @@ struct CapacityChart {
         canvas.textIfFree("if it scaled with price", at: end.moved(8, 12), .small)
     }
 
-    private func draw(_ curve: CapacitySnapshot.Curve) {
+    private func points(of curve: CapacitySnapshot.Curve) -> [Point] {
         let points = curve.throughputs.enumerated().map { (curve.perHourOfOne * Double($0.offset + 1), $0.element) }
-        let visible = points.filter { $0.0 <= grid.maxX }.map { grid.point($0.0, $0.1) }
+        return points.filter { $0.0 <= grid.maxX }.map { grid.point($0.0, $0.1) }
+    }
+
+    private func draw(_ curve: CapacitySnapshot.Curve) {
+        let visible = points(of: curve)
         canvas.stroke(.line(visible), .owner(1), width: 2, key: "curve")
         for point in visible { canvas.circle(point, radius: 2.5, .solid, .owner(1)) }
         guard let last = visible.last else { return }
@@ -89,21 +93,32 @@ struct CapacityChart {
         }
     }
 
-    /// Tries the corners around a point, and leaves the label out if all are taken.
+    /// Tries the places around a point, then those further away with a line to it. Gives up if all are taken.
     private func label(_ text: String, near point: Point, _ style: TextStyle, _ ink: Ink) {
         let shown = style.fitting(text, in: 130)
         let width = style.width(of: shown)
-        let hasRightNeighbour = scene.data.measurements.contains { other in
-            Rect(point.x + 1, point.y - 10, 30, 20).contains(
-                Rect(centre: grid.point(other.perHour, other.throughput), 0, 0))
-        }
-        let corners: [(Double, Double)] = hasRightNeighbour ? [(-9, -12), (-9, 12)] : [(9, 12), (9, -12), (-9, -12)]
-        for (right, down) in corners {
-            let left = right > 0 ? point.x + right : point.x + right - width
-            guard left > grid.area.x, left + width < grid.area.maxX + 20, point.y + down < grid.area.maxY else {
-                continue
+        let side = width / 2 + 8
+        let offsets: [(right: Double, down: Double)] = [
+            (side, 13), (-side, -13), (0, -19), (0, 19), (side, -13), (0, -36), (0, 36), (0, -53), (0, 53),
+        ]
+        for (right, down) in offsets {
+            let box = Rect(centre: point.moved(right, down), width, style.height)
+            guard grid.area.inset(-4, 0).contains(box), !dots.contains(where: box.intersects),
+                canvas.textIfFree(shown, at: box.left, style, ink, key: "label")
+            else { continue }
+            if abs(down) > 20 {
+                let end = down > 0 ? box.top : box.bottom
+                canvas.stroke(.line(point.toward(end, distance: 7), end), ink, width: 0.8, key: "leader")
             }
-            if canvas.textIfFree(shown, at: Point(left, point.y + down), style, ink, key: "label") { return }
+            return
         }
+    }
+
+    /// What a label must not cover.
+    private var dots: [Rect] {
+        let measured: [Point] = scene.data.measurements.map { grid.point($0.perHour, $0.throughput) }
+        let now: [Point] = scene.throughput.map { [grid.point(scene.data.perHour, $0)] } ?? []
+        let fitted: [Point] = scene.data.curve.map(points) ?? []
+        return (measured + now).map { Rect(centre: $0, 12, 12) } + fitted.map { Rect(centre: $0, 6, 6) }
     }
 }

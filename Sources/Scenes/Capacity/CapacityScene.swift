@@ -33,7 +33,10 @@ package struct CapacityScene: Scene {
     var throughput: Double? { load?.documentsPerSecond }
 
     static func dollars(_ amount: Double) -> String {
-        amount >= 1_000 ? "$" + Figure.compact(amount) : "$" + Figure.decimal(amount, places: amount >= 100 ? 0 : 2)
+        if amount >= 10_000 { return "$" + Figure.compact(amount) }
+        if amount >= 100 { return "$" + Figure.grouped(amount.rounded()) }
+        let text = Figure.decimal(amount)
+        return "$" + text + (text.dropLast().last == "." ? "0" : "")
     }
 
     private var cluster: String {
@@ -65,7 +68,7 @@ package struct CapacityScene: Scene {
         }
         return [
             Headline(
-                Figure.compact(last.throughput.rounded()), "documents per second in the last measurement",
+                Figure.compact(last.throughput.rounded()), "documents per second with \(last.label)",
                 measure: "throughput"),
             Headline(Self.dollars(last.perHour), "an hour", measure: "cost"),
         ]

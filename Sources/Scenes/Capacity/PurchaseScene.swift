@@ -51,9 +51,9 @@ package struct PurchaseScene: Scene {
     }
 
     package var caption: String {
-        guard let data else { return "cost.compare draws what a bought and a rented server cost." }
+        guard let data else { return "Run cost.compare to see what a bought and a rented server cost." }
         let size = "\(Figure.decimal(data.cpus)) processors, \(Figure.decimal(data.memoryGB)) GB of memory"
-        return "A server with \(size) and a disk of \(Figure.decimal(data.diskGB)) GB, bought or rented."
+        return "A server with \(size) and a disk of \(Figure.grouped(data.diskGB)) GB, bought or rented."
     }
 
     package var headlines: [Headline] {

@@ -52,7 +52,7 @@ extension CloudScene {
             canvas.text(detail ?? "", at: name.right.moved(6, 0), .small, ink, maxWidth: 130)
         }
         guard let project = snapshot.project, project.apiKeys > 0 else { return }
-        let text = project.mayChangeClusters ? "API key: manages" : "API key: read-only"
+        let text = project.mayChangeClusters ? "API key: manager" : "API key: read-only"
         let commands = [SceneCommand("List the API keys", "atlas.apiKeys(\(projectName))")]
         canvas.part("key", name: "API key", label: text, commands: commands) {
             canvas.rect(Rect(574, 9, 136, 22), .outline, .rule, radius: 11)
@@ -140,7 +140,7 @@ extension CloudScene {
             title(of: station), at: top, .bold, exists(station) ? .text : .dim, anchor: .middle,
             maxWidth: column.width - 4)
         var lines = details(of: station)
-        if lines.isEmpty, station.isGate, exists(station) { lines = [("none yet", .dim)] }
+        if lines.isEmpty { lines = [(exists(station) ? "none yet" : station.purpose, .dim)] }
         if lines.count > Self.maxDetails {
             lines = lines.prefix(Self.maxDetails - 1) + [("\(lines.count - Self.maxDetails + 1) more", .dim)]
         }

@@ -7,6 +7,17 @@ enum CloudStation: Int, CaseIterable {
     case firewall, host, accessList, login, cluster
 
     var isGate: Bool { self != .host && self != .cluster }
+
+    /// Shown until it exists.
+    var purpose: String {
+        switch self {
+        case .firewall: "who may log in"
+        case .host: "runs the script"
+        case .accessList: "who may connect"
+        case .login: "who may write"
+        case .cluster: "stores the data"
+        }
+    }
 }
 
 extension CloudScene {

@@ -16,6 +16,14 @@ package struct HashingScene: Scene {
     private static let leaveLeft = 530.0
     private static let barWidth = 124.0
     private static let maxBars = 24
+    /// Shown in a row until it has results.
+    private static let explanations = [
+        "ring": "Servers have points on a circle. A key belongs to the next point.",
+        "bounded": "Like the ring, but a full server passes keys on to the next one.",
+        "jump": "Servers are numbered. A key stays, or jumps to a newly added number.",
+        "rendezvous": "Each server gets a score for the key. The highest score wins.",
+        "modulo": "The key's hash is divided by the number of servers. The remainder decides.",
+    ]
 
     package static func subjects(in sandbox: Sandbox) -> [String] {
         sandbox.platform.hasComparedHashings ? ["comparison"] : []
@@ -29,7 +37,7 @@ package struct HashingScene: Scene {
     package func draw(on canvas: Canvas, target: HashingScene?) {
         let failure = leaver.map { "when server \($0) fails" } ?? "when a server fails"
         let headings = [
-            (Self.loadsLeft, "Keys on each server", "and the fullest one's excess"),
+            (Self.loadsLeft, "Keys on each server", "fullest, above the mean"),
             (Self.joinLeft, "Keys that move", "when a server joins"), (Self.leaveLeft, "Keys that move", failure),
         ]
         for (left, title, detail) in headings { canvas.labels(title, detail, at: Point(left, 18), maxWidth: 186) }
@@ -46,7 +54,11 @@ package struct HashingScene: Scene {
             canvas.frame(box, scheme.nodes == nil ? .planned : .normal)
             let points = scheme.virtualNodes.map { "\($0) points" } ?? ""
             canvas.labels(scheme.name, points, at: box.left.moved(14, 0), maxWidth: 100)
-            guard let imbalance = scheme.imbalance else { return }
+            guard let imbalance = scheme.imbalance else {
+                let start = Point(Self.loadsLeft, box.centre.y)
+                canvas.text(Self.explanations[scheme.name] ?? "", at: start, .body, .dim, maxWidth: 586)
+                return
+            }
             drawLoads(
                 scheme.loads, in: Rect(Self.loadsLeft, box.y + 7, Self.barWidth, box.height - 14), ink, on: canvas)
             let point = Point(Self.loadsLeft + Self.barWidth + 8, box.centre.y)
@@ -101,7 +113,7 @@ package struct HashingScene: Scene {
     }
 
     package var caption: String {
-        guard let nodes else { return "rebalancer.compare fills in one row for each hash function." }
+        guard let nodes else { return "Run rebalancer.compare to fill in a row for each hash function." }
         return "Each function places the same keys on \(nodes) servers. Shorter bars mean fewer keys to move."
     }
 

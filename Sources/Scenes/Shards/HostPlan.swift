@@ -120,7 +120,7 @@ struct HostPlan: Sendable, Equatable {
 extension HostSnapshot {
     var word: String {
         switch state {
-        case .empty: file == nil ? "empty" : "has a file"
+        case .empty: file == nil ? "empty" : "no process"
         case .stopped: "stopped"
         case .waiting: "waiting"
         case .uninitiated: "no set yet"

@@ -68,6 +68,7 @@ struct KeyAxisDrawing {
         if dots.count >= 8, last - first < Self.bar.width / 4, Set(dots.map(\.shard)).count == 1 {
             drawHotSpot(from: first, to: last)
         }
+        canvas.textIfFree("new", at: Point(0, Self.bar.y - 16), .small, key: "rain-text")
         var paths: [Int: Path] = [:]
         for (index, dot) in dots.enumerated() {
             let left = min(max(dot.left, Self.bar.x + 3), Self.bar.maxX - 3)

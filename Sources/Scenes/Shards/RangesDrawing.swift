@@ -18,6 +18,7 @@ struct RangesDrawing {
     private let wanted: [String: Double]
     /// A task's limit, in documents of one shard.
     private let limit: Double?
+    private let limitText: String
     /// The documents that fill a row.
     private let scale: Double
 
@@ -33,7 +34,10 @@ struct RangesDrawing {
             for shard in goal.shards { wanted[shard.name] = Double(shard.documents) * factor }
         }
         self.wanted = wanted
-        let marked = canvas.goal(for: "documents")?.limit ?? canvas.goal(for: "share").map { $0.limit / 100 * total }
+        let number: SceneGoal? = canvas.goal(for: "documents") ?? canvas.goal(for: "emptiest")
+        let share: SceneGoal? = canvas.goal(for: "share")
+        limitText = (number ?? share)?.limitText ?? ""
+        let marked: Double? = number?.limit ?? share.map { $0.limit / 100 * total }
         limit = marked.flatMap { total > 0 && $0 > 0 && $0.isFinite ? $0 : nil }
         let largest = Double(scene.data.shards.map(\.documents).max() ?? 0)
         scale = ChartGrid.roundedUp(max(largest, limit ?? 0, wanted.values.max() ?? 0, 1))
@@ -109,7 +113,8 @@ struct RangesDrawing {
     private func bounds(of segment: KeyAxis.Segment) -> String? {
         guard let axis = scene.data.axis else { return nil }
         if axis.segments.count == 1 { return "all keys" }
-        return axis.isHashed ? nil : ShardKeyText.shortInterval(segment.range)
+        guard axis.isHashed else { return ShardKeyText.shortInterval(segment.range) }
+        return segment.documents == 0 ? "empty range" : "range of hashes"
     }
 
     private func label(_ text: String, in box: Rect, _ ink: Ink) {
@@ -144,7 +149,10 @@ struct RangesDrawing {
             guard let documents = wanted[row.name], documents > 0 else { continue }
             var box = row.track
             box.width *= documents / scale
-            canvas.rect(box.inset(-3, -3), .dashed, .accent, radius: 6, key: "goal-" + row.name)
+            let outline = box.inset(-3, -3)
+            // The outline would not be visible where it crosses a range of a similar colour.
+            canvas.rect(Rect(centre: outline.right, 6, box.height), .solid, .card, radius: 0, key: "gap-" + row.name)
+            canvas.rect(outline, .dashed, .accent, radius: 6, key: "goal-" + row.name)
         }
     }
 
@@ -154,6 +162,7 @@ struct RangesDrawing {
         let line = Path.line(Point(left, first.box.y - 2), Point(left, last.box.maxY + 3))
         canvas.stroke(line, .accent, .dashed, key: "limit")
         canvas.textIfFree(
-            "goal", at: Point(left, last.box.maxY + 11), .small, .accent, anchor: .middle, key: "limit-text")
+            "goal: " + limitText, at: Point(left, last.box.maxY + 11), .small, .accent, anchor: .middle,
+            key: "limit-text")
     }
 }

@@ -13,9 +13,11 @@ enum ShardKeyText {
         return "{ " + fields.joined(separator: ", ") + (document.count > maxFields ? ", \u{2026} }" : " }")
     }
 
-    /// The value of a bound's first field.
+    /// The value of a bound's first field, or "after FR" for `{ country: "FR", customer: MaxKey }`.
     static func short(_ bound: BSONDocument) -> String {
-        bound.firstValue.map { $0.string.map(shortened) ?? text($0, depth: 1) } ?? ""
+        guard let first = bound.firstValue else { return "" }
+        let isAfter = first != .maxKey && Array(bound.prefix(2)).last?.value == .maxKey
+        return (isAfter ? "after " : "") + (first.string.map(shortened) ?? text(first, depth: 1))
     }
 
     static func interval(_ range: ShardKeyRange) -> String {
@@ -24,7 +26,7 @@ enum ShardKeyText {
 
     static func shortInterval(_ range: ShardKeyRange) -> String {
         let (low, high) = (short(range.min.document), short(range.max.document))
-        return low == high ? low : "\(low) \u{2013} \(high)"
+        return low == high || high == "after " + low ? low : "\(low) \u{2013} \(high)"
     }
 
     /// Uses the upper bound, which stays when the balancer cuts off the lower part of a chunk.

@@ -40,8 +40,11 @@ struct ShardRequestsDrawing {
                 key: "line")
             guard let arrivals = scene.arrivals else { return }
             let own = row.shards.reduce(0) { $0 + arrivals[$1] }
-            guard own > 0 else { return }
-            canvas.flow(lane, spacing: 11 * Double(arrivals.reduce(0, +)) / Double(own), key: "dots")
+            let sample = scene.sampledOwners
+            let (part, total): (Int, Int) =
+                own > 0 ? (own, arrivals.reduce(0, +)) : (sample.count(where: row.shards.contains), sample.count)
+            guard part > 0 else { return }
+            canvas.flow(lane, spacing: 11 * Double(total) / Double(part), key: "dots")
         }
     }
 
@@ -61,14 +64,17 @@ struct ShardRequestsDrawing {
     }
 
     private var activity: String {
-        if let inserted = scene.data.axis?.inserted { return counted(inserted.reduce(0, +), "insert") }
+        if let inserted = scene.data.axis?.inserted {
+            let total = inserted.reduce(0, +)
+            return "\(ShardRowsDrawing.count(total)) \(inflected("insert", for: total))"
+        }
         if scene.data.axis?.query != nil { return "1 query" }
         guard scene.isLoaded else { return "idle" }
         return scene.load?.documentsPerSecond.map { "\(Figure.compact($0.rounded())) docs/s" } ?? "inserting"
     }
 
     private func drawRouter() {
-        let isUp = scene.data.hasRouter
+        let isUp = scene.data.hasRouter && !scene.data.shards.isEmpty
         let isDown = !isUp && !scene.data.shards.isEmpty
         let asked = scene.data.axis?.query.map { "asks \($0.shards.count) of \(scene.data.shards.count)" }
         let detail = isDown ? "down" : asked ?? (scene.data.axis == nil ? "" : "by key")

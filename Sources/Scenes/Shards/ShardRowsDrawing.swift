@@ -47,7 +47,7 @@ struct ShardRowsDrawing {
         let shard = scene.data.shards[index]
         if !shard.hasPrimary { return ("no primary", .failure) }
         if shard.isDraining { return ("draining", .warning) }
-        if scene.data.axis?.query?.shards.contains(index) == true { return ("asked", .accent) }
+        if scene.data.axis?.query?.shards.contains(index) == true { return ("queried", .accent) }
         guard let share = scene.utilisation[shard.name], share >= Self.busy else { return nil }
         return ("\(Figure.percent(min(share, 1))) busy", .warning)
     }
@@ -98,9 +98,11 @@ struct ShardRowsDrawing {
         canvas.text(
             new > 0 ? "+\(Self.count(new)) new" : "documents", at: point.moved(0, 8.5), .small,
             new > 0 ? .accent : .dim,
-            anchor: .end, maxWidth: 76, key: "unit")
+            anchor: .end, maxWidth: 80, key: "unit")
     }
 
     /// Exact below 10,000, where tasks compare exact numbers.
-    static func count(_ number: Int) -> String { number < 10_000 ? String(number) : Figure.count(number) }
+    static func count(_ number: Int) -> String {
+        number < 10_000 ? Figure.grouped(Double(number)) : Figure.count(number)
+    }
 }

@@ -24,7 +24,10 @@ extension ShardsScene {
             sentences.append("\(shard.name) has lost its primary, so writes to its ranges wait or fail.")
         }
         if let move = data.lastMove, let error = move.error, move.number != earlier.data.lastMove?.number {
-            sentences.append("A move failed with \(error), so \(data.shards[move.from].name) keeps the range.")
+            let cause =
+                error == "ChunkTooBig"
+                ? "A range is too large to move (\(error))" : "A move failed with \(error)"
+            sentences.append("\(cause), so \(data.shards[move.from].name) keeps the range.")
         }
         if let load, load.failedBatches > 0, earlier.load?.failedBatches == 0 {
             sentences.append("A batch of the app has failed. load.errors() shows why.")

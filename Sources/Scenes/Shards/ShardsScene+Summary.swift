@@ -29,14 +29,15 @@ extension ShardsScene {
         var sentences: [String] = []
         if let inserted = data.axis?.inserted, let hottest {
             let (total, shards) = (inserted.reduce(0, +), inserted.count { $0 > 0 })
-            let subject =
-                total == 1 ? "The new document" : shards == 1 ? "All \(total) new documents" : "\(total) new documents"
-            sentences.append("\(subject) went to \(shards == 1 ? hottest.name : "\(shards) shards").")
+            let documents = "\(ShardRowsDrawing.count(total)) new documents"
+            let subject = total == 1 ? "The new document" : shards == 1 ? "All " + documents : documents
+            let owner = hottest.name + (data.axis?.segments.count == 1 ? ", which has the only range" : "")
+            sentences.append("\(subject) went to \(shards == 1 ? owner : "\(shards) shards").")
         }
         if let asked = data.axis?.query?.shards, let first = asked.first {
             let all = asked.count == data.shards.count ? "all " : ""
             let shards = asked.count == 1 ? "only \(data.shards[first].name)" : "\(all)\(asked.count) shards"
-            sentences.append("The router sent the query to \(shards).")
+            sentences.append("The query went to \(shards).")
         }
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
@@ -55,14 +56,19 @@ extension ShardsScene {
     }
 
     private var rest: String {
-        guard let name = data.namespace?.collection else {
+        guard let name = data.namespace?.text else {
             return "The cluster has \(counted(data.shards.count, "shard")) and no sharded collection."
         }
         let owners = data.shards.filter { data.axis == nil ? $0.documents > 0 : $0.chunks > 0 }
         guard let first = owners.first else { return "\(name) is not sharded yet, so one shard would get all of it." }
         if data.axis == nil { return "\(name) is not sharded, so \(first.name) holds all of it." }
         if owners.count == 1 { return "All keys of \(name) belong to \(first.name), so it gets every insert." }
-        if let hottest, hottest.share == 1 { return "All new keys belong to \(hottest.name), so it gets every insert." }
+        if let hottest, hottest.share == 1, Set(sampledOwners).count <= 1 {
+            return "All new keys belong to \(hottest.name), so it gets every insert."
+        }
+        if let jumbo = data.axis?.segments.first(where: \.isJumbo) {
+            return "\(data.shards[jumbo.shard].name) has a jumbo range, which the balancer can neither split nor move."
+        }
         return isLoaded
             ? "The router sends each new document to the shard that owns its key."
             : "The keys of \(name) are divided between \(owners.count) shards."
@@ -136,7 +142,7 @@ extension ShardsScene {
     private func tableRow(_ index: Int) -> [String] {
         let shard = data.shards[index]
         var states = [!shard.hasPrimary ? "no primary" : shard.isDraining ? "draining" : "up"]
-        if data.axis?.query?.shards.contains(index) == true { states.append("asked") }
+        if data.axis?.query?.shards.contains(index) == true { states.append("queried") }
         if let share = utilisation[shard.name] { states.append("\(Figure.percent(min(share, 1))) busy") }
         states += shard.zones.map { "zone " + $0 }
         return [

@@ -72,6 +72,12 @@ package struct ShardsScene: Scene {
         return data.shards.map { Int(load.shares[$0.name] ?? 0) }
     }
 
+    /// The shard of each sampled key. Unlike `arrivals`, it includes a range that has moved since the last batch.
+    var sampledOwners: [Int] {
+        guard let axis = data.axis, !axis.isSample else { return [] }
+        return axis.arrivals.map { axis.segments[$0.segment].shard }
+    }
+
     /// The shard that gets most of the new documents.
     var hottest: (name: String, share: Double)? {
         guard let arrivals, let most = arrivals.max(), most > 0, let index = arrivals.firstIndex(of: most) else {
