@@ -165,6 +165,35 @@ import Testing
         try expectGolden(scene, "replicas-redis")
     }
 
+    @Test func aPriorityIsShownUnlessItIsTheDefault() throws {
+        var playground = Playground()
+        try playground.run("db = connect('shard-01'); const conf = rs.conf(); conf.members[1].priority = 10")
+        try playground.run("rs.reconfig(conf); wait('30s')")
+        let scene = playground.scene(ReplicasScene.self)
+        playground.expectUsable(scene)
+        #expect(texts(scene).filter { $0.hasPrefix("priority") } == ["priority 10"])
+    }
+
+    @Test func aMemberWithAShortHostNameKeepsItsLetter() throws {
+        var playground = Playground()
+        try playground.run("db = connect('shard-01'); rs.add('shard-01-d'); wait('5s')")
+        #expect(try view(playground).letter(3) == "d")
+    }
+
+    @Test func aDatabaseThatIsOnlyReadShowsItsHealthChecks() throws {
+        var playground = Playground()
+        try playground.run(
+            "databases.create({ name: 'pay', engine: 'postgres', replicas: 1, reads: 'primary', failOver: 'manual' })")
+        try playground.run("databases.load('pay', { reads: 100, writes: 0 }); wait('30s')")
+        for (seconds, state) in [(3, "still in use"), (10, "taken out")] {
+            var copy = playground
+            try copy.run("databases.kill('pay', 'pay-1'); wait('\(seconds)s')")
+            let scene = copy.scene(ReplicasScene.self)
+            copy.expectUsable(scene)
+            #expect(texts(scene).contains(state) && texts(scene).contains("passing"))
+        }
+    }
+
     @Test func aChangeOfTierShowsCachesAndItsGoal() throws {
         var playground = Playground(SandboxConfiguration(shards: 1, tier: "M20"))
         try playground.run("load.start({ namespace: 'shop.events', batch: 10000, documentBytes: 1024 }); wait('4m')")

@@ -122,6 +122,7 @@ import Testing
             scene.events(since: before).first == SceneEvent("The rebalance has failed: east has died.", isFailure: true)
         )
         #expect(scene.headlines.first?.isFailure == true)
+        #expect(RenderedScene(scene).texts.contains { $0.text == "cannot be read" })
     }
 
     @Test func explainsGossip() throws {

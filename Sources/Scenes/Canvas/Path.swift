@@ -37,6 +37,12 @@ package struct Path: Sendable, Hashable {
         return path
     }
 
+    package static func curve(_ from: Point, via first: Point, and second: Point, _ to: Point) -> Path {
+        var path = Path()
+        path.data = "M\(from)C\(first) \(second) \(to)"
+        return path
+    }
+
     /// Clockwise, in turns from the top.
     package static func arc(_ centre: Point, radius: Double, from: Double, to: Double) -> Path {
         let end = min(to, from + 1)

@@ -11,6 +11,9 @@ struct MembersByRegion: RegionContent {
     /// A smaller lag or age is normal between continents.
     static let noticeableSeconds = 5.0
 
+    /// Below this, it does not matter which region is the slowest.
+    private static let localReadMs = 5.0
+
     let hasArcs = true
 
     var failingRegions: Set<Int> {
@@ -49,10 +52,16 @@ struct MembersByRegion: RegionContent {
         }
         guard let primary else { return "\(replicas.name) has no primary to accept writes." }
         let home = snapshot.regions[replicas.members[primary].region]
+        if focus.names.contains("writes"), let ms = slowestWriteMs {
+            return "The primary is in \(home). Writes take up to \(RegionMap.text(ms: ms))."
+        }
         guard let slowest = replicas.clients.max(by: { $0.readMs ?? 0 < $1.readMs ?? 0 }), let ms = slowest.readMs
         else {
             if let ms = slowestWriteMs { return "The primary is in \(home). A write takes \(RegionMap.text(ms: ms))." }
             return "The primary of \(replicas.name) is in \(home). Each link shows the round-trip time."
+        }
+        if replicas.clients.count > 1, ms < Self.localReadMs {
+            return "The primary is in \(home). Reads take at most \(RegionMap.text(ms: ms)) in every region."
         }
         return
             "The primary is in \(home). Reads from \(snapshot.regions[slowest.region]) take \(RegionMap.text(ms: ms))."
@@ -74,11 +83,12 @@ struct MembersByRegion: RegionContent {
             headlines.append(
                 Headline(Figure.decimal(age, places: 0) + " s", "age of the oldest answer", measure: "age"))
         }
+        let place = replicas.clients.count > 1 ? " in the slowest region" : ""
         if let ms = slowestReadMs, !focus.names.contains("writes") {
-            headlines.append(Headline(RegionMap.text(ms: ms), "for reads in the slowest region", measure: "latency"))
+            headlines.append(Headline(RegionMap.text(ms: ms), "for reads" + place, measure: "latency"))
         }
         if let ms = slowestWriteMs, !focus.names.contains("age") {
-            headlines.append(Headline(RegionMap.text(ms: ms), "for writes in the slowest region"))
+            headlines.append(Headline(RegionMap.text(ms: ms), "for writes" + place))
         }
         return headlines
     }

@@ -33,13 +33,8 @@ struct RegionMap {
     /// From a client up to a server, leaving and arriving vertically.
     static func lane(_ from: Point, _ to: Point) -> Path {
         guard abs(from.x - to.x) > 1 else { return .line(from, to) }
-        let points: [Point] = (0...16).map { step in
-            let along = Double(step) / 16
-            let across: Double = along * along * (3 - 2 * along)
-            let up: Double = 2.1 * along * (1 - along) * (1 - 2 * along) * 0.5 + along
-            return Point(from.x + (to.x - from.x) * across, from.y + (to.y - from.y) * up)
-        }
-        return .line(points)
+        let rise: Double = (to.y - from.y) * 0.68
+        return .curve(from, via: from.moved(0, rise), and: to.moved(0, -rise), to)
     }
 
     /// The distance between the dots on a lane, which is shorter for more requests per second.

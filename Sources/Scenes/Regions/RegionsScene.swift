@@ -38,7 +38,7 @@ package struct RegionsScene: Scene {
     }
 
     package var caption: String { snapshot.regions.isEmpty ? "Nothing spans regions yet." : content.caption }
-    package var headlines: [Headline] { content.headlines }
+    package var headlines: [Headline] { snapshot.regions.isEmpty ? [] : content.headlines }
     package var level: Level? { content.level }
 
     /// `age` and `writes` choose what the headline and the time chart measure.

@@ -68,8 +68,8 @@ extension StoresByRegion {
 
     private func drawValues(of leader: RegionalStore.Leader, in store: RegionalStore, _ area: Rect, on canvas: Canvas) {
         guard store.policy == .versionVectors, leader.values.count > 1 else {
-            let text = store.text(of: leader)
-            let style: TextStyle = TextStyle.big.width(of: text) <= area.width ? .big : .bold
+            let text = leader.values.isEmpty ? "empty" : store.text(of: leader)
+            let style: TextStyle = !leader.values.isEmpty && TextStyle.big.width(of: text) <= area.width ? .big : .bold
             canvas.text(text, at: area.centre, style, ink(of: leader, in: store), anchor: .middle, maxWidth: area.width)
             return
         }
@@ -95,8 +95,13 @@ extension StoresByRegion {
 
     private func drawWrites(of region: Int, in area: Rect, on canvas: Canvas) {
         let updates = (current?.updates ?? []).filter { $0.region == region }.suffix(Self.maxWritesPerRegion)
-        let heading = updates.isEmpty ? "no writes here" : "written here"
-        canvas.text(heading, at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
+        guard !updates.isEmpty else {
+            let box = area.inset(0, 2)
+            canvas.rect(box, .dashed, .rule, radius: 9)
+            canvas.text("no writes here", at: box.centre, .small, anchor: .middle, maxWidth: box.width)
+            return
+        }
+        canvas.text("written here", at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
         for (row, update) in updates.enumerated() {
             let box = Rect(area.x, area.y + 20 + Double(row) * 42, area.width, 39)
             let ink: Ink = update.isLost ? .failure : update.fate == .overwritten ? .dim : .owner(region)

@@ -26,6 +26,7 @@ struct StoresByRegion: RegionContent {
 
     var lost: [RegionalStore.Update] { current?.updates.filter(\.isLost) ?? [] }
     var failingRegions: Set<Int> { Set(lost.map(\.region)) }
+    private var siblings: Int { current?.policy == .versionVectors ? current?.leaders.first?.values.count ?? 0 : 0 }
     private var isCut: Bool { snapshot.links.contains(where: \.isCut) }
 
     /// How many different values the regions show.
@@ -41,27 +42,24 @@ struct StoresByRegion: RegionContent {
             let reason = isCut ? "a link is cut" : "a write has not reached them all"
             return "The regions disagree about \(key), because \(reason)."
         }
-        let siblings = current.policy == .versionVectors ? current.leaders.first?.values.count ?? 0 : 0
         if siblings > 1 { return "Every region keeps \(siblings) siblings of \(key)." }
         guard let write = lost.last else { return "All regions agree about \(key)." }
         if case .lost(_, byClock: true) = write.fate {
-            return "The write from \(snapshot.regions[write.region]) came later, but its stamp is older, so it is lost."
+            return
+                "The write from \(snapshot.regions[write.region]) came later, but its timestamp is older, so it is lost."
         }
         return "All regions agree about \(key), but the write from \(snapshot.regions[write.region]) is lost."
     }
 
     var headlines: [Headline] {
-        guard let current, let key = current.key else {
-            return [Headline(String(all.count), inflected("store", for: all.count))]
-        }
+        let losses = Headline(
+            String(lost.count), "acknowledged \(inflected("write", for: lost.count)) lost", isFailure: !lost.isEmpty,
+            measure: "lost")
+        guard let current, let key = current.key else { return [losses] }
+        if siblings > 1, current.leadersAgree { return [losses, Headline(String(siblings), "siblings of \(key)")] }
         let texts: [String] = current.leaders.map(current.text)
         let agreeing: Int = texts.map { text in texts.count { $0 == text } }.max() ?? 0
-        return [
-            Headline(
-                String(lost.count), "acknowledged \(inflected("write", for: lost.count)) lost",
-                isFailure: !lost.isEmpty, measure: "lost"),
-            Headline("\(agreeing) of \(current.leaders.count)", "regions have the same value of \(key)"),
-        ]
+        return [losses, Headline("\(agreeing) of \(current.leaders.count)", "regions have the same value of \(key)")]
     }
 
     var level: Level? { Level("Different values", Double(versions), isFailing: isCut) }
@@ -88,7 +86,7 @@ struct StoresByRegion: RegionContent {
         guard let stamp = update.stampSeconds else { return "at " + span }
         // A hybrid clock that is behind counts on from the latest stamp that it has seen.
         let counts = current?.updates.contains { $0.stampSeconds == stamp && $0.seconds < update.seconds } == true
-        return "stamp " + span + (counts ? " and a tick" : "")
+        return "timestamp " + span + (counts ? " + tick" : "")
     }
 
     func commands(region: Int) -> [SceneCommand] {
@@ -117,7 +115,7 @@ struct StoresByRegion: RegionContent {
             case .lost(let winner, let byClock) = write.fate
         {
             let (region, other) = (snapshot.regions[write.region], snapshot.regions[winner])
-            let reason = byClock ? "it came later, but its stamp is older than" : "its stamp is older than"
+            let reason = byClock ? "it came later, but its timestamp is older than" : "its timestamp is older than"
             return [SceneEvent("The write from \(region) is dropped: \(reason) that from \(other).", isFailure: true)]
         }
         if isCut != earlier.links.contains(where: \.isCut) {

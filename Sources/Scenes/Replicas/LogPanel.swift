@@ -34,7 +34,7 @@ struct LogPanel {
         canvas.text(
             "one cell: \(countedWrites(window.cellSize))", at: title.right.moved(8, 0), .small, maxWidth: 205,
             key: "scale")
-        let legend = view.isDatabase ? "hollow: not applied by a replica yet" : "hollow: not on a majority yet"
+        let legend = view.isDatabase ? "hollow: not sent or not applied yet" : "hollow: not on a majority yet"
         canvas.text(legend, at: Point(Self.area.x, 25), .small, maxWidth: Self.area.width)
         for (index, row) in zip(view.shown, Self.rows(view.shown.count, maxHeight: 32)) {
             let member = view.group.members[index]
@@ -67,7 +67,9 @@ struct LogPanel {
             let term = log.term(at: last)
             // A database counts these writes as lost at the failover, although the old primary still has them.
             let isLost = view.isDatabase && lostMember && last >= log.shared
-            let fill: Fill = isLost ? .tinted : last < log.settled ? .solid : .dashed
+            // A busy database always has a few writes on their way, which must not empty a cell of hundreds.
+            let decisive = view.isDatabase ? (positions.lowerBound + last) / 2 : last
+            let fill: Fill = isLost ? .tinted : decisive < log.settled ? .solid : .dashed
             canvas.rect(box(cell, positions, in: row), fill, isLost ? .failure : .term(term), key: "\(term)-\(cell)")
         }
         guard let fallen, let age = view.loss?.age else { return }

@@ -19,7 +19,7 @@ struct MemberCircle {
         self.target = target?.group.name == view.group.name ? target : nil
         let count = max(view.shown.count, self.target?.shown.count ?? 0, 3) | 1
         radius = count == 3 ? 25 : count == 5 ? 21 : 16
-        let verticalRadius = count == 3 ? 78.0 : count == 5 ? 76 : 92
+        let verticalRadius = count == 3 ? 82.0 : count == 5 ? 76 : 92
         seats = (0..<count).map { seat in
             let unit = Point(0, 0).onCircle(radius: 1, turn: 0.75 + Double(seat) / Double(count))
             return Self.centre.moved(unit.x * Self.horizontalRadius, unit.y * verticalRadius)
@@ -30,7 +30,8 @@ struct MemberCircle {
     func seat(of member: Int) -> Point? { view.shown.firstIndex(of: member).map { seats[$0] } }
 
     func draw(on canvas: Canvas) {
-        for link in view.group.links {
+        // In a large set, idle links would hide the ones that matter.
+        for link in view.group.links where view.shown.count <= 3 || link.carriesLog || link.state != .open {
             guard let from = seat(of: link.from), let to = seat(of: link.to) else { continue }
             ReplicaLinkShape(view: view, link: link, from: from, to: to, gap: radius + 7).draw(on: canvas)
         }
@@ -109,7 +110,7 @@ struct MemberCircle {
 
     private func detail(of member: ReplicaMember) -> String {
         if view.showsTiers, let tier = member.tier { return tier }
-        if let region = member.region { return region }
+        if let region = member.region { return region.lowercased().split(separator: "_").joined(separator: "-") }
         if view.isDatabase, let cpu = member.cpu { return "CPU \(Figure.percent(cpu / 100))" }
         return view.isDatabase ? member.name : "term \(member.term)"
     }

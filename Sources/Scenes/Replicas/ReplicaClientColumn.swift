@@ -42,9 +42,11 @@ struct ReplicaClientColumn {
         canvas.rect(box, isFailing ? .tinted : .outline, isFailing ? .failure : .rule, radius: 9, key: "box")
         let rate = client.reads + client.writes
         let noun = client.writes == 0 ? "reads" : client.reads == 0 ? "writes" : "ops"
-        let figure = rate < 10 ? Figure.decimal(rate, places: 1) : Figure.compact(rate.rounded())
+        let whole: String = rate < 10_000 ? Figure.grouped(rate.rounded()) : Figure.compact(rate.rounded())
+        let figure: String = rate < 10 ? Figure.decimal(rate, places: 1) : whole
+        let activity: String = client.status == .ended ? "finished" : "\(figure) \(noun)/s"
         let lines: [(text: String, ink: Ink)] = [
-            (client.name, .text), ("\(figure) \(noun)/s", .dim), (client.setting, .dim), status,
+            (client.name, .text), (activity, .dim), (client.setting, .dim), status,
         ].filter { !$0.0.isEmpty }
         for (row, line) in lines.enumerated() {
             let point = box.centre.moved(0, (Double(row) - Double(lines.count - 1) / 2) * 15.5)
@@ -59,7 +61,7 @@ struct ReplicaClientColumn {
         case .stale: return ("stale reads", .failure)
         case .failing, .served, .ended:
             if client.failed > 0 { return ("\(Figure.grouped(Double(client.failed))) failed", .failure) }
-            return (client.status == .ended ? "finished" : "none failed", .dim)
+            return ("none failed", .dim)
         }
     }
 

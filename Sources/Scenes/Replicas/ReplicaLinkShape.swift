@@ -17,11 +17,9 @@ struct ReplicaLinkShape {
     func draw(on canvas: Canvas) {
         let (source, target) = (view.group.members[link.from], view.group.members[link.to])
         let label = "Link between \(source.name) and \(target.name)" + (view.fault(of: link).map { ", " + $0 } ?? "")
-        // In a large set, a menu on every link would take too many keystrokes to pass.
-        let hasMenu = view.shown.count <= 3 || link.carriesLog || link.state != .open
         let key = "link-\(min(link.from, link.to))-\(max(link.from, link.to))"
-        canvas.part(key, label: label, commands: hasMenu ? view.commands(for: link) : []) {
-            if hasMenu { canvas.circle(middle, radius: view.shown.count <= 3 ? 12 : 5, .solid, .card) }
+        canvas.part(key, label: label, commands: view.commands(for: link)) {
+            canvas.circle(middle, radius: view.shown.count <= 3 ? 12 : 5, .solid, .card)
             switch link.state {
             case .open: drawOpen(source: source, target: target, on: canvas)
             case .lossy(let share):

@@ -5,6 +5,8 @@ import ShardCluster
 /// The part of a snapshot that is worth showing, and the facts that several parts of the scene need.
 struct ReplicaView: Equatable {
     let group: ReplicaGroup
+    /// Of the members, in their order; empty for a database.
+    let priorities: [Double]
     let clients: [ReplicaClient]
     let supervision: ReplicationSnapshot.Supervision?
     let hardware: ReplicationSnapshot.Hardware?
@@ -25,12 +27,13 @@ struct ReplicaView: Equatable {
     private static let maxLossAge = 300.0
 
     init(
-        _ snapshot: ReplicationSnapshot, topic: ReplicasScene.Topic, showsTiers: Bool, others: Int,
+        _ snapshot: ReplicationSnapshot, priorities: [Double], topic: ReplicasScene.Topic, showsTiers: Bool,
+        others: Int,
         othersWithFaults: Int
     ) {
         (group, supervision, hardware) = (snapshot.group, snapshot.supervision, snapshot.hardware)
         answeredPerSecond = snapshot.answeredPerSecond
-        self.topic = topic
+        (self.priorities, self.topic) = (priorities, topic)
         self.showsTiers = snapshot.hardware != nil && (showsTiers || topic == .hardware)
         (self.others, self.othersWithFaults) = (others, othersWithFaults)
         let running = snapshot.clients.filter { $0.status != .ended }
@@ -49,6 +52,8 @@ struct ReplicaView: Equatable {
     var isDatabase: Bool { group.engine != .mongoDB }
     var primary: ReplicaMember? { group.primary.map { group.members[$0] } }
     var isWriting: Bool { clients.contains { $0.writes > 0 && $0.status != .ended } }
+    /// Clients read, and nothing has ever been written, so there are no logs to draw.
+    var isOnlyRead: Bool { !clients.isEmpty && !isWriting && group.members.allSatisfy { ($0.log?.length ?? 0) == 0 } }
     var failed: Int { clients.reduce(0) { $0 + $1.failed } }
     var isFailing: Bool { clients.contains { $0.status == .failing } }
     var maxLag: Double { group.members.filter { $0.state == .running }.map(\.lag).max() ?? 0 }
@@ -63,7 +68,7 @@ struct ReplicaView: Equatable {
     /// "a" for shard-01-a, "2" for reports-2, and else its number.
     func letter(_ index: Int) -> String {
         let name = group.members[index].name
-        let suffix = name.dropFirst(group.name.count + 1)
+        let suffix = name.dropFirst(group.name.count + 1).prefix { $0 != ":" && $0 != "." }
         return name.hasPrefix(group.name + "-") && (1...2).contains(suffix.count) ? String(suffix) : String(index + 1)
     }
 
@@ -86,7 +91,9 @@ struct ReplicaView: Equatable {
         if member.isCutOff { return (member.refusesWrites ? "cut off, no writes" : "cut off", .warning) }
         if member.refusesWrites { return ("refuses writes", .warning) }
         if member.isHidden { return ("hidden", .dim) }
-        return member.isBehind ? ("\(Figure.span(seconds: member.lag.rounded())) behind", .warning) : nil
+        if member.isBehind { return ("\(Figure.span(seconds: member.lag.rounded())) behind", .warning) }
+        let priority: Double = zip(group.members, priorities).first { $0.0.name == member.name }?.1 ?? 1
+        return priority == 1 || member.role == .arbiter ? nil : ("priority \(Figure.decimal(priority))", .dim)
     }
 
     /// Its role while it runs, and else its state.

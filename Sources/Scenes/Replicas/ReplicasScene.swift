@@ -33,11 +33,13 @@ package struct ReplicasScene: Scene {
         let set = troubled.first ?? sets.first { sandbox.cluster[$0].replicaSet.term > 1 } ?? sets.first
         let database = troubled.isEmpty ? names.last.flatMap(sandbox.platform.replicationSnapshot(ofDatabase:)) : nil
         let snapshot = database ?? set.map { sandbox.platform.replicationSnapshot(of: $0, in: sandbox.cluster) }
+        let members = set.map { sandbox.cluster[$0].replicaSet.members } ?? []
+        let priorities: [Double] = database == nil ? members.filter(\.isConfigured).map(\.priority) : []
         view = snapshot.map { snapshot in
             let hasLoad = snapshot.clients.contains { $0.kind == .load }
             let topic = Topic.allCases.first { focus.names.contains($0.rawValue) }
             return ReplicaView(
-                snapshot, topic: topic ?? (hasLoad ? .hardware : .availability),
+                snapshot, priorities: priorities, topic: topic ?? (hasLoad ? .hardware : .availability),
                 showsTiers: sandbox.cluster.tierUpdate != nil, others: names.count - 1,
                 othersWithFaults: max(troubled.count - 1, 0))
         }
@@ -56,6 +58,8 @@ package struct ReplicasScene: Scene {
         circle.draw(on: canvas)
         if view.topic == .hardware, let hardware = view.hardware {
             CachePanel(view: view, hardware: hardware).draw(on: canvas)
+        } else if view.isOnlyRead, let supervision = view.supervision {
+            HealthCheckPanel(view: view, limit: supervision.maxFailedChecks).draw(on: canvas)
         } else {
             LogPanel(view).draw(on: canvas)
         }

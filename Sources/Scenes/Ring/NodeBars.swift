@@ -53,8 +53,9 @@ struct NodeBars {
             drawSize(of: member, in: row, on: canvas)
             let isUsual = member.condition == .normal && !member.isLeaving
             let ink: Ink = isUsual ? (isOutsideGoal(member.size, canvas) ? .warning : .text) : member.condition.ink
-            canvas.text(
-                isUsual ? size : member.state, at: row.right, .bold, ink, anchor: .end, maxWidth: 62, key: "size")
+            let isToLeave: Bool = isUsual && target?.members.contains { $0.name == member.name } == false
+            let text: String = isToLeave ? "remove" : isUsual ? size : member.state
+            canvas.text(text, at: row.right, .bold, isToLeave ? .accent : ink, anchor: .end, maxWidth: 62, key: "size")
         }
     }
 

@@ -13,7 +13,7 @@ struct RingControls {
     }
 
     private func drawSlider(on canvas: Canvas) {
-        canvas.text("Points per node", at: Self.row.left, .small, maxWidth: 100)
+        canvas.text("Points per node", at: Point(Self.row.x, Self.row.y + 1), .small, maxWidth: 100)
         let cells = Rect(Self.row.x + 102, Self.row.y - 8, Self.row.width - 104, 34).columns(Self.stops.count, gap: 0)
         let y = cells[0].y + 9
         let (start, end) = (Point(cells[0].centre.x, y), Point(cells[cells.count - 1].centre.x, y))
@@ -24,6 +24,8 @@ struct RingControls {
             let command = SceneCommand(
                 "Give each node \(points) points", "rebalancer.configure({ virtualNodes: \(points) })")
             canvas.part("points-\(points)", label: "\(points) points for each node", commands: [command]) {
+                // Makes the gap between the dot and its number clickable.
+                canvas.rect(Rect(cell.x, y + 3, cell.width, 22), .solid, .card)
                 let ink: Ink = points == store.virtualNodes ? .accent : .dim
                 canvas.circle(
                     Point(cell.centre.x, y), radius: 4.5, .outline, points <= store.virtualNodes ? .accent : .dim)
@@ -47,17 +49,19 @@ struct RingControls {
         let menus = RingMenus(store)
         var x = Self.row.x
         for strategy in StoreSnapshot.strategies {
-            let words = strategy.lowercased().split(separator: "_").joined(separator: " ")
-            let box = Rect(x, Self.row.y, TextStyle.small.width(of: words) + 22, Self.row.height)
-            let (isSet, isShown) = (strategy == store.strategy, strategy == ring.moves?.strategy)
+            let isSet = strategy == store.strategy
+            let isShown = strategy == (ring.moves?.strategy ?? store.lastRun?.strategy)
+            let name: String = strategy.lowercased().split(separator: "_").joined(separator: " ")
+            let words: String = isSet ? "default: " + name : name
+            let box = Rect(x, Self.row.y, TextStyle.small.width(of: words) + 14, Self.row.height)
             let label = isSet ? "\(strategy), the default strategy" : strategy
             canvas.part(strategy, label: label, commands: menus.strategy(strategy)) {
-                canvas.rect(box, isSet ? .tinted : .outline, isShown ? .accent : isSet ? .dim : .rule, radius: 13)
+                canvas.rect(box, isShown ? .tinted : .outline, isShown ? .accent : .rule, radius: 13)
                 canvas.text(
                     words, at: box.centre, .small, isShown ? .accent : isSet ? .text : .dim, anchor: .middle,
                     maxWidth: box.width)
             }
-            x = box.maxX + 7
+            x = box.maxX + 5
         }
         canvas.part("add", label: "Add a node", commands: menus.add(nil)) {
             canvas.roundButton(at: Self.row.right.moved(-13, 0), isPlus: true)

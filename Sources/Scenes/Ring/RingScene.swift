@@ -46,7 +46,7 @@ package struct RingScene: Scene {
             }
         }
         guard let ring else { return NodeCircle(scene: self).draw(on: canvas) }
-        RingWheel(store: store, ring: ring).draw(on: canvas)
+        RingWheel(store: store, ring: ring, unavailable: isDataMissing ? unavailable : 0).draw(on: canvas)
         NodeBars(scene: self, ring: ring, target: target?.store).draw(on: canvas)
         RingControls(store: store, ring: ring).draw(on: canvas)
     }
@@ -68,6 +68,10 @@ package struct RingScene: Scene {
                     "\(rumour.knownBy.count) of \(others)", "nodes know \(name(of: rumour.newcomer))", measure: "known")
             ]
         }
+        if aspect == .gossip {
+            let running = store.members.count { $0.process == .running }
+            return [Headline("\(running) of \(store.members.count)", "nodes are running")]
+        }
         guard let ring else {
             let active = "\(store.activeCount) of \(joinedCount)"
             return [Headline(active, "nodes are active", isFailure: !store.isHealthy, measure: "active")]
@@ -87,7 +91,8 @@ package struct RingScene: Scene {
             store.hasData
             ? Headline(Figure.percent(store.imbalance), "imbalance", measure: "imbalance")
             : Headline(Figure.percent(largest / 100), "of the average on the fullest node", measure: "largest")
-        return headlines + [balance]
+        guard let run = store.lastRun, !run.isUnderWay, ring.moves == nil else { return headlines + [balance] }
+        return headlines + [balance, Headline(Figure.span(seconds: run.seconds.rounded()), "for the last rebalance")]
     }
 
     package var level: Level? {

@@ -6,6 +6,8 @@ import Wording
 struct RingWheel {
     let store: StoreSnapshot
     let ring: RingSnapshot
+    /// The partitions that hold data and cannot be read.
+    let unavailable: Int
 
     private static let centre = Point(150, 150)
     private static let radius = 121.0
@@ -21,27 +23,43 @@ struct RingWheel {
             if let moves = ring.moves { draw(moves, on: canvas) }
             for large in ring.large { draw(large, on: canvas) }
             if let lookup { draw(lookup, on: canvas) }
+            guard unavailable == 0 || ring.moves != nil || lookup != nil else { return drawOutage(on: canvas) }
             let (title, detail) = labels
             canvas.labels(title, detail, at: Self.centre, anchor: .middle, maxWidth: 150)
         }
     }
 
+    /// A sample of the partitions may miss all of those that are unavailable, so the middle counts them.
+    private func drawOutage(on canvas: Canvas) {
+        canvas.rect(Rect(centre: Self.centre, 132, 44), .tinted, .failure, radius: 10)
+        canvas.labels(
+            grouped(unavailable, "partition"), "cannot be read", at: Self.centre, detailInk: .failure, anchor: .middle,
+            maxWidth: 126)
+    }
+
+    private func grouped(_ count: Int, _ noun: String) -> String {
+        "\(Figure.grouped(Double(count))) \(inflected(noun, for: count))"
+    }
+
     private var lookup: RingSnapshot.Lookup? { ring.moves == nil ? ring.lookup : nil }
 
     private var labels: (String, String) {
-        if let moves = ring.moves, moves.isPreview { return (counted(moves.count, "partition"), "would move") }
+        if let moves = ring.moves, moves.isPreview { return (grouped(moves.count, "partition"), "would move") }
         if let run = store.lastRun, run.isUnderWay { return ("\(run.moved) of \(run.planned)", "partitions moved") }
         if let lookup {
             let owner = store.members.first { $0.id == lookup.mark.node }?.name ?? ""
             return ("\"\(lookup.key)\" is on \(owner)", "partition \(lookup.partition)")
         }
         guard store.hasData else {
-            return (counted(store.virtualNodes * store.activeCount, "point"), "\(store.virtualNodes) for each node")
+            return (
+                grouped(store.virtualNodes * store.activeCount, "point"),
+                "\(Figure.grouped(Double(store.virtualNodes))) for each node"
+            )
         }
         let (bytes, partitions) = (
             store.members.reduce(0) { $0 + $1.bytes }, store.members.reduce(0) { $0 + $1.partitions }
         )
-        return (Figure.bytes(bytes), "in \(counted(partitions, "partition"))")
+        return (Figure.bytes(bytes), "in \(grouped(partitions, "partition"))")
     }
 
     private func ink(of node: Int) -> Ink {

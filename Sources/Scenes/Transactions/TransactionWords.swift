@@ -11,13 +11,14 @@ extension TransactionsSnapshot {
     func name(ofSession session: SessionID?) -> String { session.flatMap { sessionNames[$0] } ?? "a session" }
 
     func sentence(_ entry: TransactionLog.Entry) -> String {
-        let session = entry.session.flatMap { sessionNames[$0] } ?? "A session"
+        let variable: String? = entry.session.flatMap { sessionNames[$0] }
+        let session: String = variable.map { $0 == "session" ? "The session" : "Session \($0)" } ?? "A session"
         switch entry.message {
         case .read(let shard): return "\(session) reads from \(name(of: shard))."
         case .write(let shard, let change):
             return "\(session) writes \(change.subject), and \(name(of: shard)) locks it."
         case .conflict(_, let change):
-            return "\(session) cannot write \(change.subject): somebody else got there first."
+            return "\(session) cannot write \(change.subject): another transaction has changed it."
         case .outsideRead: return "Another client reads, and sees only what is committed."
         case .outsideBlocked: return "Another client has to wait for a lock."
         case .commitRequested: return "\(session) asks to commit."
