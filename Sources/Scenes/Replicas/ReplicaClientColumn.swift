@@ -77,7 +77,8 @@ struct ReplicaClientColumn {
             let lane = Path.lane(start, seat.moved(-circle.radius - 7, 0), bend: 26)
             let member = view.group.members[target]
             // One of several servers that is down fails only its own share of the requests.
-            let fails = client.status == .failing && (client.targets.count == 1 || member.condition != .normal)
+            let isBalanced = client.targets.count > 1 || client.kind == .database && client.writes == 0
+            let fails = client.status == .failing && (!isBalanced || member.condition != .normal)
             canvas.stroke(lane, .rule, width: 2, key: "lane-\(target)")
             guard client.status != .waiting else { continue }
             let spacing = rate >= 200 ? 16.0 : rate >= 20 ? 24 : rate >= 2 ? 40 : 80
