@@ -24,7 +24,7 @@ package struct PersistedSession {
     package mutating func handle(_ input: Input) throws(ProgressError) -> [Effect] {
         var next = session
         let effects = next.handle(input, clock: Self.now())
-        if StopRequest.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
+        if StopRequest.current.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
         if let attempt, let pending = PendingLine(after: session, in: next, to: attempt.saved) {
             try attempt.save(pending.line, after: pending.previous)
         }

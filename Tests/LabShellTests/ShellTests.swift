@@ -17,6 +17,14 @@ import Testing
         #expect(bench.run("a = 5") == "TypeError: Assignment to constant variable a. Declare it with let.")
     }
 
+    @Test func aStopRequestOnlyStopsItsOwnInputs() {
+        var bench = Bench()
+        let request = StopRequest()
+        #expect(request.make())
+        #expect(request.watch { bench.run("try { while (true) {} } catch (error) {}") }.contains("Stopped."))
+        #expect(bench.run("1 + 1") == "2")
+    }
+
     @Test func constantsAreThere() {
         var shell = Shell(database: "x", constants: [("newShard", "shard-c")])
         var sandbox = Bench.untouched

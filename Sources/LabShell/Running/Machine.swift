@@ -19,6 +19,7 @@ struct Machine {
     var steps = 0
     /// Counts what commands and methods compute.
     let meter: WorkMeter
+    let stop = StopRequest.current
     /// What the meter had left when its work was last added to the steps.
     private var granted = 0
     /// Work that is less than a step.
@@ -79,7 +80,7 @@ struct Machine {
 
     mutating func step(_ count: Int = 1, at span: SourceSpan? = nil) throws(Interruption) {
         steps += count
-        if StopRequest.isMade { throw .error(.limit("Stopped.", at: span, remedy: "")) }
+        if stop.isMade { throw .error(.limit("Stopped.", at: span, remedy: "")) }
         if steps > limits.steps { throw .error(stepLimitError(at: span)) }
     }
 

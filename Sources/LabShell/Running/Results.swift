@@ -18,7 +18,7 @@ extension Machine {
     mutating func finalError(_ interruption: Interruption) -> ShellError {
         let isAtStepLimit = steps > limits.steps || meter.isExhausted
         let error = shellError(interruption)
-        guard isAtStepLimit, rules.undoesAtStepLimit, !isCheck, !StopRequest.isMade else { return error }
+        guard isAtStepLimit, rules.undoesAtStepLimit, !isCheck, !stop.isMade else { return error }
         var limit = stepLimitError(at: error.span)
         limit.remedy = "The input was undone. " + limit.remedy
         limit.undoesInput = true

@@ -76,6 +76,6 @@ struct SandboxPointer {
     }
 
     func wait(_ span: Micros, eachSecond: ((borrowing Sandbox) -> Bool)?) throws(CommandError) {
-        try sandbox.pointee.wait(span, each: eachSecond, isStopped: { StopRequest.isMade })
+        try sandbox.pointee.wait(span, each: eachSecond, isStopped: { [stop = StopRequest.current] in stop.isMade })
     }
 }

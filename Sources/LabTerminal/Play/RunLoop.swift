@@ -58,7 +58,7 @@ struct RunLoop {
             case .interrupted: continue
             case .end: return try finish(atEnd: true)
             case .text(let line, let isAsTyped):
-                StopRequest.reset()
+                StopRequest.process.reset()
                 if isScript, !line.allSatisfy(\.isWhitespace) { try display.echo(line, prompt: prompt) }
                 guard try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil) else {
                     return try finish(atEnd: false)

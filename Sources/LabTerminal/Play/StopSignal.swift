@@ -12,8 +12,10 @@ enum StopSignal {
     static func watch(resumeCommand: String) {
         let text = strdup("\nThe running command was not saved. Resume with: \(resumeCommand)\n")
         farewell.store(Int(bitPattern: text), ordering: .relaxed)
+        // This also creates the request, which the handler must not do.
+        StopRequest.process.reset()
         signal(SIGINT) { number in
-            if StopRequest.make() { return }
+            if StopRequest.process.make() { return }
             TerminalModes.restore()
             if let text = UnsafePointer<CChar>(bitPattern: StopSignal.farewell.load(ordering: .relaxed)) {
                 _ = write(STDERR_FILENO, text, strlen(text))

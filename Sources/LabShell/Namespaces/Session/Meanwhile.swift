@@ -55,7 +55,7 @@ extension Machine {
         _ span: Micros, _ wait: (inout Machine, Micros) throws(Interruption) -> Void
     ) throws(Interruption) {
         let end = world.now.addingReportingOverflow(span).partialValue
-        while let next = monitor?.next, !isOnCopy, next <= end, !StopRequest.isMade {
+        while let next = monitor?.next, !isOnCopy, next <= end, !stop.isMade {
             try wait(&self, max(next - world.now, 0))
             look(at: world.copy)
         }
