@@ -155,6 +155,17 @@ import Testing
         playground.expectUsable(playground.scene(RegionsScene.self))
     }
 
+    @Test func aBusyClientAlwaysHasAResponseTime() throws {
+        var playground = Playground()
+        try playground.run("traffic.service('app', { time: '5ms' }); traffic.balancer('lb', { to: 'app' })")
+        try playground.run("traffic.global('dns', { to: ['lb'] }); traffic.start('users', { to: 'dns', rate: 20 })")
+        try playground.run("wait('2s')")
+        for _ in 0..<12 {
+            try playground.run("wait('1s')")
+            #expect(playground.scene(RegionsScene.self).level?.value ?? 0 > 0)
+        }
+    }
+
     @Test(arguments: [0, 1, 50]) func aSandboxInOneRegionHasNoSubjects(shards: Int) {
         let playground = Playground(SandboxConfiguration(shards: shards))
         #expect(RegionsScene.subjects(in: playground.sandbox) == [])

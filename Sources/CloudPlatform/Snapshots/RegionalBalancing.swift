@@ -90,8 +90,7 @@ extension Platform {
         let log = client.log
         let lastFull: FigureLog.Window? = log.end <= now ? log.current : log.windows.last
         if client.isRunning, let lastFull, now - lastFull.start <= 3 * log.width {
-            second.add(lastFull)
-            second.latencies.merge(lastFull.latencies)
+            second = log.recent(since: lastFull.start, now: now)
         }
         let seconds = max(Int(log.width.inSeconds), 1)
         return RegionalBalancing.Client(
