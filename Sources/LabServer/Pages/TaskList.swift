@@ -60,7 +60,7 @@ struct TaskList {
               <span class="mark" role="img" aria-label="\(word)">\(if: verdict.holds, .tick)</span>
               \(title(of: verdict))
               \(if: verdict.of > 0, points)
-              \(verdict.quantity.map(quantity) ?? note(on: verdict))
+              \(verdict.quantity.map { quantity($0, isDone: verdict.holds) } ?? note(on: verdict))
               \(advice)
             </li>
             """
@@ -76,15 +76,16 @@ struct TaskList {
         return "<a class=\"title\" href=\"#question-\(number)\">\(title)</a>"
     }
 
-    private func quantity(_ quantity: Quantity) -> Markup {
+    private func quantity(_ quantity: Quantity, isDone: Bool) -> Markup {
         let meter = quantity.progress.map { progress -> Markup in
             """
-            <progress class="meter\(if: quantity.isMet, " met")" max="100" value="\(Int(progress * 100))"
+            <progress class="meter\(if: isDone, " met")" max="100" value="\(Int(progress * 100))"
               aria-hidden="true"></progress>
             """
         }
         let sentence = quantity.sentence.replacing(" %", with: "\u{A0}%")
-        return "<div class=\"quantity\">\(sentence)\(meter)</div>"
+        let rest = quantity.isMet && !isDone ? ". Another condition is not met." : ""
+        return "<div class=\"quantity\">\(sentence)\(rest)\(meter)</div>"
     }
 
     /// The findings of a check are never shown: its inner values mean nothing to a learner, and can give answers away.
