@@ -22,6 +22,9 @@ static const struct page_file files[] = {
         #embed "styles/catalogue.css" suffix(,)
         #embed "styles/phone.css" suffix(,)
     0}},
+    {"class.css", CSS, (text){
+        #embed "styles/class.css" suffix(,)
+    0}},
     {"preview.css", CSS, (text){
         #embed "styles/preview.css" suffix(, 0)
     }},

@@ -47,7 +47,7 @@ package final class LabHost: Sendable {
     package func attempt(_ key: AttemptKey) -> HostedAttempt {
         // A lab has one current attempt, whichever course it is opened from.
         var slotKey = key
-        slotKey.course = ""
+        (slotKey.course, slotKey.salt) = ("", nil)
         let slot = state.withLock { state in
             if let known = state.slots[slotKey] { return known }
             if state.slots.count >= state.sweepThreshold { state.removeEmptySlots() }

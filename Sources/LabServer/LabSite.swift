@@ -25,29 +25,30 @@ package struct LabSite: Sendable {
         forms = FormReader(timeoutSeconds: uploadSeconds)
     }
 
-    package func router() -> Router<BasicRequestContext> {
-        let authenticator = Authenticator(access, host: host)
-        let router = Router.site(access)
+    package func router() -> Router<SiteContext> {
+        let services = SiteServices(host: host, forms: forms)
+        let authenticator = Authenticator(access, services: services)
+        let router = Router.site(access, authenticator)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator, forms: forms).add(to: router)
-        LabRoutes(
-            host: host, authenticator: authenticator, forms: forms,
-            views: ViewCommands(library: labs.library, isPreview: false)
-        ).add(to: router)
-        FinishRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
-        SubmissionRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
-        PictureRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
+        LabRoutes(host: host, forms: forms, views: ViewCommands(library: labs.library, isPreview: false))
+            .add(to: router)
+        FinishRoutes(host: host, labs: labs).add(to: router)
+        SubmissionRoutes(host: host, labs: labs).add(to: router)
+        PictureRoutes(host: host, labs: labs).add(to: router)
+        if access != .owner { ClassRoutes(services: services, labs: labs).add(to: router) }
         return router
     }
 }
 
-extension Router<BasicRequestContext> {
+extension Router<SiteContext> {
     /// A router with the middleware and the static files that every site needs.
-    static func site(_ access: LabSite.Access) -> Router {
-        let router = Router(context: BasicRequestContext.self, options: .autoGenerateHeadEndpoints)
+    static func site(_ access: LabSite.Access, _ authenticator: Authenticator) -> Router {
+        let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
         router.add(middleware: SecurityHeadersMiddleware())
         router.add(middleware: CompressionMiddleware())
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
+        router.add(middleware: AccessMiddleware(authenticator: authenticator))
         router.get("/files/:name") { request, context in
             try Response.file(named: context.parameters.get("name") ?? "", for: request)
         }

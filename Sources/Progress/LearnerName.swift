@@ -20,7 +20,7 @@ package enum LearnerName {
     }
 
     /// Whether a name would be mistaken for that of work without a name.
-    static func isReserved(_ name: String) -> Bool { key(name) == SessionIdentity.unnamed }
+    package static func isReserved(_ name: String) -> Bool { key(name) == SessionIdentity.unnamed }
 
     /// Hangul fillers and the empty Braille pattern, which look like spaces.
     private static let blanks: Set<Unicode.Scalar> = ["\u{115F}", "\u{1160}", "\u{2800}", "\u{3164}", "\u{FFA0}"]

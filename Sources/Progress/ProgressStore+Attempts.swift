@@ -15,20 +15,21 @@ extension ProgressStore {
     ) throws(ProgressError) -> SavedAttempt {
         try write { db in
             if let saved = try Self.attempt(like: header, db) { return saved }
-            try db.execute(
-                sql: "INSERT OR IGNORE INTO learner (id, since) VALUES (?, ?)", arguments: [header.learner, clock])
-            guard addsLearner || db.changesCount == 0 else { throw ProgressError.unknownLearner(header.learner) }
+            guard try addsLearner || Self.person(learner: header.learner, db) != nil else {
+                throw ProgressError.unknownLearner(header.learner)
+            }
+            try Self.addedPerson(learner: header.learner, clock: clock, db)
             try Self.store(texts, of: header, db)
             try db.execute(
                 sql: """
                     INSERT INTO attempt
-                    (id, learner, course, lab, mode, seed, practice, number, options, behaviour, logic, text, began)
-                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                    (id, learner, course, lab, mode, seed, practice, number, options, behaviour, logic, text, began, salt)
+                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                     """,
                 arguments: [
                     try Self.newID(db, clock: clock), header.learner, header.course, header.lab, header.mode,
                     header.seed.description, header.practice, header.number,
-                    (header.options ?? .file).rawValue, header.behaviour, header.logic, header.text, clock,
+                    (header.options ?? .file).rawValue, header.behaviour, header.logic, header.text, clock, header.salt,
                 ])
             let saved = SavedAttempt(id: db.lastInsertedRowID, header: header, began: clock)
             try Self.select(saved, db)
@@ -142,7 +143,7 @@ extension ProgressStore {
                 seed: Hex64(seed), practice: try row.decode(forColumn: "practice"),
                 behaviour: try row.decode(forColumn: "behaviour"), logic: try row.decode(forColumn: "logic"),
                 text: try row.decode(forColumn: "text"), attempt: number > 1 ? number : nil,
-                options: options == OptionOrder.drawn.rawValue ? .drawn : nil),
+                options: options == OptionOrder.drawn.rawValue ? .drawn : nil, salt: try row.decode(forColumn: "salt")),
             began: try row.decode(forColumn: "began"))
     }
 }

@@ -18,7 +18,7 @@ extension ProgressStore {
         guard let current = attempts.current(preferring: requested.course)?.attempt.header else {
             return try separatedFromPractice(identity)
         }
-        if !again { identity.attempt = current.number }
+        if !again { (identity.attempt, identity.salt) = (current.number, current.salt) }
         if !again || requested.course.isEmpty { identity.course = current.course }
         return again ? try separatedFromPractice(identity) : identity
     }

@@ -38,7 +38,7 @@ extension ProgressStore {
     package func claimUnnamedWork(for learner: String, clock: Int64) throws(ProgressError) -> String {
         try write { db in
             if let claimant = try Self.name(.claimant, db) { return claimant }
-            try db.execute(sql: "INSERT OR IGNORE INTO learner (id, since) VALUES (?, ?)", arguments: [learner, clock])
+            try Self.addedPerson(learner: learner, clock: clock, db)
             try Self.set(.claimant, to: learner, db)
             return learner
         }

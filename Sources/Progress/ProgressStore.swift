@@ -1,5 +1,5 @@
 package import Foundation
-import GRDB
+package import GRDB
 
 /// Learners, attempts and journals in one SQLite file.
 ///
@@ -45,7 +45,7 @@ package struct ProgressStore: Sendable {
     }
 
     /// Runs `body` in a transaction that is rolled back if it throws. `savesInput` words errors for a learner's input.
-    func write<T>(savesInput: Bool = false, _ body: (Database) throws -> T) throws(ProgressError) -> T {
+    package func write<T>(savesInput: Bool = false, _ body: (Database) throws -> T) throws(ProgressError) -> T {
         do {
             return try access.withLock {
                 try FolderLock.during(.writing, in: folder) { try database.write(body) }
@@ -55,7 +55,7 @@ package struct ProgressStore: Sendable {
         }
     }
 
-    func read<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
+    package func read<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
         do {
             return try access.withLock {
                 try FolderLock.during(.reading, in: folder) { try database.read(body) }

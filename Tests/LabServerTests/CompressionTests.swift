@@ -58,7 +58,7 @@ struct CompressionTests {
         let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
         defer { site.remove() }
         let cookie = try await site.join("Ann")
-        let token = try site.host.store.token(of: "Ann", clock: 0)
+        let token = try site.link(of: "Ann")
         let headers = cookie.merging(Self.gzip) { $1 }
         let catalogue = try await site.get("/", headers: headers)
         #expect(catalogue.body.contains(token) && catalogue.headers[.cacheControl] == "no-store, no-transform")

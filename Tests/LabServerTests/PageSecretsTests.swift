@@ -31,7 +31,8 @@ struct PageSecretsTests {
     @Test("No hint, solution or explanation is in the source of a lab's first page", arguments: labs)
     func secrets(id: String) throws {
         let session = try Self.session(id)
-        let whole = LabPage(live: LiveAttempt(session), address: LabAddress(lab: id), learner: "ada").markup()
+        let whole = LabPage(live: LiveAttempt(session), address: LabAddress(lab: id), visitor: try .owner("ada"))
+            .markup()
         // The scene's menus list commands to choose from, such as every algorithm, unless the step hides the method.
         let menus = try #require(whole.firstMatch(of: /<div id="part-menus">.*?<div class="stage-controls">/)).output
         for method in session.hiddenMethods { #expect(!menus.contains(method + "("), "A menu offers \(method).") }
@@ -95,7 +96,7 @@ struct PageSecretsTests {
                 try Session(lab, identity: SessionIdentity(lab: "sample/secrets", learner: "ada"), mode: mode))
             func page(after inputs: [Input]) throws -> String {
                 for input in inputs { live = try live.handling(TypedInput(input)) }
-                return LabPage(live: live, address: LabAddress(lab: "sample/secrets"), learner: "ada")
+                return LabPage(live: live, address: LabAddress(lab: "sample/secrets"), visitor: try .owner("ada"))
                     .markup()
             }
             let mistakes: [Input] = [.fill(1, "1"), .fill(2, "2"), .fill(3, "3"), .answer(1, "4"), .check]

@@ -1,3 +1,4 @@
+import Classroom
 import Foundation
 import HTTPTypes
 import Hummingbird
@@ -18,7 +19,7 @@ struct Site {
     var host: LabHost { site.host }
     let log = CollectedLog()
     let site: LabSite
-    private let responder: RouterResponder<BasicRequestContext>
+    private let responder: RouterResponder<SiteContext>
 
     struct Answer: Sendable {
         let status: Int
@@ -41,6 +42,7 @@ struct Site {
         folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
         let store = try ProgressStore(folder: folder)
         if let learner { try store.remember(name: learner) }
+        if access != .owner { try ClassStore(store).setUp(clock: 0) }
         for (path, text) in files.merging(["sample/shop.md": text], uniquingKeysWith: { own, _ in own }) {
             let file = folder.appending(path: "labs/\(path)")
             try FileManager.default.createDirectory(
@@ -61,6 +63,11 @@ struct Site {
             _ = try await site.post(path, ["do": "line", "line": line, "n": "\(version)"])
         }
         return try await site.get(path).body
+    }
+
+    /// The token of a new personal link.
+    func link(of learner: String) throws -> String {
+        try host.store.addLink(for: host.store.addedPerson(learner: learner, clock: 0).id, clock: 0)
     }
 
     func remove() {
@@ -98,7 +105,7 @@ struct Site {
         let head = HTTPRequest(
             method: method, scheme: "http", authority: headers["Host"] ?? "127.0.0.1:8137", path: path,
             headerFields: fields)
-        let context = BasicRequestContext(
+        let context = SiteContext(
             source: ApplicationRequestContextSource(
                 channel: NIOAsyncTestingChannel(), logger: Logger(label: "test") { [log] _ in log }))
         let response = try await responder.respond(to: Request(head: head, body: body), context: context)
@@ -139,4 +146,10 @@ struct Site {
         db.items.countDocuments() == 1   // There is no item.
         ```
         """
+}
+
+extension Visitor {
+    static func owner(_ name: String) throws -> Visitor {
+        Visitor(person: try ProgressStore().addedPerson(learner: name, clock: 0), isOwner: true)
+    }
 }

@@ -29,7 +29,7 @@ struct VisitorTests {
         _ = try await site.post(Self.shop, ["do": "line", "line": "1 + 1", "n": "0"], headers: ["Cookie": ann])
         #expect(try await site.get(Self.shop, headers: ["Cookie": "other=1; \(ann)"]).version == "1")
         #expect(try await site.get(Self.shop, headers: ["Cookie": bob]).version == "0")
-        let token = try site.host.store.token(of: "Ann", clock: 0)
+        let token = try site.link(of: "Ann")
         let back = try await site.get("/me/\(token)")
         #expect(back.status == 303)
         #expect(back.headers[.setCookie]?.hasPrefix(ann) == true)

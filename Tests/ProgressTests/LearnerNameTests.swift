@@ -30,17 +30,6 @@ struct LearnerNameTests {
         #expect(LearnerName.normalized(text) == nil)
     }
 
-    @Test(
-        "Invisible characters do not make a taken name available, and nobody joins as me",
-        arguments: [
-            "Ada\u{FE0F}", "Ada\u{3164}", "A\u{34F}da", "Ada\u{E0100}", "Ada\u{2800}", "me", "ME", "me\u{FE0F}",
-        ])
-    func taken(name: String) throws {
-        let store = try ProgressStore()
-        #expect(try store.join("Ada", clock: 1) != nil)
-        #expect(try store.join(name, clock: 1) == nil)
-    }
-
     @Test("Learners who are already stored with invisible characters keep their own work")
     func storedInvisible() throws {
         let store = try ProgressStore()

@@ -13,10 +13,12 @@ package struct SessionIdentity: Sendable, Hashable {
     /// From 1; a learner who begins the lab again gets other variables and another order of options.
     package var attempt: Int
     package var optionOrder: OptionOrder
+    /// From the secret of a class, so that the seed cannot be derived from the name.
+    package var salt: String?
 
     package init(
         course: String = "", lab: String, learner: String, practiceSeed: UInt64? = nil, attempt: Int = 1,
-        optionOrder: OptionOrder = .drawn
+        optionOrder: OptionOrder = .drawn, salt: String? = nil
     ) {
         self.course = course
         self.lab = lab
@@ -24,17 +26,19 @@ package struct SessionIdentity: Sendable, Hashable {
         self.practiceSeed = practiceSeed
         self.attempt = attempt
         self.optionOrder = optionOrder
+        self.salt = salt
     }
 
     package var isPractice: Bool { practiceSeed != nil }
 
     /// The chosen seed, or the first eight bytes, big-endian, of SHA-256 over course, lab, learner and, from the second
-    /// on, the attempt's number.
+    /// on, the attempt's number. A salt follows the number, which is then always there.
     ///
     /// Each part is prefixed with its length, so that different identities give different bytes.
     package var seed: UInt64 {
         if let practiceSeed { return practiceSeed }
-        return Self.seed(of: [course, lab, learner] + (attempt > 1 ? ["\(attempt)"] : []))
+        let number = attempt > 1 || salt != nil ? ["\(attempt)"] : []
+        return Self.seed(of: [course, lab, learner] + number + (salt.map { [$0] } ?? []))
     }
 
     /// Practice with values that are unrelated to this identity's, and the same each time.

@@ -58,10 +58,12 @@ package struct JournalHeader: Sendable, Hashable, Codable {
     package var attempt: Int?
     /// Nil for attempts that began before orders were drawn.
     package var options: OptionOrder?
+    /// Set if the seed depends on the secret of a class.
+    package var salt: String?
 
     package init(
         lab: String, course: String, learner: String, mode: String, seed: Hex64, practice: Bool, behaviour: Int,
-        logic: String, text: String, attempt: Int? = nil, options: OptionOrder? = nil
+        logic: String, text: String, attempt: Int? = nil, options: OptionOrder? = nil, salt: String? = nil
     ) {
         self.lab = lab
         self.course = course
@@ -74,5 +76,6 @@ package struct JournalHeader: Sendable, Hashable, Codable {
         self.text = text
         self.attempt = attempt
         self.options = options
+        self.salt = salt
     }
 }

@@ -86,7 +86,7 @@ package enum Replay {
         let identity = SessionIdentity(
             course: header.course, lab: header.lab, learner: header.learner,
             practiceSeed: header.practice ? header.seed.value : nil, attempt: header.attempt ?? 1,
-            optionOrder: header.options ?? .file)
+            optionOrder: header.options ?? .file, salt: header.salt)
         guard identity.seed == header.seed.value else {
             throw .otherSeed(learner: header.learner, lab: header.lab)
         }

@@ -14,10 +14,12 @@ package struct AttemptKey: Sendable, Hashable {
     package var practiceSeed: UInt64?
     /// Nil unless a preview starts at a later step.
     package var start: PracticeStart?
+    /// For the seed of a new attempt.
+    package var salt: String?
 
     package init(
         learner: String, lab: String, course: String = "", mode: Mode = .lab, practiceSeed: UInt64? = nil,
-        start: PracticeStart? = nil
+        start: PracticeStart? = nil, salt: String? = nil
     ) {
         self.learner = learner
         self.lab = lab
@@ -25,6 +27,7 @@ package struct AttemptKey: Sendable, Hashable {
         self.mode = mode
         self.practiceSeed = practiceSeed
         self.start = start
+        self.salt = salt
     }
 
     var isStored: Bool {
@@ -32,7 +35,7 @@ package struct AttemptKey: Sendable, Hashable {
     }
 
     package var identity: SessionIdentity {
-        SessionIdentity(course: course, lab: lab, learner: learner, practiceSeed: practiceSeed)
+        SessionIdentity(course: course, lab: lab, learner: learner, practiceSeed: practiceSeed, salt: salt)
     }
 }
 

@@ -5,7 +5,7 @@ import NIOCore
 
 /// Compresses text responses with gzip if the browser accepts it.
 struct CompressionMiddleware: RouterMiddleware {
-    typealias Context = BasicRequestContext
+    typealias Context = SiteContext
 
     /// Smaller responses fit into one packet anyway.
     private static let minBytes = 1_000

@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
+import Progress
 import Wording
 
 /// The menu of a lab's page: results, other modes and attempts, shortcuts.
@@ -25,7 +26,7 @@ struct LabMenu {
     private var labItems: Markup {
         let modes = page.modes.filter { $0 != page.address.mode }.map(link)
         return """
-            <p><b translate="no">\(page.learner)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
+            <p><b translate="no">\(page.visitor.person.name)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
             <ul role="list">\(links)</ul>
             \(if: !modes.isEmpty, "<ul role=\"list\">\(modes)</ul>")
             \(restart)
@@ -40,7 +41,7 @@ struct LabMenu {
         return """
             <li><a href="\(address.path("finish"))">Results</a></li>
             \(if: canSubmit, "<li><a href=\"\(address.path("submission"))\">Download your submission</a></li>")
-            \(if: page.personalLink != nil, "<li><a href=\"/#personal-link\">Your personal link</a></li>")
+            \(if: !page.visitor.isOwner, "<li><a href=\"/#personal-link\">Your personal link</a></li>")
             """
     }
 

@@ -3,6 +3,7 @@ import LabFormat
 import LabHosting
 import LabScenes
 import LabViews
+import Progress
 import Scenes
 
 /// The page on which a learner works: the step's text and tasks beside the scene and the shell.
@@ -11,7 +12,7 @@ import Scenes
 final class LabPage {
     let live: LiveAttempt
     let address: LabAddress
-    let learner: String
+    let visitor: Visitor
     var course: Course?
     /// The modes that the learner may choose.
     var modes: [Mode]
@@ -28,8 +29,6 @@ final class LabPage {
     var exerciseAnswers: FormFields?
     /// Why the last input was rejected.
     var problem: String?
-    /// Nil on a server with a single learner.
-    var personalLink: PersonalLink?
     /// The text in the command field.
     var draft = ""
     /// The browser already shows the inputs up to this number, so the log has only placeholders for them.
@@ -38,10 +37,10 @@ final class LabPage {
     private let path: String
     private let version: Int
 
-    init(live: LiveAttempt, address: LabAddress, learner: String) {
+    init(live: LiveAttempt, address: LabAddress, visitor: Visitor) {
         self.live = live
         self.address = address
-        self.learner = learner
+        self.visitor = visitor
         modes = live.session.plan.lab.modes
         path = address.path()
         version = live.version
@@ -58,7 +57,7 @@ final class LabPage {
             """
             \(LabHeader(page: self).markup(title: title))
             \(StatusLine(page: self).markup())
-            <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="\(learner)"
+            <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="\(visitor.person.learner)"
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
               <div id="reading">
                 \(StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup())

@@ -35,16 +35,15 @@ package struct PreviewSite: Sendable {
         PreviewFollower(path: file, library: library, feed: feed, pool: pool).start()
     }
 
-    package func router() -> Router<BasicRequestContext> {
-        let router = Router.site(.owner)
+    package func router() -> Router<SiteContext> {
+        let router = Router.site(.owner, Authenticator(.owner, services: SiteServices(host: host, forms: forms)))
         router.get("/") { request, _ in start(request) }
         router.get("/preview") { request, _ in await page(request) }
         router.post("/preview") { request, _ in try await restart(request) }
         router.get("/preview/version") { request, _ in await version(request) }
-        let authenticator = Authenticator(.owner, host: host)
-        FinishRoutes(host: host, labs: nil, authenticator: authenticator).add(to: router)
+        FinishRoutes(host: host, labs: nil).add(to: router)
         LabRoutes(
-            host: host, authenticator: authenticator, forms: forms,
+            host: host, forms: forms,
             views: ViewCommands(library: library, isPreview: true)
         ).add(to: router)
         return router

@@ -2,10 +2,11 @@ import HTTPTypes
 import Hummingbird
 import LabHosting
 import Logging
+import Progress
 
 /// Turns errors into pages, and logs those that the server's operator should know about.
 struct ErrorPageMiddleware: RouterMiddleware {
-    typealias Context = BasicRequestContext
+    typealias Context = SiteContext
 
     func handle(
         _ request: Request, context: Context, next: (Request, Context) async throws -> Response
@@ -32,6 +33,7 @@ struct ErrorPageMiddleware: RouterMiddleware {
         switch error {
         case let error as SiteError: error
         case let error as HostingError: SiteError(error)
+        case let error as ProgressError: SiteError(.progress(error) as HostingError)
         case let error as any HTTPResponseError:
             SiteError(error.status, error.status == .notFound ? "Page not found." : "The request is not valid.")
         case is CancellationError: SiteError(.serviceUnavailable, "The server is shutting down. Try again shortly.")

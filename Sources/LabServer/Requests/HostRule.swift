@@ -1,4 +1,4 @@
-import Foundation
+import NIOCore
 
 /// The host names that a site answers to. Any other name could be a DNS rebinding attack.
 struct HostRule: Sendable {
@@ -24,8 +24,7 @@ struct HostRule: Sendable {
     }
 
     private static func isAddress(_ host: String) -> Bool {
-        var address = in6_addr()
-        if host.hasPrefix("[") { return inet_pton(AF_INET6, String(host.dropFirst().dropLast()), &address) == 1 }
-        return inet_pton(AF_INET, host, &address) == 1
+        (try? SocketAddress(ipAddress: host.hasPrefix("[") ? String(host.dropFirst().dropLast()) : host, port: 0))
+            != nil
     }
 }

@@ -1,6 +1,8 @@
+import Classroom
 import Hummingbird
 import LabFormat
 import LabHosting
+import Progress
 import Scenes
 
 /// The address of a lab's page: `/labs/topic/name`, with `mode`, `course`, `seed` and `scene` unless they have their default values.
@@ -23,10 +25,9 @@ struct LabAddress: Sendable, Hashable {
         self.lab = lab
     }
 
-    init(_ request: Request, _ context: BasicRequestContext) throws(SiteError) {
-        let parts = ["topic", "name"].compactMap { context.parameters.get($0) }
+    init(_ request: Request, _ context: SiteContext) throws(SiteError) {
         let query = request.query
-        lab = parts.isEmpty ? try Self.sandbox(named: query["start"]) : parts.joined(separator: "/")
+        if let id = context.labID { lab = id } else { lab = try Self.sandbox(named: query["start"]) }
         if let text = query["mode"] {
             guard let mode = Mode(rawValue: text) else {
                 throw SiteError(
@@ -64,6 +65,12 @@ struct LabAddress: Sendable, Hashable {
         AttemptKey(learner: learner, lab: lab, course: course, mode: mode, practiceSeed: seed, start: start)
     }
 
+    func key(_ visitor: Visitor) -> AttemptKey {
+        var key = key(visitor.person.learner)
+        key.salt = visitor.enrolment?.salt
+        return key
+    }
+
     var query: [(String, String)] {
         var query: [(String, String)] = []
         if let startingPoint { query.append(("start", startingPoint.name)) }
@@ -99,5 +106,12 @@ struct LabAddress: Sendable, Hashable {
             }
         }
         return String(decoding: bytes, as: UTF8.self)
+    }
+}
+
+extension SiteContext {
+    /// The lab in a path such as `/labs/scale-out/overview`.
+    var labID: String? {
+        parameters.get("topic").flatMap { topic in parameters.get("name").map { "\(topic)/\($0)" } }
     }
 }

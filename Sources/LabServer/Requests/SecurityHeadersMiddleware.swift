@@ -3,7 +3,7 @@ import Hummingbird
 
 /// Adds the content security policy and related headers to every response, including error pages.
 struct SecurityHeadersMiddleware: RouterMiddleware {
-    typealias Context = BasicRequestContext
+    typealias Context = SiteContext
 
     private static let headers: HTTPFields = [
         .contentSecurityPolicy:

@@ -3,7 +3,7 @@ import Hummingbird
 
 /// Rejects requests for unknown host names, forms from other sites, and proxied requests to a single-user site.
 struct SecurityMiddleware: RouterMiddleware {
-    typealias Context = BasicRequestContext
+    typealias Context = SiteContext
 
     let hosts: HostRule
 

@@ -1,7 +1,9 @@
+import Classroom
 import Foundation
 import Hummingbird
 import LabFormat
 import LabHosting
+import Progress
 
 /// The catalogue, its courses, joining, and personal links.
 struct HomeRoutes: Sendable {
@@ -10,32 +12,34 @@ struct HomeRoutes: Sendable {
     let authenticator: Authenticator
     let forms: FormReader
 
-    func add(to router: Router<BasicRequestContext>) {
-        router.get("/") { request, _ in try await catalogue(request) }
-        router.get("/courses/:id") { request, context in try await course(context.courseID, request) }
+    func add(to router: Router<SiteContext>) {
+        router.get("/") { _, context in try await catalogue(context) }
+        router.get("/courses/:id") { _, context in try await course(context.courseID, context.visitor.person) }
         router.post("/name") { request, _ in try await join(request) }
         router.get("/me/:token") { request, context in
             let token = context.parameters.get("token") ?? ""
-            return Response.seeOther("/", setting: try await authenticator.signIn(withToken: token, request: request))
+            let (person, cookie) = try await authenticator.signIn(withLink: token, request: request)
+            let memberships = try await authenticator.services.query { try $0.memberships(of: person) }
+            let taught = memberships.first { $0.role > .learner }
+            return Response.seeOther(taught.map { ClassAddress($0.labClass).path() } ?? "/", setting: cookie)
         }
     }
 
-    private func catalogue(_ request: Request) async throws -> Response {
-        guard let learner = try await authenticator.learner(of: request) else { return .page(await joinPage()) }
-        let page = try await host.pages.run(for: learner.name) { () throws(HostingError) in
-            let overview = try CatalogueOverview(labs, learner: learner.name)
-            return CataloguePage(overview: overview, learner: learner.name, personalLink: learner.personalLink).markup()
+    private func catalogue(_ context: SiteContext) async throws -> Response {
+        guard let person = context.knownVisitor?.person else { return .page(await joinPage()) }
+        let page = try await host.pages.run(for: person.learner) { () throws(HostingError) in
+            let overview = try CatalogueOverview(labs, learner: person.learner)
+            return CataloguePage(overview: overview, learner: person.name).markup()
         }
-        return learner.personalLink == nil ? .page(page) : .secretPage(page)
+        return .page(page)
     }
 
-    private func course(_ id: String, _ request: Request) async throws -> Response {
-        guard let learner = try await authenticator.learner(of: request)?.name else { throw SiteError.notSignedIn }
-        let page = try await host.pages.run(for: learner) { () throws(HostingError) -> String? in
-            let overview = try CatalogueOverview(labs, learner: learner)
+    private func course(_ id: String, _ person: Person) async throws -> Response {
+        let page = try await host.pages.run(for: person.learner) { () throws(HostingError) -> String? in
+            let overview = try CatalogueOverview(labs, learner: person.learner)
             guard let section = overview.sections.first(where: { $0.course?.id == id }), let course = section.course
             else { return nil }
-            return CoursePage(course: course, section: section, overview: overview, learner: learner).markup()
+            return CoursePage(course: course, section: section, overview: overview, learner: person.name).markup()
         }
         guard let page else { throw SiteError.unknownCourse(id) }
         return .page(page)
@@ -60,7 +64,7 @@ struct HomeRoutes: Sendable {
     }
 }
 
-extension BasicRequestContext {
+extension SiteContext {
     /// The course in a path such as `/courses/scale-out`.
     var courseID: String { parameters.get("id")?.removingPercentEncoding ?? "" }
 }

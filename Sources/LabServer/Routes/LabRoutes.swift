@@ -9,7 +9,6 @@ import Progress
 /// A lab's page, its forms, and what its script loads.
 struct LabRoutes: Sendable {
     let host: LabHost
-    let authenticator: Authenticator
     let forms: FormReader
     let views: ViewCommands
 
@@ -17,17 +16,17 @@ struct LabRoutes: Sendable {
     private struct Visit {
         let address: LabAddress
         let attempt: HostedAttempt
-        let personalLink: PersonalLink?
+        let visitor: Visitor
     }
 
     private static let fetched = HTTPField.Name("X-Fetched")!
     private static let maxCompletions = 50
 
-    func add(to router: Router<BasicRequestContext>) {
+    func add(to router: Router<SiteContext>) {
         for path in [LabAddress.route, LabAddress.sandboxPath] { add(to: router, at: path) }
     }
 
-    private func add(to router: Router<BasicRequestContext>, at path: String) {
+    private func add(to router: Router<SiteContext>, at path: String) {
         router.get("\(path)") { try await show(visit($0, $1), query: $0.query) }
         router.post("\(path)") { try await act(visit($0, $1), $0, $1) }
         router.get("\(path)/film") { try await film(visit($0, $1), run: $0.query.number("run") ?? 0) }
@@ -35,12 +34,10 @@ struct LabRoutes: Sendable {
         router.get("\(path)/output") { try await output(visit($0, $1), number: $0.query.number("n")) }
     }
 
-    private func visit(_ request: Request, _ context: BasicRequestContext) async throws -> Visit {
-        guard let learner = try await authenticator.learner(of: request) else { throw SiteError.notSignedIn }
+    private func visit(_ request: Request, _ context: SiteContext) throws -> Visit {
+        let visitor = try context.visitor
         let address = try LabAddress(request, context)
-        return Visit(
-            address: address, attempt: host.attempt(address.key(learner.name)),
-            personalLink: learner.personalLink)
+        return Visit(address: address, attempt: host.attempt(address.key(visitor)), visitor: visitor)
     }
 
     private func show(_ visit: Visit, query: FormFields) async throws -> Response {
@@ -63,7 +60,7 @@ struct LabRoutes: Sendable {
         }
     }
 
-    private func act(_ visit: Visit, _ request: Request, _ context: BasicRequestContext) async throws -> Response {
+    private func act(_ visit: Visit, _ request: Request, _ context: SiteContext) async throws -> Response {
         let action = LabAction(fields: try await forms.fields(of: request), attempt: visit.attempt, views: views)
         do throws(HostingError) {
             let outcome = try await action.perform()
@@ -102,13 +99,12 @@ struct LabRoutes: Sendable {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
         let markup = await host.pages.run(for: learner) {
             let catalogue = if case .library(let labs) = host.source { labs.catalogue() } else { Catalogue() }
-            let page = LabPage(live: live, address: address, learner: learner)
+            let page = LabPage(live: live, address: address, visitor: visit.visitor)
             let course =
                 catalogue.course(address.course)
                 ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             page.course = course
             page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
-            page.personalLink = visit.personalLink
             configure(page)
             return page.markup()
         }

@@ -1,13 +1,13 @@
 import Hummingbird
 import LabHosting
 import LabScenes
+import Progress
 import Scenes
 
 /// The catalogue's pictures. They are separate requests, so that the catalogue does not wait for a lab to be played.
 struct PictureRoutes: Sendable {
     let host: LabHost
     let labs: LabProvider
-    let authenticator: Authenticator
     let thumbnails = Thumbnails()
 
     /// The learner's own sandbox, as the lab's page shows it.
@@ -19,12 +19,12 @@ struct PictureRoutes: Sendable {
     /// Browsers follow up to 20 redirects.
     private static let maxRetries = 18
 
-    func add(to router: Router<BasicRequestContext>) {
+    func add(to router: Router<SiteContext>) {
         router.get("\(LabAddress.route)/\(Thumbnails.fileName)") { try await thumbnail($0, $1) }
         router.get("\(LabAddress.route)/\(Self.currentScene)") { try await scene($0, $1) }
     }
 
-    private func thumbnail(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
+    private func thumbnail(_ request: Request, _ context: SiteContext) async throws -> Response {
         let id = try LabAddress(request, context).lab
         guard let lab = await host.pages.run(for: "", { labs.catalogue().labs[id] }) else {
             throw SiteError(.notFound, "There is no lab \"\(id)\".")
@@ -39,9 +39,8 @@ struct PictureRoutes: Sendable {
         return .seeOther(LabAddress(lab: id).path(Thumbnails.fileName, [("retry", String(retries + 1))]))
     }
 
-    private func scene(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
-        guard let learner = try await authenticator.learner(of: request) else { throw SiteError.notSignedIn }
-        let attempt = host.attempt(try LabAddress(request, context).key(learner.name))
+    private func scene(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let attempt = host.attempt(try LabAddress(request, context).key(context.visitor))
         // If the attempt cannot be opened, its page says why.
         let picture = try? await attempt.read { live in
             ScenePicture(Stage(live.session, verdicts: live.currentVerdicts).rendered(RenderOptions()).file)

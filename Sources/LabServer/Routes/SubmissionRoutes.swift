@@ -5,13 +5,13 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import NIOCore
+import Progress
 import SystemIO
 
 /// Downloads of the signed-in learner's work, as `shardlab submit` writes it.
 struct SubmissionRoutes: Sendable {
     let host: LabHost
     let labs: LabProvider
-    let authenticator: Authenticator
 
     private struct Download: Sendable {
         let name: String
@@ -22,24 +22,24 @@ struct SubmissionRoutes: Sendable {
     static let labPart = "submission"
     static let coursePart = "submissions"
 
-    func add(to router: Router<BasicRequestContext>) {
+    func add(to router: Router<SiteContext>) {
         router.get("\(LabAddress.route)/\(Self.labPart)") { request, context in
             let address = try LabAddress(request, context)
-            return try await respond(to: request, course: address.course) { try Self.file(address.lab, of: $0) }
+            return try await respond(to: context, course: address.course) { try Self.file(address.lab, of: $0) }
         }
-        router.get("/courses/:id/\(Self.coursePart)") { request, context in
+        router.get("/courses/:id/\(Self.coursePart)") { _, context in
             let id = context.courseID
             guard await host.pages.run(for: "", { labs.catalogue().course(id) }) != nil else {
                 throw SiteError.unknownCourse(id)
             }
-            return try await respond(to: request, course: id) { try Self.archive(id, of: $0) }
+            return try await respond(to: context, course: id) { try Self.archive(id, of: $0) }
         }
     }
 
     private func respond(
-        to request: Request, course: String, _ prepare: @escaping @Sendable (LearnerWork) throws -> Download
+        to context: SiteContext, course: String, _ prepare: @escaping @Sendable (LearnerWork) throws -> Download
     ) async throws -> Response {
-        guard let learner = try await authenticator.learner(of: request)?.name else { throw SiteError.notSignedIn }
+        let learner = try context.visitor.person.learner
         let result: Result<Download, any Error> = try await host.runSerially(for: learner) {
             Result { try prepare(LearnerWork(of: learner, store: labs.store, library: labs.library, course: course)) }
         }

@@ -1,3 +1,4 @@
+import Classroom
 package import Progress
 
 /// Where a server listens, and the names that it is known by. These decide who may use it.
@@ -28,8 +29,14 @@ package struct ServerAddress: Sendable {
         guard access != .owner else { return ["ShardLab is running at \(urls[0])", "Press Ctrl-C to stop."] }
         var lines = ["Learners can join at \(urls.joined(separator: " or "))"]
         if !names.isEmpty { lines.append("Other host names: \(names.joined(separator: ", "))") }
+        let clock = PersistedSession.now()
+        if let person = try? ClassStore(store).setUp(clock: clock),
+            let token = try? store.addLink(for: person.id, clock: clock)
+        {
+            lines.append("Instructor: \(Self.personalLink(token: token, at: urls[0]))")
+        }
         if let learner = try? store.rememberedName(),
-            let token = try? store.token(of: learner, clock: PersistedSession.now())
+            let token = try? store.addLink(for: store.addedPerson(learner: learner, clock: clock).id, clock: clock)
         {
             lines.append("Personal link for \(learner): \(Self.personalLink(token: token, at: urls[0]))")
         }

@@ -27,7 +27,7 @@ package struct SiteServer: Sendable {
         }
     }
 
-    private let responder: RouterResponder<BasicRequestContext>
+    private let responder: RouterResponder<SiteContext>
     private let address: String
 
     static let logLevel = Logger.Level.error
@@ -38,7 +38,7 @@ package struct SiteServer: Sendable {
     /// File descriptors for everything but connections.
     private static let reservedFiles = 64
 
-    package init(router: Router<BasicRequestContext>, address: String) {
+    package init(router: Router<SiteContext>, address: String) {
         responder = router.buildResponder()
         self.address = address
     }

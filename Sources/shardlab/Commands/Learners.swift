@@ -47,7 +47,9 @@ struct LinkLearner: ParsableCommand {
     func run() throws {
         let store = try data.storeToRead()
         let token = try Problem.wrapping { () throws(ProgressError) in
-            try store.token(of: store.existing(learner), clock: PersistedSession.now())
+            let clock = PersistedSession.now()
+            return try store.addLink(
+                for: store.addedPerson(learner: store.existing(learner), clock: clock).id, clock: clock)
         }
         try Console.print(ServerAddress.personalLink(token: token, at: address))
     }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Classroom
 import LabHosting
 import LabLibrary
 import LabServer
@@ -32,6 +33,11 @@ struct Serve: ParsableCommand {
         let store = try data.store()
         try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
         let address = ServerAddress(host: host, names: names)
+        if address.access != .owner {
+            try Problem.wrapping { () throws(ProgressError) in
+                _ = try ClassStore(store).setUp(clock: PersistedSession.now())
+            }
+        }
         let site = LabSite(labs: LabProvider(.current, store: store), access: address.access)
         try port.run(SiteServer(router: site.router(), address: address.host)) {
             address.greeting(port: $0, store: store)

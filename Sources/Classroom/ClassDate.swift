@@ -1,0 +1,39 @@
+import Foundation
+
+/// Dates as the pages of a class show them, in its time zone.
+package struct ClassDate {
+    private var calendar = Calendar(identifier: .gregorian)
+
+    private static let weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"]
+    private static let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
+
+    package init(timeZone: String) {
+        calendar.timeZone = TimeZone(identifier: timeZone) ?? .gmt
+    }
+
+    /// "10:41"
+    package func time(_ seconds: Int64) -> String {
+        let parts = components(seconds)
+        return "\(Self.padded(parts.hour)):\(Self.padded(parts.minute))"
+    }
+
+    /// "Fri 2 Oct 2026, 18:00"
+    package func text(_ seconds: Int64) -> String {
+        let parts = components(seconds)
+        let (weekday, month) = (Self.weekdays[(parts.weekday ?? 1) - 1], Self.months[(parts.month ?? 1) - 1])
+        return "\(weekday) \(parts.day ?? 1) \(month) \(parts.year ?? 0), \(time(seconds))"
+    }
+
+    /// "2026-10-02T18:00", the value of a `datetime-local` field.
+    package func fieldValue(_ seconds: Int64) -> String {
+        let parts = components(seconds)
+        return "\(parts.year ?? 0)-\(Self.padded(parts.month))-\(Self.padded(parts.day))T\(time(seconds))"
+    }
+
+    private func components(_ seconds: Int64) -> DateComponents {
+        calendar.dateComponents(
+            [.year, .month, .day, .weekday, .hour, .minute], from: Date(timeIntervalSince1970: Double(seconds)))
+    }
+
+    private static func padded(_ number: Int?) -> String { (number ?? 0 < 10 ? "0" : "") + String(number ?? 0) }
+}

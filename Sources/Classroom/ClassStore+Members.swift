@@ -1,0 +1,86 @@
+import GRDB
+package import Progress
+
+/// A person in a class.
+package struct Member: Sendable, Hashable {
+    package let person: Person
+    package let role: Role
+    /// In seconds since 1970.
+    package let joined: Int64
+    /// The person's row of the roster, if somebody has chosen it.
+    package let rosterKey: String?
+
+    fileprivate init(_ row: Row) throws {
+        person = try Person(row)
+        role = Role(rawValue: try row.decode(forColumn: "role")) ?? .learner
+        joined = try row.decode(forColumn: "joined")
+        rosterKey = try row.decode(forColumn: "roster_key")
+    }
+}
+
+/// A class as one person sees it.
+package struct Membership: Sendable, Hashable {
+    package let labClass: LabClass
+    package let role: Role
+}
+
+extension ClassStore {
+    private static let members = "SELECT * FROM member JOIN learner USING (person) WHERE class = ?"
+
+    /// Sorted by name.
+    package func members(of classID: Int64) throws(ProgressError) -> [Member] {
+        try progress.read { db in
+            try Row.fetchAll(db, sql: Self.members + " ORDER BY lower(name), person", arguments: [classID])
+                .map(Member.init)
+        }
+    }
+
+    package func member(_ person: Int64, of classID: Int64) throws(ProgressError) -> Member? {
+        try progress.read { db in
+            try Row.fetchOne(db, sql: Self.members + " AND person = ?", arguments: [classID, person]).map(Member.init)
+        }
+    }
+
+    /// Oldest class first. An administrator has that role in every class.
+    package func memberships(of person: Person) throws(ProgressError) -> [Membership] {
+        if person.isAdministrator { return try classes().map { Membership(labClass: $0, role: .administrator) } }
+        return try progress.read { db in
+            let query = try db.cachedStatement(
+                sql: "SELECT class.*, role FROM member JOIN class ON class.id = class WHERE person = ? ORDER BY id")
+            return try Row.fetchAll(query, arguments: [person.id]).map { row in
+                Membership(
+                    labClass: try LabClass(row), role: Role(rawValue: try row.decode(forColumn: "role")) ?? .learner)
+            }
+        }
+    }
+
+    /// Adds a new person to a class; nil if somebody in the class has that name, or the name is reserved.
+    package func addMember(
+        named name: String, role: Role = .learner, to classID: Int64, clock: Int64
+    ) throws(ProgressError) -> Person? {
+        guard !LearnerName.isReserved(name) else { return nil }
+        return try progress.write { db in
+            let names = try String.fetchAll(
+                db, sql: "SELECT name FROM member JOIN learner USING (person) WHERE class = ?", arguments: [classID])
+            let key = LearnerName.key(name)
+            guard !names.contains(where: { LearnerName.key($0) == key }) else { return nil }
+            let person = try ProgressStore.addPerson(named: name, clock: clock, db)
+            try Self.set(role, of: person.id, in: classID, clock: clock, db)
+            return person
+        }
+    }
+
+    /// Adds a person to a class, or changes their role in it.
+    package func set(_ role: Role, of person: Int64, in classID: Int64, clock: Int64) throws(ProgressError) {
+        try progress.write { db in try Self.set(role, of: person, in: classID, clock: clock, db) }
+    }
+
+    private static func set(_ role: Role, of person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
+        try db.execute(
+            sql: """
+                INSERT INTO member (class, person, role, joined) VALUES (?, ?, ?, ?)
+                ON CONFLICT (class, person) DO UPDATE SET role = excluded.role
+                """,
+            arguments: [classID, person, min(role, .instructor).rawValue, clock])
+    }
+}

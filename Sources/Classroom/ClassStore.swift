@@ -1,0 +1,70 @@
+import Foundation
+import GRDB
+package import Progress
+
+/// The classes in a progress store. Each writing method is one transaction.
+package struct ClassStore: Sendable {
+    package let progress: ProgressStore
+
+    package init(_ progress: ProgressStore) {
+        self.progress = progress
+    }
+
+    /// Oldest first.
+    package func classes() throws(ProgressError) -> [LabClass] {
+        try progress.read { db in try Row.fetchAll(db, sql: "SELECT * FROM class ORDER BY id").map(LabClass.init) }
+    }
+
+    package func labClass(id: Int64) throws(ProgressError) -> LabClass? {
+        try progress.read { db in try Self.labClass(id: id, db) }
+    }
+
+    package func labClass(code: JoinCode) throws(ProgressError) -> LabClass? {
+        try progress.read { db in
+            try Row.fetchOne(db, sql: "SELECT * FROM class WHERE code = ?", arguments: [code.characters])
+                .map(LabClass.init)
+        }
+    }
+
+    /// A new class has all labs, and is joined with its code.
+    package func addClass(named name: String, clock: Int64) throws(ProgressError) -> LabClass {
+        try progress.write { db in try Self.addClass(named: name, admission: .code, clock: clock, db) }
+    }
+
+    package func update(_ labClass: LabClass) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: """
+                    UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?
+                    WHERE id = ?
+                    """,
+                arguments: [
+                    labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
+                    labClass.countsHomeWork, labClass.timeZone, labClass.id,
+                ])
+        }
+    }
+
+    static func labClass(id: Int64, _ db: Database) throws -> LabClass? {
+        try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM class WHERE id = ?"), arguments: [id])
+            .map(LabClass.init)
+    }
+
+    static func addClass(
+        named name: String, admission: LabClass.Admission, clock: Int64, _ db: Database
+    ) throws -> LabClass {
+        while true {
+            let row = try Row.fetchOne(
+                db,
+                sql: """
+                    INSERT INTO class (name, code, secret, admission, has_all_labs, counts_home_work, time_zone, created)
+                    VALUES (?, ?, ?, ?, 1, 0, ?, ?) ON CONFLICT (code) DO NOTHING RETURNING *
+                    """,
+                arguments: [
+                    name, JoinCode.random().characters, Token.random(), admission.rawValue, TimeZone.current.identifier,
+                    clock,
+                ])
+            if let row { return try LabClass(row) }
+        }
+    }
+}

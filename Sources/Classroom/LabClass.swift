@@ -1,0 +1,46 @@
+import GRDB
+import Hashing
+import LabEngine
+
+/// A class and its settings.
+package struct LabClass: Sendable, Hashable {
+    /// Who may join.
+    package enum Admission: String, Sendable, CaseIterable {
+        /// Everybody who can reach the server.
+        case open
+        /// Everybody who has the join code.
+        case code
+        case closed
+    }
+
+    package let id: Int64
+    package var name: String
+    package var code: JoinCode
+    package var admission: Admission
+    /// Otherwise it has only its assignments.
+    package var hasAllLabs: Bool
+    /// Whether uploaded work counts if its seed does not come from this class.
+    package var countsHomeWork: Bool
+    /// An IANA name. Deadlines are entered and shown in it.
+    package var timeZone: String
+    private let secret: String
+
+    init(_ row: Row) throws {
+        id = try row.decode(forColumn: "id")
+        name = try row.decode(forColumn: "name")
+        code = JoinCode(try row.decode(forColumn: "code"))
+        admission = Admission(rawValue: try row.decode(forColumn: "admission")) ?? .closed
+        hasAllLabs = try row.decode(forColumn: "has_all_labs")
+        countsHomeWork = try row.decode(forColumn: "counts_home_work")
+        timeZone = try row.decode(forColumn: "time_zone")
+        secret = try row.decode(forColumn: "secret")
+    }
+
+    /// Goes into the seeds of a learner's new attempts, so that playing under the same name elsewhere reveals nothing.
+    package func salt(learner: String, lab: String) -> String {
+        let code = Array("\(lab)\n\(learner)".utf8).withUnsafeBytes {
+            MessageAuthentication(.sha256, key: Array(secret.utf8)).code(of: $0)
+        }
+        return Hex64(code.bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }).description
+    }
+}

@@ -1,0 +1,65 @@
+import GRDB
+package import Progress
+
+/// The labs of a class and their deadlines. Times are seconds since 1970.
+package struct Schedule: Sendable, Hashable {
+    package let hasAllLabs: Bool
+    /// The labs that were chosen, or given a deadline.
+    package private(set) var labs: Set<String> = []
+    /// By lab.
+    package private(set) var deadlines: [String: Int64] = [:]
+    /// By person and lab.
+    package private(set) var extensions: [Int64: [String: Int64]] = [:]
+
+    package func contains(_ lab: String) -> Bool { hasAllLabs || labs.contains(lab) }
+
+    /// An extension never shortens the time.
+    package func deadline(of lab: String, for person: Int64) -> Int64? {
+        deadlines[lab].map { max($0, extensions[person]?[lab] ?? $0) }
+    }
+
+    fileprivate init(_ labClass: LabClass, _ db: Database) throws {
+        hasAllLabs = labClass.hasAllLabs
+        for row in try Row.fetchAll(db, sql: "SELECT * FROM assignment WHERE class = ?", arguments: [labClass.id]) {
+            let lab: String = try row.decode(forColumn: "lab")
+            labs.insert(lab)
+            deadlines[lab] = try row.decode(Int64?.self, forColumn: "due")
+        }
+        for row in try Row.fetchAll(db, sql: "SELECT * FROM extension WHERE class = ?", arguments: [labClass.id]) {
+            let (person, lab): (Int64, String) = (try row.decode(forColumn: "person"), try row.decode(forColumn: "lab"))
+            extensions[person, default: [:]][lab] = try row.decode(Int64.self, forColumn: "due")
+        }
+    }
+}
+
+extension ClassStore {
+    package func schedule(of labClass: LabClass) throws(ProgressError) -> Schedule {
+        try progress.read { db in try Schedule(labClass, db) }
+    }
+
+    /// Replaces the class's labs and their deadlines.
+    package func setAssignments(_ deadlines: [String: Int64?], of classID: Int64) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(sql: "DELETE FROM assignment WHERE class = ?", arguments: [classID])
+            for (lab, due) in deadlines {
+                try db.execute(
+                    sql: "INSERT INTO assignment (class, lab, due) VALUES (?, ?, ?)", arguments: [classID, lab, due])
+            }
+        }
+    }
+
+    /// Nil removes the extension.
+    package func setExtension(
+        _ due: Int64?, of lab: String, for person: Int64, in classID: Int64
+    ) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: "DELETE FROM extension WHERE class = ? AND person = ? AND lab = ?",
+                arguments: [classID, person, lab])
+            guard let due else { return }
+            try db.execute(
+                sql: "INSERT INTO extension (class, person, lab, due) VALUES (?, ?, ?, ?)",
+                arguments: [classID, person, lab, due])
+        }
+    }
+}

@@ -1,0 +1,100 @@
+import Classroom
+import HTTPTypes
+
+/// Who may call which route. A route that is not listed is refused.
+enum RouteTable {
+    enum Audience: Sendable, Hashable {
+        /// Also a visitor who is not signed in.
+        case anyone
+        /// As `anyone`, and the handler does not ask who it is.
+        case anonymous
+        case signedIn
+        /// At least this role in the class that the path names.
+        case member(Role)
+        case administrator
+    }
+
+    struct Route: Sendable, Hashable {
+        let method: HTTPRequest.Method
+        let path: String
+    }
+
+    /// Each line has a method and a path. GET includes HEAD.
+    private static let rows: [(Audience, String)] = [
+        (
+            .anonymous,
+            """
+            GET /files/:name
+            GET /files/:version/:name
+            GET /labs/:topic/:name/thumbnail.svg
+            GET /preview
+            POST /preview
+            GET /preview/version
+            """
+        ),
+        (
+            .anyone,
+            """
+            GET /
+            POST /name
+            GET /me/:token
+            """
+        ),
+        (
+            .signedIn,
+            """
+            GET /courses/:id
+            GET /courses/:id/submissions
+            GET /labs/:topic/:name
+            POST /labs/:topic/:name
+            GET /labs/:topic/:name/complete
+            GET /labs/:topic/:name/film
+            GET /labs/:topic/:name/finish
+            GET /labs/:topic/:name/output
+            GET /labs/:topic/:name/scene.svg
+            GET /labs/:topic/:name/submission
+            GET /sandbox
+            POST /sandbox
+            GET /sandbox/complete
+            GET /sandbox/film
+            GET /sandbox/output
+            """
+        ),
+        (
+            .member(.assistant),
+            """
+            GET /classes/:class
+            """
+        ),
+        (
+            .member(.instructor),
+            """
+            """
+        ),
+        (
+            .administrator,
+            """
+            """
+        ),
+    ]
+
+    static let audiences: [Route: Audience] = {
+        var audiences: [Route: Audience] = [:]
+        for (audience, lines) in rows {
+            for words in lines.split(separator: "\n").map({ $0.split(separator: " ").map(String.init) }) {
+                audiences[Route(method: words[0] == "POST" ? .post : .get, path: pattern(words[1]))] = audience
+            }
+        }
+        return audiences
+    }()
+
+    /// `path` is a route's pattern, as the router states it.
+    static func audience(_ method: HTTPRequest.Method, _ path: String) -> Audience? {
+        audiences[Route(method: method == .head ? .get : method, path: path)]
+    }
+
+    /// The router writes a parameter as `{name}`.
+    private static func pattern(_ path: String) -> String {
+        "/" + path.split(separator: "/").map { $0.first == ":" ? "{\($0.dropFirst())}" : $0 }.joined(separator: "/")
+    }
+}

@@ -1,0 +1,15 @@
+import Hummingbird
+import LabHosting
+import LabViews
+
+/// Adds the routes of classes.
+struct ClassRoutes: Sendable {
+    let services: SiteServices
+    let labs: LabProvider
+
+    func add(to router: Router<SiteContext>) {
+        router.get("\(ClassAddress.route)") { _, context in
+            Response.page(ClassFrame(membership: try context.membership, tab: .live).page("Live", "<h1>Live</h1>"))
+        }
+    }
+}

@@ -1,0 +1,17 @@
+import Classroom
+import LabHosting
+import Progress
+
+/// What the routes of a site share.
+struct SiteServices: Sendable {
+    let host: LabHost
+    let forms: FormReader
+
+    /// Uses the store without blocking a network thread. Jobs of the same `owner` take turns with those of others.
+    func query<Value: Sendable>(
+        for owner: String = "", _ body: @escaping @Sendable (ClassStore) throws -> Value
+    ) async throws -> Value {
+        let classes = ClassStore(host.store)
+        return try await host.pages.run(for: owner) { try body(classes) }
+    }
+}

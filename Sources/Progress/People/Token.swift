@@ -1,0 +1,16 @@
+import Foundation
+import LabEngine
+
+/// The secret of a personal link or a session.
+package enum Token {
+    /// 128 random bits, for use in addresses and cookies.
+    package static func random() -> String {
+        var generator = SystemRandomNumberGenerator()
+        let bytes = (0..<16).map { _ in UInt8.random(in: .min ... .max, using: &generator) }
+        return Data(bytes).base64EncodedString().replacing("+", with: "-").replacing("/", with: "_")
+            .replacing("=", with: "")
+    }
+
+    /// What is stored instead of the token.
+    package static func hash(_ token: String) -> String { SHA256Text.of(token) }
+}

@@ -1,0 +1,109 @@
+extension Schema {
+    /// Tables for people and classes. Times are seconds since 1970.
+    static let classTables = [people, signIn, classes, help].joined(separator: "\n")
+
+    /// `learner.id` is the name under which a person's journals are recorded, and never changes. An attempt's `learner` is
+    /// its owner, and `recorded_as` the name in its journal if a merge has made them differ.
+    private static let people = """
+        CREATE TABLE new_learner (
+            id TEXT PRIMARY KEY NOT NULL,
+            since INTEGER NOT NULL,
+            person INTEGER NOT NULL UNIQUE,
+            name TEXT NOT NULL,
+            administrator INTEGER NOT NULL DEFAULT 0
+        ) WITHOUT ROWID;
+        INSERT INTO new_learner (id, since, person, name)
+            SELECT id, since, ROW_NUMBER() OVER (ORDER BY since, id), id FROM learner;
+        DROP TABLE learner;
+        ALTER TABLE new_learner RENAME TO learner;
+
+        ALTER TABLE attempt ADD COLUMN recorded_as TEXT;
+        ALTER TABLE attempt ADD COLUMN salt TEXT;
+        ALTER TABLE attempt ADD COLUMN status TEXT;
+        CREATE INDEX attempt_by_lab ON attempt (lab);
+        """
+
+    /// Only hashes of tokens are stored. Version 0.2.0 used a link's token as the cookie, which `is_cookie` still allows.
+    private static let signIn = """
+        ALTER TABLE link RENAME TO old_link;
+        CREATE TABLE link (
+            hash TEXT PRIMARY KEY NOT NULL,
+            person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
+            created INTEGER NOT NULL,
+            is_cookie INTEGER NOT NULL DEFAULT 0
+        ) WITHOUT ROWID;
+        CREATE INDEX link_by_person ON link (person);
+
+        CREATE TABLE session (
+            hash TEXT PRIMARY KEY NOT NULL,
+            person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
+            created INTEGER NOT NULL,
+            expires INTEGER NOT NULL
+        ) WITHOUT ROWID;
+        CREATE INDEX session_by_person ON session (person);
+        """
+
+    private static let classes = """
+        CREATE TABLE class (
+            id INTEGER PRIMARY KEY AUTOINCREMENT,
+            name TEXT NOT NULL,
+            code TEXT NOT NULL UNIQUE,
+            secret TEXT NOT NULL,
+            admission TEXT NOT NULL,
+            has_all_labs INTEGER NOT NULL,
+            counts_home_work INTEGER NOT NULL,
+            time_zone TEXT NOT NULL,
+            created INTEGER NOT NULL
+        );
+
+        CREATE TABLE member (
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
+            role TEXT NOT NULL,
+            joined INTEGER NOT NULL,
+            roster_key TEXT,
+            PRIMARY KEY (class, person)
+        ) WITHOUT ROWID;
+        CREATE INDEX member_by_person ON member (person);
+
+        CREATE TABLE assignment (
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            lab TEXT NOT NULL,
+            due INTEGER,
+            PRIMARY KEY (class, lab)
+        ) WITHOUT ROWID;
+
+        CREATE TABLE extension (
+            class INTEGER NOT NULL,
+            person INTEGER NOT NULL,
+            lab TEXT NOT NULL,
+            due INTEGER NOT NULL,
+            PRIMARY KEY (class, person, lab),
+            FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
+        ) WITHOUT ROWID;
+
+        CREATE TABLE roster (
+            class INTEGER PRIMARY KEY REFERENCES class(id) ON DELETE CASCADE,
+            file_name TEXT NOT NULL,
+            content BLOB NOT NULL,
+            uploaded INTEGER NOT NULL
+        );
+        """
+
+    private static let help = """
+        CREATE TABLE help_request (
+            id INTEGER PRIMARY KEY AUTOINCREMENT,
+            class INTEGER NOT NULL,
+            person INTEGER NOT NULL,
+            lab TEXT NOT NULL,
+            step INTEGER NOT NULL,
+            text TEXT NOT NULL,
+            asked INTEGER NOT NULL,
+            reply TEXT,
+            replied INTEGER,
+            is_closed INTEGER NOT NULL DEFAULT 0,
+            FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
+        );
+        CREATE INDEX help_request_by_member ON help_request (class, person, lab);
+        """
+}

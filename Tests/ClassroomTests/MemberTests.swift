@@ -1,0 +1,17 @@
+import Classroom
+import Progress
+import Testing
+
+@Suite struct MemberTests {
+    @Test(
+        "Invisible characters do not make a taken name available, and nobody joins as me",
+        arguments: [
+            "Ada\u{FE0F}", "Ada\u{3164}", "A\u{34F}da", "Ada\u{E0100}", "Ada\u{2800}", "me", "ME", "me\u{FE0F}",
+        ])
+    func taken(name: String) throws {
+        let classes = ClassStore(try ProgressStore())
+        let id = try classes.addClass(named: "Databases", clock: 1).id
+        #expect(try classes.addMember(named: "Ada", to: id, clock: 1) != nil)
+        #expect(try classes.addMember(named: name, to: id, clock: 1) == nil)
+    }
+}
