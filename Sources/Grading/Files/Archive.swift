@@ -113,7 +113,7 @@ final class Archive {
     }()
 
     /// Without a UTF-8 locale, libarchive returns no names with non-ASCII characters.
-    private static func withNamesInUTF8<Result>(_ body: () -> Result) -> Result {
+    static func withNamesInUTF8<Result>(_ body: () -> Result) -> Result {
         guard let locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", nil) else { return body() }
         let old = uselocale(locale)
         defer {

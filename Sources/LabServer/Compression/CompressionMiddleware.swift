@@ -32,8 +32,8 @@ struct CompressionMiddleware: RouterMiddleware {
     }
 
     private func compress(_ body: ByteBuffer, for owner: String) async -> ByteBuffer? {
-        if body.readableBytes <= Self.maxInlineBytes { return Deflate.compress(body, as: .gzip, level: .fastest) }
-        return await pool.run(for: owner) { Deflate.compress(body, as: .gzip, level: .standard) }
+        if body.readableBytes <= Self.maxInlineBytes { return Deflate.gzip(body, level: .fastest) }
+        return await pool.run(for: owner) { Deflate.gzip(body, level: .standard) }
     }
 
     private static func isCompressible(_ response: Response) -> Bool {

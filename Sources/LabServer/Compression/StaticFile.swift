@@ -11,7 +11,7 @@ struct StaticFile: Sendable {
     init(type: String, bytes: some Sequence<UInt8>) {
         self.type = type
         plain = ByteBuffer(bytes: bytes)
-        gzipped = Deflate.compress(plain, as: .gzip, level: .smallest)
+        gzipped = Deflate.gzip(plain, level: .smallest)
     }
 
     func response(to request: Request, cacheControl: String) -> Response {

@@ -4,7 +4,6 @@ import Hummingbird
 import LabFormat
 import LabHosting
 import LabLibrary
-import NIOCore
 import Progress
 import SystemIO
 
@@ -16,7 +15,7 @@ struct SubmissionRoutes: Sendable {
     private struct Download: Sendable {
         let name: String
         let type: String
-        let bytes: ByteBuffer
+        let bytes: [UInt8]
     }
 
     static let labPart = "submission"
@@ -45,10 +44,7 @@ struct SubmissionRoutes: Sendable {
         }
         do {
             let download = try result.get()
-            return Response(
-                status: .ok,
-                headers: [.contentType: download.type, .contentDisposition: Self.attachment(named: download.name)],
-                body: ResponseBody(byteBuffer: download.bytes))
+            return .download(download.bytes, named: download.name, type: download.type)
         } catch let error as GradingError {
             // Its message is for a terminal, and may name paths on the server.
             throw SiteError(
@@ -60,35 +56,28 @@ struct SubmissionRoutes: Sendable {
         guard try work.hasWork(on: lab) else { throw nothingToSubmit("lab") }
         let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
         return Download(
-            name: submission.fileName(), type: "application/octet-stream", bytes: ByteBuffer(string: submission.text))
+            name: submission.fileName(), type: "application/octet-stream", bytes: Array(submission.text.utf8))
     }
 
     private static func archive(_ course: String, of work: LearnerWork) throws -> Download {
         let labs = try work.startedCourseLabs()
         guard !labs.isEmpty else { throw nothingToSubmit("course") }
-        var archive = ZipArchive()
         var names: Set<String> = []
-        for lab in labs {
-            let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
-            // Labs such as a-b/c and a/b-c have the same file name.
-            var number = 1
-            while !names.insert(submission.fileName(number: number)).inserted { number += 1 }
-            archive.add(submission.fileName(number: number), text: submission.text)
+        let bytes = try ZipWriter.download(instead: "Download each lab's submission from its page instead.") { zip in
+            for lab in labs {
+                let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
+                // Labs such as a-b/c and a/b-c have the same file name.
+                var number = 1
+                while !names.insert(submission.fileName(number: number)).inserted { number += 1 }
+                try zip.add(submission.fileName(number: number), Array(submission.text.utf8))
+            }
         }
         let name = OutputFile.name(of: [work.learner, course]) + ".zip"
-        return Download(name: name, type: "application/zip", bytes: archive.bytes)
+        return Download(name: name, type: "application/zip", bytes: bytes)
     }
 
     private static func nothingToSubmit(_ subject: String) -> SiteError {
         SiteError(
             .notFound, "You have no graded work in this \(subject) yet. Demonstrations and practice do not count.")
-    }
-
-    /// The plain name is for programs that do not know `filename*` (RFC 6266).
-    private static func attachment(named name: String) -> String {
-        let parts = name.split(separator: ".").map(String.init)
-        let plain = parts.map { String($0.map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }) }
-        let encoded = parts.map(LabAddress.encoded).joined(separator: ".")
-        return "attachment; filename=\"\(plain.joined(separator: "."))\"; filename*=UTF-8''\(encoded)"
     }
 }

@@ -1,0 +1,20 @@
+import HTTPTypes
+import Hummingbird
+import NIOCore
+
+extension Response {
+    /// A file that the browser saves. `name` may contain any characters.
+    static func download(_ bytes: some Sequence<UInt8>, named name: String, type: String) -> Response {
+        Response(
+            status: .ok, headers: [.contentType: type, .contentDisposition: attachment(named: name)],
+            body: ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))
+    }
+
+    /// The plain name is for programs that do not know `filename*` (RFC 6266).
+    private static func attachment(named name: String) -> String {
+        let parts = name.split(separator: ".").map(String.init)
+        let plain = parts.map { String($0.map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }) }
+        let encoded = parts.map(LabAddress.encoded).joined(separator: ".")
+        return "attachment; filename=\"\(plain.joined(separator: "."))\"; filename*=UTF-8''\(encoded)"
+    }
+}
