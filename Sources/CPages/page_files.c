@@ -31,6 +31,9 @@ static const struct page_file files[] = {
     {"icon.svg", "image/svg+xml", (text){
         #embed "icon.svg" suffix(, 0)
     }},
+    {"class.js", JS, (text){
+        #embed "scripts/class.js" suffix(, 0)
+    }},
     {"command-field.js", JS, (text){
         #embed "scripts/command-field.js" suffix(, 0)
     }},

@@ -5,6 +5,7 @@ struct ClassAddress: Sendable, Hashable {
     let id: Int64
 
     static let route = "/classes/:class"
+    static let list = "/classes"
 
     init(_ labClass: LabClass) { id = labClass.id }
     init(id: Int64) { self.id = id }

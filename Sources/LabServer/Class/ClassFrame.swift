@@ -27,19 +27,27 @@ struct ClassFrame {
     private var address: ClassAddress { ClassAddress(labClass) }
 
     /// - Parameter script: The name of a module in `PageFiles`.
-    func page(_ title: String, script: String? = nil, _ content: Markup) -> String {
-        let module: Markup? = script.map { "<script type=\"module\" src=\"\(PageFiles.address($0))\"></script>" }
-        return PageFrame.page(
-            "\(title) - \(labClass.name)", style: "class",
-            head: "<link rel=\"stylesheet\" href=\"\(PageFiles.address("class.css"))\">\(module)",
+    func page(_ title: String, script: String? = nil, notice: Notice? = nil, _ content: Markup) -> String {
+        let bar: Markup = """
+            \(Logo.markup(showsName: false))
+            <a class="class-name" href="\(ClassAddress.list)" title="All classes">\(labClass.name)</a>
+            <nav class="tabs" aria-label="Class">\(Tab.allCases.filter(isAllowed).map(link))</nav>
+            \(joining)
             """
-            <header class="bar">
-              \(Logo.markup(showsName: false))
-              <a class="class-name" href="/classes" title="All classes">\(labClass.name)</a>
-              <nav class="tabs" aria-label="Class">\(Tab.allCases.filter(isAllowed).map(link))</nav>
-              \(joining)
-            </header>
-            <main id="content">\(content)</main>
+        return Self.page("\(title) - \(labClass.name)", bar: bar, script: script, notice: notice, content)
+    }
+
+    /// Also for a page that belongs to no single class.
+    static func page(_ title: String, bar: Markup, script: String?, notice: Notice?, _ content: Markup) -> String {
+        let modules: [Markup] = ["class.js", script].compactMap(\.self).map {
+            "<script type=\"module\" src=\"\(PageFiles.address($0))\"></script>"
+        }
+        return PageFrame.page(
+            title, style: "class",
+            head: "<link rel=\"stylesheet\" href=\"\(PageFiles.address("class.css"))\">\(modules)",
+            """
+            <header class="bar">\(bar)<a class="account" href="/account">Account</a></header>
+            <main id="content">\(notice?.markup)\(content)</main>
             """)
     }
 

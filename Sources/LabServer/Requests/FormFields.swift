@@ -4,6 +4,8 @@ import Hummingbird
 struct FormFields: Sendable {
     private let fields: [(name: String, value: String)]
 
+    init(_ fields: [(name: String, value: String)]) { self.fields = fields }
+
     init(_ text: String) {
         fields = Array(text.utf8).split(separator: UInt8(ascii: "&")).compactMap { field in
             let parts = field.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)

@@ -1,0 +1,16 @@
+// Conveniences on all of the staff's pages.
+
+// A notice is shown once, and not again after a reload.
+const address = new URL(location.href)
+if (address.searchParams.has('notice')) {
+  address.searchParams.delete('notice')
+  history.replaceState(history.state, '', address)
+}
+
+// Files beyond the limit are refused before they are sent.
+document.addEventListener('change', ({ target: input }) => {
+  if (!input.dataset.maxBytes) return
+  const bytes = [...input.files].reduce((sum, file) => sum + file.size, 0)
+  input.setCustomValidity(bytes > Number(input.dataset.maxBytes) ? input.dataset.refusal : '')
+  input.reportValidity()
+})

@@ -1,0 +1,45 @@
+import Hummingbird
+import LabViews
+
+/// Asks before a change that cannot be undone. Its button sends the form again, with `isConfirmed` set.
+struct Confirmation {
+    /// A question, such as "Remove the roster?"
+    let title: String
+    /// What will happen. It is inside the form, so it can have inputs.
+    let details: Markup
+    let button: String
+    /// Where the form is sent.
+    let action: String
+    var fields: [(name: String, value: String)] = []
+    /// Where Cancel leads; by default to `action`.
+    var back: String?
+
+    fileprivate static let field = "confirmed"
+
+    fileprivate var markup: Markup {
+        let hidden: [Markup] = (fields + [(Self.field, "1")]).map { .hidden($0.name, $0.value) }
+        return """
+            <form class="confirmation card" method="post" action="\(action)">
+              <h1>\(title)</h1>
+              \(details)
+              \(hidden)
+              <p class="buttons"><button class="main danger">\(button)</button>
+                <a class="button" href="\(back ?? action)">Cancel</a></p>
+            </form>
+            """
+    }
+}
+
+extension FormFields {
+    var isConfirmed: Bool { self[Confirmation.field] == "1" }
+}
+
+extension ClassFrame {
+    func ask(_ confirmation: Confirmation) -> Response { .page(page(confirmation.title, confirmation.markup)) }
+}
+
+extension Markup {
+    static func hidden(_ name: String, _ value: String) -> Markup {
+        "<input type=\"hidden\" name=\"\(name)\" value=\"\(value)\">"
+    }
+}

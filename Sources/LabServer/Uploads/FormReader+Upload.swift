@@ -1,0 +1,59 @@
+import HTTPTypes
+import Hummingbird
+import LabViews
+import NIOCore
+
+extension FormReader {
+    /// Room for boundaries, headers and fields, so that a file of exactly the limit is accepted.
+    private static let envelopeBytes = 16 << 10
+    /// An upload gets the time of one form for each of these, which is about 1 Mbit/s.
+    private static let bytesPerTimeout = 4 << 20
+
+    /// Reads a form with files. If it declares more than `maxBytes`, it is refused without being read.
+    func upload(of request: Request, maxBytes: Int) async throws -> MultipartForm {
+        let limit = maxBytes + Self.envelopeBytes
+        let tooLarge = SiteError(.contentTooLarge, UploadLimit(bytes: maxBytes).refusal)
+        let declared: Int? = request.headers[.contentLength].map { Int($0) ?? .max }
+        guard declared ?? 0 <= limit else { throw tooLarge }
+        guard let boundary = MultipartForm.boundary(in: request.headers[.contentType] ?? "") else {
+            throw SiteError(.badRequest, "This form must be sent with a file.")
+        }
+        let seconds = timeoutSeconds * Double(1 + max(declared ?? limit, 0) / Self.bytesPerTimeout)
+        let body = request.body
+        let bytes: ByteBuffer?
+        do {
+            bytes = try await Deadline.within(seconds: seconds) { try await Self.bytes(of: body, limit: limit) }
+        } catch is Deadline.Passed {
+            throw SiteError(.requestTimeout, "The upload timed out. Send it again.")
+        } catch let error where !(error is CancellationError) {
+            throw SiteError(.badRequest, "The connection closed before the upload was complete.")
+        }
+        guard let bytes else { throw tooLarge }
+        let form = try bytes.withUnsafeReadableBytes { try MultipartForm($0, boundary: boundary) }
+        guard form.files.reduce(0, { $0 + $1.bytes.count }) <= maxBytes else { throw tooLarge }
+        return form
+    }
+
+    /// Nil as soon as there is too much.
+    private static func bytes(of body: RequestBody, limit: Int) async throws -> ByteBuffer? {
+        var bytes = ByteBuffer()
+        for try await part in body {
+            guard bytes.readableBytes + part.readableBytes <= limit else { return nil }
+            bytes.writeImmutableBuffer(part)
+        }
+        return bytes
+    }
+}
+
+/// The size limit of a form with files.
+struct UploadLimit: CustomStringConvertible {
+    let bytes: Int
+
+    /// "2 MiB"
+    var description: String { bytes.isMultiple(of: 1 << 20) ? "\(bytes >> 20) MiB" : "\(bytes >> 10) KiB" }
+
+    var refusal: String { "The upload is too large. The limit is \(description)." }
+
+    /// For a file input. With them, the page's script refuses files before they are sent.
+    var attributes: Markup { " data-max-bytes=\"\(bytes)\" data-refusal=\"\(refusal)\"" }
+}
