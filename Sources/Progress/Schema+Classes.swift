@@ -30,7 +30,7 @@ extension Schema {
             hash TEXT PRIMARY KEY NOT NULL,
             person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
             created INTEGER NOT NULL,
-            is_cookie INTEGER NOT NULL DEFAULT 0
+            is_cookie INTEGER NOT NULL DEFAULT 1
         ) WITHOUT ROWID;
         CREATE INDEX link_by_person ON link (person);
 
@@ -38,7 +38,8 @@ extension Schema {
             hash TEXT PRIMARY KEY NOT NULL,
             person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
             created INTEGER NOT NULL,
-            expires INTEGER NOT NULL
+            expires INTEGER NOT NULL,
+            link_key TEXT
         ) WITHOUT ROWID;
         CREATE INDEX session_by_person ON session (person);
         """

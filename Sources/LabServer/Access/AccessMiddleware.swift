@@ -16,6 +16,7 @@ struct AccessMiddleware: RouterMiddleware {
             throw SiteError(.notFound, "Page not found.")
         }
         var context = context
+        context.siteURL = SiteURL(isSecure: false, authority: request.head.authority ?? "")
         if audience != .anonymous { context.knownVisitor = try await authenticator.visitor(of: request) }
         switch audience {
         case .anyone, .anonymous: break

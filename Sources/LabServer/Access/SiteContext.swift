@@ -16,6 +16,8 @@ struct Visitor: Sendable, Codable {
 package struct SiteContext: RequestContext {
     package var coreContext: CoreRequestContextStorage
     let remoteAddress: SocketAddress?
+    /// The site's address as the browser knows it.
+    var siteURL = SiteURL(isSecure: false, authority: "localhost")
     /// Nil if nobody is signed in.
     var knownVisitor: Visitor?
     /// For the routes of a class.
@@ -25,6 +27,9 @@ package struct SiteContext: RequestContext {
         coreContext = CoreRequestContextStorage(source: source)
         remoteAddress = source.channel.remoteAddress
     }
+
+    /// For a link that is copied or shown, such as `absoluteURL("/me/\(token)")`.
+    func absoluteURL(_ path: String) -> String { siteURL.absolute(path) }
 
     var visitor: Visitor {
         get throws(SiteError) {

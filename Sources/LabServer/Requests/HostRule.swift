@@ -23,7 +23,7 @@ struct HostRule: Sendable {
         return String(authority.prefix { $0 != ":" })
     }
 
-    private static func isAddress(_ host: String) -> Bool {
+    static func isAddress(_ host: String) -> Bool {
         (try? SocketAddress(ipAddress: host.hasPrefix("[") ? String(host.dropFirst().dropLast()) : host, port: 0))
             != nil
     }

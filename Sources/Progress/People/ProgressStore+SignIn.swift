@@ -38,15 +38,7 @@ extension ProgressStore {
 
     /// Nil if the session is unknown, has ended or has expired.
     package func person(withCookie token: String, clock: Int64) throws(ProgressError) -> Person? {
-        try read { db in
-            let query = try db.cachedStatement(
-                sql: """
-                    SELECT * FROM learner WHERE person IN (
-                        SELECT person FROM session WHERE hash = ?1 AND expires > ?2
-                        UNION SELECT person FROM link WHERE hash = ?1 AND is_cookie)
-                    """)
-            return try Row.fetchOne(query, arguments: [Token.hash(token), clock]).map(Person.init)
-        }
+        try session(withCookie: token, clock: clock)?.person
     }
 
     /// A link that served as the cookie still works as a link.

@@ -1,0 +1,71 @@
+import GRDB
+import Hashing
+
+/// What a browser's cookie stands for.
+package struct BrowserSession: Sendable, Hashable {
+    package let person: Person
+    /// In seconds since 1970. Nil if the cookie is the token of a link, which lasts until it is revoked.
+    package let expires: Int64?
+    /// The token of the personal link that this browser can show.
+    package let link: String?
+}
+
+extension ProgressStore {
+    /// Nil if the session is unknown, has ended or has expired.
+    package func session(withCookie token: String, clock: Int64) throws(ProgressError) -> BrowserSession? {
+        let hash = Token.hash(token)
+        return try read { db in
+            let query = try db.cachedStatement(
+                sql: """
+                    SELECT learner.*, expires, link_key FROM session JOIN learner USING (person)
+                    WHERE hash = ?1 AND expires > ?2
+                    UNION ALL
+                    SELECT learner.*, NULL, NULL FROM link JOIN learner USING (person) WHERE hash = ?1 AND is_cookie
+                    """)
+            guard let row = try Row.fetchOne(query, arguments: [hash, clock]) else { return nil }
+            let expires: Int64? = try row.decode(forColumn: "expires")
+            let key: String? = try row.decode(forColumn: "link_key")
+            let link: String? = expires == nil ? token : key.map { Self.link(ofSession: token, key: $0) }
+            return BrowserSession(person: try Person(row), expires: expires, link: link)
+        }
+    }
+
+    /// Gives a session that has not expired its full lifetime again.
+    package func renewSession(_ token: String, clock: Int64) throws(ProgressError) {
+        try write { db in
+            try db.execute(
+                sql: "UPDATE session SET expires = ? WHERE hash = ? AND expires > ?",
+                arguments: [clock + Self.sessionSeconds, Token.hash(token), clock])
+        }
+    }
+
+    /// Adds a personal link that this session can show again, unless it has one. The link outlasts the session.
+    package func addLink(toSession token: String, clock: Int64) throws(ProgressError) {
+        let key = Token.random()
+        try write { db in
+            let person = try Int64.fetchOne(
+                db, sql: "UPDATE session SET link_key = ? WHERE hash = ? AND link_key IS NULL RETURNING person",
+                arguments: [key, Token.hash(token)])
+            guard let person else { return }
+            try db.execute(
+                sql: "INSERT INTO link (hash, person, created) VALUES (?, ?, ?)",
+                arguments: [Token.hash(Self.link(ofSession: token, key: key)), person, clock])
+        }
+    }
+
+    /// Signs a person out of all browsers. Their links still work.
+    package func endSessions(of person: Int64) throws(ProgressError) {
+        try write { db in
+            try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
+            try db.execute(sql: "UPDATE link SET is_cookie = 0 WHERE person = ?", arguments: [person])
+        }
+    }
+
+    /// It takes both the cookie and the stored key, so neither a backup nor the cookie of an ended session reveals it.
+    private static func link(ofSession token: String, key: String) -> String {
+        let code = Array(token.utf8).withUnsafeBytes {
+            MessageAuthentication(.sha256, key: Array(key.utf8)).code(of: $0)
+        }
+        return Token.text(of: Array(code.bytes.prefix(Token.byteCount)))
+    }
+}
