@@ -57,7 +57,7 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     }
 
     /// Translates an error from opening, reading or writing the file.
-    init(any error: any Error, path: String, savesInput: Bool = false) {
+    package init(any error: any Error, path: String, savesInput: Bool = false) {
         switch error {
         case let error as ProgressError: self = error
         case let error as DatabaseError: self.init(error, path: path, savesInput: savesInput)

@@ -1,6 +1,6 @@
 extension Schema {
     /// Tables for people and classes. Times are seconds since 1970.
-    static let classTables = [people, signIn, classes, help].joined(separator: "\n")
+    static let classTables = [people, signIn, classes, grades, help].joined(separator: "\n")
 
     /// `learner.id` is the name under which a person's journals are recorded, and never changes. An attempt's `learner` is
     /// its owner, and `recorded_as` the name in its journal if a merge has made them differ.
@@ -89,6 +89,59 @@ extension Schema {
             content BLOB NOT NULL,
             uploaded INTEGER NOT NULL
         );
+        """
+
+    /// `counts` is the instructor's decision on an upload, if there is one. Rows with `is_pending` wait for their replay.
+    private static let grades = """
+        CREATE TABLE upload (
+            id INTEGER PRIMARY KEY AUTOINCREMENT,
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            person INTEGER,
+            file_name TEXT NOT NULL,
+            digest TEXT NOT NULL,
+            uploaded INTEGER NOT NULL,
+            counts INTEGER,
+            is_pending INTEGER NOT NULL,
+            result TEXT,
+            content BLOB NOT NULL,
+            UNIQUE (class, digest),
+            FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
+        );
+        CREATE INDEX upload_by_member ON upload (class, person);
+
+        CREATE TABLE attempt_check (
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            attempt INTEGER NOT NULL REFERENCES attempt(id) ON DELETE CASCADE,
+            is_pending INTEGER NOT NULL,
+            inputs INTEGER,
+            points INTEGER,
+            problem TEXT,
+            PRIMARY KEY (class, attempt)
+        ) WITHOUT ROWID;
+        CREATE INDEX attempt_check_by_attempt ON attempt_check (attempt);
+
+        CREATE TABLE replay_run (
+            class INTEGER PRIMARY KEY REFERENCES class(id) ON DELETE CASCADE,
+            total INTEGER NOT NULL,
+            verified INTEGER
+        );
+
+        CREATE TABLE grade_column (
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            lab TEXT NOT NULL,
+            target TEXT,
+            max_points REAL,
+            PRIMARY KEY (class, lab)
+        ) WITHOUT ROWID;
+
+        CREATE TABLE replaced_grade (
+            class INTEGER NOT NULL,
+            person INTEGER NOT NULL,
+            lab TEXT NOT NULL,
+            old_grade TEXT NOT NULL,
+            PRIMARY KEY (class, person, lab),
+            FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
+        ) WITHOUT ROWID;
         """
 
     private static let help = """

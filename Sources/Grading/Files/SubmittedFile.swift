@@ -2,7 +2,7 @@ import Foundation
 import LabEngine
 import SystemIO
 
-/// A file to grade: on disk, or in an archive.
+/// A file to grade: on disk, in an archive, or from a data folder.
 package struct SubmittedFile: Codable, Sendable, Hashable {
     /// What messages call it.
     package var name: String
@@ -13,6 +13,14 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
     var isDiscovered = false
     /// Why it cannot be read, if that is known already.
     var failure: String?
+    /// Set if it is not on disk.
+    var content: Content?
+
+    enum Content: Codable, Hashable {
+        case bytes(Data)
+        /// A stored attempt, with the lab as it was played.
+        case journal(JournalHeader, [JournalLine], LogicTexts?)
+    }
 
     package init(name: String, path: String, entries: [Int] = [], isDiscovered: Bool = false, failure: String? = nil) {
         self.name = name
@@ -63,7 +71,7 @@ extension SubmittedFile {
     }
 
     /// What the Finder, version control and others leave beside people's files.
-    private static func isHidden(_ path: String) -> Bool {
+    static func isHidden(_ path: String) -> Bool {
         path.split(separator: "/").contains { $0.hasPrefix(".") && $0 != "." && $0 != ".." || $0 == "__MACOSX" }
             || ["Thumbs.db", "desktop.ini"].contains { path == $0 || path.hasSuffix("/\($0)") }
     }

@@ -7,6 +7,7 @@ package final class SubmittedFileReader {
 
     /// Nil if the file cannot be read, or is larger than a submission can be.
     func bytes(_ file: SubmittedFile) throws(Archive.ReadError) -> [UInt8]? {
+        if case .bytes(let data) = file.content { return Array(data) }
         guard !file.entries.isEmpty else { return Self.contents(of: file.path) }
         if archive?.path != file.path {
             archive = (file.path, ArchiveEntries { () throws(Archive.ReadError) in try Archive(path: file.path) })

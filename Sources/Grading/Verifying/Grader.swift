@@ -11,33 +11,49 @@ package enum Grader: Sendable {
 
     /// The results are in the order of the files. `progress` is called with the number of files that are done.
     package func grade(_ files: [SubmittedFile], progress: @Sendable (Int) -> Void = { _ in }) -> [VerifiedFile] {
-        switch self {
-        case .workers(let command): return Self.grade(files, in: command, progress: progress)
-        case .inProcess(let editions):
-            let reader = SubmittedFileReader()
-            return files.enumerated().map { index, file in
-                defer { progress(index + 1) }
-                return VerifiedFile(file, reader, editions)
-            }
-        }
+        map(files, progress: progress) { file, worker in worker.grade(file) }
     }
 
-    private static func grade(
-        _ files: [SubmittedFile], in command: WorkerCommand, progress: @Sendable (Int) -> Void
-    ) -> [VerifiedFile] {
-        let results = Mutex<[VerifiedFile?]>(files.map { _ in nil })
+    /// Calls `body` for each item, on one thread per worker, so that a file is only loaded when a worker is free for it.
+    /// The results are in the order of the items.
+    func map<Item: Sendable, Value: Sendable>(
+        _ items: [Item], progress: @Sendable (Int) -> Void = { _ in },
+        _ body: @Sendable (Item, Worker) -> Value
+    ) -> [Value] {
+        let results = Mutex<[Value?]>(items.map { _ in nil })
         let taken = Atomic(0)
         let done = Atomic(0)
-        let cores = ProcessInfo.processInfo.activeProcessorCount
-        DispatchQueue.concurrentPerform(iterations: min(cores, files.count)) { _ in
-            let worker = GradingWorker(command)
-            while case let index = taken.add(1, ordering: .relaxed).oldValue, index < files.count {
-                let result = worker.grade(files[index])
+        DispatchQueue.concurrentPerform(iterations: min(workerCount, items.count)) { _ in
+            let worker = makeWorker()
+            while case let index = taken.add(1, ordering: .relaxed).oldValue, index < items.count {
+                let result = body(items[index], worker)
                 results.withLock { $0[index] = result }
                 progress(done.add(1, ordering: .relaxed).newValue)
             }
             worker.stop()
         }
         return results.withLock { $0.compactMap(\.self) }
+    }
+
+    private var workerCount: Int {
+        guard case .workers(let command) = self else { return 1 }
+        let cores = ProcessInfo.processInfo.activeProcessorCount
+        return command.isBackground ? max(cores / 2, 1) : cores
+    }
+
+    struct Worker {
+        let grade: (SubmittedFile) -> VerifiedFile
+        fileprivate let stop: () -> Void
+    }
+
+    private func makeWorker() -> Worker {
+        switch self {
+        case .workers(let command):
+            let worker = GradingWorker(command)
+            return Worker(grade: { worker.grade($0) }, stop: worker.stop)
+        case .inProcess(let editions):
+            let reader = SubmittedFileReader()
+            return Worker(grade: { VerifiedFile($0, reader, editions) }, stop: {})
+        }
     }
 }

@@ -17,7 +17,7 @@ final class GradingWorker {
         self.command = command
     }
 
-    func grade(_ file: SubmittedFile) -> VerifiedFile {
+    func grade(_ file: SubmittedFile, retries: Int = 1) -> VerifiedFile {
         running = running ?? start()
         guard let running, let request = try? JSONLine.encode(file) else {
             return VerifiedFile(file, refusal: "Cannot start a process to replay it. Try again with fewer files.")
@@ -26,6 +26,7 @@ final class GradingWorker {
         if let answer = answer(from: running.output) { return answer }
         self.running = nil
         running.process.waitUntilExit()
+        if retries > 0, Self.wasKilled(running.process) { return grade(file, retries: retries - 1) }
         return VerifiedFile(file, refusal: Self.reason(running.process))
     }
 
@@ -45,6 +46,11 @@ final class GradingWorker {
             line += data
         }
         return try? JSONDecoder().decode(WorkerService.Reply.self, from: line).result
+    }
+
+    /// Such a signal comes from outside, for example during a shutdown, and says nothing about the file.
+    private static func wasKilled(_ process: Process) -> Bool {
+        process.terminationReason == .uncaughtSignal && [SIGINT, SIGTERM, SIGKILL].contains(process.terminationStatus)
     }
 
     private static func reason(_ process: Process) -> String {
@@ -71,6 +77,9 @@ final class GradingWorker {
             process.standardOutput = output
             process.standardError = FileHandle.nullDevice
             guard (try? process.run()) != nil else { return nil }
+            if command.isBackground {
+                setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(process.processIdentifier), 19)
+            }
             return Running(process: process, input: input.fileHandleForWriting, output: output.fileHandleForReading)
         }
     }

@@ -34,6 +34,10 @@ package struct VerifiedFile: Codable, Sendable {
     init(_ file: SubmittedFile, _ reader: SubmittedFileReader, _ editions: GradingEditions) {
         self.init(file, refusal: file.failure ?? "The file cannot be read.")
         guard file.failure == nil else { return }
+        if case .journal(let header, let lines, let texts) = file.content {
+            grade(Submission(header: header, lines: lines, edition: texts), editions)
+            return
+        }
         let bytes: [UInt8]?
         do {
             bytes = try reader.bytes(file)

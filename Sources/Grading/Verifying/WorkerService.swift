@@ -38,12 +38,14 @@ package struct WorkerService {
 package struct WorkerCommand: Sendable {
     let executable: String
     let arguments: [String]
+    let isBackground: Bool
 
     /// - Parameters:
     ///   - executable: The `shardlab` program.
     ///   - labs: The folder of `verify --labs`.
-    package init(executable: String = "/proc/self/exe", labs: String?) {
-        self.executable = executable
+    ///   - isBackground: Whether to use half of the cores, at the lowest priority, as a server does.
+    package init(executable: String = "/proc/self/exe", labs: String?, isBackground: Bool = false) {
+        (self.executable, self.isBackground) = (executable, isBackground)
         arguments = ["verify", "--in-process"] + (labs.map { ["--labs=\($0)"] } ?? []) + ["-"]
     }
 }

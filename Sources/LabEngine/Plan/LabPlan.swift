@@ -27,7 +27,7 @@ package struct LabPlan: Sendable {
             variables = try VariableDraw.values(lab.variables, from: &generator, avoiding: variables)
         }
         let words = Substitution(variables)
-        let played = lab.steps.filter { $0.modes.isEmpty || $0.modes.contains(mode) }
+        let played = lab.steps(playedIn: mode.rawValue)
         guard !played.isEmpty else { throw .noSteps(lab: lab.id, mode: mode.rawValue) }
         var steps: [StepPlan] = []
         for step in played {
@@ -50,6 +50,15 @@ package struct LabPlan: Sendable {
     package func replaced(_ text: String) -> String {
         text.utf8.contains(UInt8(ascii: "$")) ? Substitution(variables).text(text) : text
     }
+}
+
+extension Lab {
+    /// `mode` is the name that a journal records.
+    package func steps(playedIn mode: String) -> [Step] {
+        steps.filter { $0.modes.isEmpty || $0.modes.contains { $0.rawValue == mode } }
+    }
+
+    package func points(in mode: String) -> Int { steps(playedIn: mode).reduce(0) { $0 + $1.points } }
 }
 
 /// Commands that run before the learner's first, with their line in the lab.

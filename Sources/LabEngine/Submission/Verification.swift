@@ -15,6 +15,8 @@ package struct Verification: Sendable, Hashable, Codable {
     package var mode: String?
     package var behaviour: Int?
     package var logic: String?
+    /// Set if the seed depends on the secret of a class.
+    package var salt: String?
     package var inputs: Int?
     /// The replayed points, not the claimed ones.
     package var points: Int?
@@ -169,7 +171,8 @@ extension Submission {
         return Verification(
             accepted: true, reason: nil, lab: header.lab, course: header.course, learner: learner,
             recordedAs: recordedAs, attempt: header.attempt, mode: header.mode, behaviour: header.behaviour,
-            logic: header.logic, inputs: lines.count, points: session.points, of: session.plan.points, steps: steps,
+            logic: header.logic, salt: header.salt,
+            inputs: lines.count, points: session.points, of: session.plan.points, steps: steps,
             lastInput: lines.last?.clock, activity: Activity(lines, shown: session.plan.shownCommands))
     }
 }

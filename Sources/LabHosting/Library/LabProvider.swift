@@ -35,7 +35,7 @@ package final class LabProvider: Sendable {
 
     package let library: LabSearchPath
     package let store: ProgressStore
-    let courseRules: CourseRules
+    package let courseRules: CourseRules
     private let parsed = Mutex<[Key: ParsedLab]>([:])
     private let listing: Mutex<Listing>
 

@@ -37,9 +37,8 @@ package struct AttemptRow: Encodable {
         inputs = summary.inputs
         began = summary.attempt.began
         if let played {
-            let kept = played.steps.filter { $0.modes.isEmpty || $0.modes.map(\.rawValue).contains(header.mode) }
-            steps = kept.count
-            of = kept.reduce(0) { $0 + $1.points }
+            steps = played.steps(playedIn: header.mode).count
+            of = played.points(in: header.mode)
         }
     }
 }

@@ -61,7 +61,10 @@ package final class CourseRules: Sendable {
     }
 
     /// The lab as an attempt played it; nil if its text is lost.
-    func playedLab(_ header: JournalHeader) throws(ProgressError) -> Lab? { try edition(header).lab }
+    package func playedLab(_ header: JournalHeader) throws(ProgressError) -> Lab? { try edition(header).lab }
+
+    /// False for a modified copy of a lab, in which work only counts if a replay shows that the changes do not matter.
+    package func isKnownEdition(_ header: JournalHeader) throws(ProgressError) -> Bool { try edition(header).isKnown }
 
     private func edition(_ header: JournalHeader) throws(ProgressError) -> Edition {
         if let cached = editions.withLock({ $0[header.logic] }) { return cached }

@@ -1,0 +1,117 @@
+import GRDB
+package import Progress
+
+/// What the last replay of a stored attempt found.
+package struct AttemptCheck: Sendable, Hashable {
+    /// The attempt's inputs and recorded points at that time.
+    package let inputs: Int
+    package let points: Int
+    /// Nil if the replay gave the recorded results.
+    package let problem: String?
+
+    package init(inputs: Int, points: Int, problem: String?) {
+        (self.inputs, self.points, self.problem) = (inputs, points, problem)
+    }
+}
+
+/// How far the replays of a class are.
+package struct ReplayProgress: Sendable, Hashable {
+    package let done: Int
+    package let total: Int
+    /// When the whole class was last queued for verification, in seconds since 1970.
+    package let verified: Int64?
+
+    package var isRunning: Bool { done < total }
+}
+
+/// The queue of replays is in the store, so that a run continues after a restart.
+extension ClassStore {
+    /// By the attempt's id.
+    package func checks(in classID: Int64) throws(ProgressError) -> [Int64: AttemptCheck] {
+        try progress.read { db in
+            var checks: [Int64: AttemptCheck] = [:]
+            let query =
+                "SELECT attempt, inputs, points, problem FROM attempt_check WHERE class = ? AND inputs IS NOT NULL"
+            let rows = try Row.fetchCursor(db, sql: query, arguments: [classID])
+            while let row = try rows.next() {
+                checks[try row.decode(atIndex: 0)] = AttemptCheck(
+                    inputs: try row.decode(atIndex: 1), points: try row.decode(atIndex: 2),
+                    problem: try row.decode(atIndex: 3))
+            }
+            return checks
+        }
+    }
+
+    /// Queues these attempts and all uploads, unless the class is being verified already.
+    package func queueVerification(of attempts: [Int64], in classID: Int64, clock: Int64) throws(ProgressError) {
+        try progress.write { db in
+            guard try Self.pendingAttempts(in: classID, db).isEmpty else { return }
+            try Self.queueReplays(in: classID, db) {
+                let insert = try db.cachedStatement(
+                    sql: """
+                        INSERT INTO attempt_check (class, attempt, is_pending) SELECT ?, id, 1 FROM attempt WHERE id = ?
+                        ON CONFLICT (class, attempt) DO UPDATE SET is_pending = 1
+                        """)
+                for attempt in attempts { try insert.execute(arguments: [classID, attempt]) }
+                try db.execute(sql: "UPDATE upload SET is_pending = 1 WHERE class = ?", arguments: [classID])
+            }
+            try db.execute(sql: "UPDATE replay_run SET verified = ? WHERE class = ?", arguments: [clock, classID])
+        }
+    }
+
+    /// Nil takes the attempt off the queue without a result.
+    package func finishReplay(ofAttempt id: Int64, in classID: Int64, check: AttemptCheck?) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: """
+                    UPDATE attempt_check SET is_pending = 0, inputs = ?, points = ?, problem = ?
+                    WHERE class = ? AND attempt = ?
+                    """,
+                arguments: [check?.inputs, check?.points, check?.problem, classID, id])
+        }
+    }
+
+    package func pendingAttempts(in classID: Int64) throws(ProgressError) -> Set<Int64> {
+        try progress.read { db in try Self.pendingAttempts(in: classID, db) }
+    }
+
+    package func replayProgress(in classID: Int64) throws(ProgressError) -> ReplayProgress {
+        try progress.read { db in
+            let run = try Row.fetchOne(db, sql: "SELECT * FROM replay_run WHERE class = ?", arguments: [classID])
+            let pending = try Self.pendingReplays(in: classID, db)
+            let total = max(try run?.decode(Int.self, forColumn: "total") ?? 0, pending)
+            return ReplayProgress(
+                done: total - pending, total: total, verified: try run?.decode(Int64?.self, forColumn: "verified"))
+        }
+    }
+
+    /// Adds the replays that `queue` marks as pending to the class's run, or starts a run. Returns their number.
+    @discardableResult
+    static func queueReplays(in classID: Int64, _ db: Database, queue: () throws -> Void) throws -> Int {
+        let before = try pendingReplays(in: classID, db)
+        try queue()
+        let added = try pendingReplays(in: classID, db) - before
+        try db.execute(
+            sql: """
+                INSERT INTO replay_run (class, total) VALUES (?, ?)
+                ON CONFLICT (class) DO UPDATE SET total = excluded.total + CASE WHEN ? THEN replay_run.total ELSE 0 END
+                """,
+            arguments: [classID, added, before > 0])
+        return added
+    }
+
+    private static func pendingAttempts(in classID: Int64, _ db: Database) throws -> Set<Int64> {
+        try Int64.fetchSet(
+            db, sql: "SELECT attempt FROM attempt_check WHERE class = ? AND is_pending = 1", arguments: [classID])
+    }
+
+    private static func pendingReplays(in classID: Int64, _ db: Database) throws -> Int {
+        try Int.fetchOne(
+            db,
+            sql: """
+                SELECT (SELECT COUNT(*) FROM attempt_check WHERE class = :id AND is_pending = 1)
+                    + (SELECT COUNT(*) FROM upload WHERE class = :id AND is_pending = 1)
+                """,
+            arguments: ["id": classID]) ?? 0
+    }
+}

@@ -1,0 +1,101 @@
+package import Foundation
+import GRDB
+import Hashing
+import LabEngine
+package import Progress
+
+/// A file that is to be stored as an upload.
+package struct NewUpload: Sendable {
+    package let name: String
+    package let content: Data
+    fileprivate let digest: String
+
+    package init(name: String, bytes: [UInt8]) {
+        (self.name, content) = (name, Data(bytes))
+        // The name is included because it may say who handed the file in.
+        let hashes = [Array(name.utf8), bytes].flatMap { HashFunction.sha256.hash($0).bytes }
+        digest = Data(hashes).base64EncodedString()
+    }
+}
+
+extension ClassStore {
+    /// Oldest first.
+    package func uploads(in classID: Int64) throws(ProgressError) -> [Upload] {
+        let rows = try progress.read { db in
+            try Row.fetchAll(
+                db, sql: "SELECT \(Upload.columns) FROM upload WHERE class = ? ORDER BY id", arguments: [classID])
+        }
+        // Decoding takes longer than the query, and need not keep inputs from being saved.
+        do {
+            return try rows.map(Upload.init)
+        } catch {
+            throw ProgressError(any: error, path: ProgressStore.fileName)
+        }
+    }
+
+    package func upload(_ id: Int64, in classID: Int64) throws(ProgressError) -> Upload? {
+        try progress.read { db in
+            try Row.fetchOne(
+                db, sql: "SELECT \(Upload.columns) FROM upload WHERE class = ? AND id = ?", arguments: [classID, id]
+            ).map(Upload.init)
+        }
+    }
+
+    /// Nil if it has been deleted.
+    package func content(of upload: Upload) throws(ProgressError) -> Data? {
+        try progress.read { db in
+            try Data.fetchOne(db, sql: "SELECT content FROM upload WHERE id = ?", arguments: [upload.id])
+        }
+    }
+
+    /// Stores files and queues their replays. Returns how many of them the class did not have yet.
+    package func add(_ files: [NewUpload], to classID: Int64, clock: Int64) throws(ProgressError) -> Int {
+        try progress.write { db in
+            try Self.queueReplays(in: classID, db) {
+                for file in files {
+                    try db.execute(
+                        sql: """
+                            INSERT INTO upload (class, file_name, digest, uploaded, is_pending, content)
+                            VALUES (?, ?, ?, ?, 1, ?) ON CONFLICT (class, digest) DO NOTHING
+                            """,
+                        arguments: [classID, file.name, file.digest, clock, file.content])
+                }
+            }
+        }
+    }
+
+    /// Stores the result of a replay. `person` is only used if the upload has none yet, and if they are still a member.
+    package func finishReplay(of upload: Upload, result: UploadResult, person: Int64?) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: """
+                    UPDATE upload SET is_pending = 0, result = ?, person = COALESCE(
+                        person, (SELECT person FROM member WHERE member.class = upload.class AND member.person = ?))
+                    WHERE id = ?
+                    """,
+                arguments: [try JSONLine.encode(result), person, upload.id])
+        }
+    }
+
+    /// Says whose work the uploads are. The person must be a member of their class.
+    package func assign(_ uploads: [Upload], to person: Int64) throws(ProgressError) {
+        try progress.write { db in
+            for upload in uploads {
+                try db.execute(sql: "UPDATE upload SET person = ? WHERE id = ?", arguments: [person, upload.id])
+            }
+        }
+    }
+
+    /// Nil leaves it to the class's setting.
+    package func setDecision(_ counts: Bool?, of upload: Upload) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(sql: "UPDATE upload SET counts = ? WHERE id = ?", arguments: [counts, upload.id])
+        }
+    }
+
+    package func delete(_ uploads: [Upload]) throws(ProgressError) {
+        try progress.write { db in
+            for upload in uploads { try db.execute(sql: "DELETE FROM upload WHERE id = ?", arguments: [upload.id]) }
+        }
+    }
+}

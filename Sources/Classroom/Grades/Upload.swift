@@ -1,0 +1,72 @@
+import GRDB
+package import LabEngine
+
+/// A submission that was made elsewhere and uploaded to a class.
+package struct Upload: Sendable, Hashable {
+    package let id: Int64
+    /// Nil until it is matched to a member.
+    package let person: Int64?
+    /// With the names of the archives that it was in.
+    package let fileName: String
+    /// In seconds since 1970.
+    package let uploaded: Int64
+    /// Whether it counts, if the instructor has decided that for this file.
+    package let decision: Bool?
+    /// Whether it waits for a replay.
+    package let isPending: Bool
+    /// Nil before its first replay.
+    package let result: UploadResult?
+
+    static let columns = "id, person, file_name, uploaded, counts, is_pending, result"
+
+    init(_ row: Row) throws {
+        id = try row.decode(forColumn: "id")
+        person = try row.decode(forColumn: "person")
+        fileName = try row.decode(forColumn: "file_name")
+        uploaded = try row.decode(forColumn: "uploaded")
+        decision = try row.decode(forColumn: "counts")
+        isPending = try row.decode(forColumn: "is_pending")
+        result = try row.decode(String?.self, forColumn: "result").map {
+            try JSONLine.decode(UploadResult.self, from: $0)
+        }
+    }
+
+    /// Whether one of its attempts counts: by the instructor's decision, or else by the class's setting.
+    package func counts(_ attempt: UploadResult.Attempt, in labClass: LabClass) -> Bool {
+        decision ?? (labClass.countsHomeWork || !attempt.isFromHome)
+    }
+}
+
+/// What the replay of an upload found.
+package struct UploadResult: Sendable, Hashable, Codable {
+    package struct Attempt: Sendable, Hashable, Codable {
+        package let maxPoints: Int
+        package let passedSteps: Int
+        package let history: [Activity.Reached]
+        /// Its seed does not come from the class.
+        package let isFromHome: Bool
+
+        package init(maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool) {
+            (self.maxPoints, self.passedSteps) = (maxPoints, passedSteps)
+            (self.history, self.isFromHome) = (history, isFromHome)
+        }
+
+        package var points: Int { history.last?.points ?? 0 }
+    }
+
+    /// Nil if it is accepted.
+    package var refusal: String?
+    /// The name in the file.
+    package var learner: String?
+    package var lab: String?
+    /// The accepted attempts in the file, the best one first.
+    package var attempts: [Attempt] = []
+    /// In all of the learner's attempts on the lab, as the file states it.
+    package var help: [HelpTaken] = []
+    /// The learner's clock was set back, or is ahead of the server's.
+    package var hasUnreliableClock = false
+
+    package init(refusal: String?, learner: String?, lab: String?) {
+        (self.refusal, self.learner, self.lab) = (refusal, learner, lab)
+    }
+}

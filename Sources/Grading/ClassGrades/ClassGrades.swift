@@ -1,0 +1,112 @@
+package import Classroom
+import LabEngine
+package import LabFormat
+package import LabLibrary
+package import Progress
+
+/// The grades of a class, from the stored status of its attempts and the results of its uploads. Nothing is replayed.
+package struct ClassGrades: Sendable {
+    package struct Column: Sendable, Hashable {
+        /// The lab's id.
+        package let id: String
+        package let title: String
+        package let maxPoints: Int
+        /// Without extensions, in seconds since 1970.
+        package let deadline: Int64?
+        /// Whether anybody has work that counts.
+        package let hasWork: Bool
+    }
+
+    package struct Row: Sendable {
+        package let member: Member
+        /// By lab; without the labs that the learner has not begun.
+        package let grades: [String: LabGrade]
+
+        package var total: Int { grades.values.reduce(0) { $0 + ($1.work?.points ?? 0) } }
+    }
+
+    /// A class with all labs only lists those that have work or a deadline.
+    package let labs: [Column]
+    /// The learners, sorted by name.
+    package let rows: [Row]
+    package let schedule: Schedule
+
+    package var maxTotal: Int { labs.reduce(0) { $0 + $1.maxPoints } }
+
+    /// - Parameters:
+    ///   - library: The labs in the order of the columns. Other labs follow, sorted by id.
+    ///   - deadline: Gets a lab, a member and their deadline in the class, and returns the one to apply.
+    package init(
+        of labClass: LabClass, in classes: ClassStore, rules: CourseRules, library: [Lab] = [],
+        deadline: (String, Member, Int64?) -> Int64? = { $2 }
+    ) throws(ProgressError) {
+        let schedule = try classes.schedule(of: labClass)
+        var (candidates, played) = try Self.storedWork(of: labClass, schedule, in: classes, rules: rules)
+        for upload in try classes.uploads(in: labClass.id) {
+            guard let person = upload.person, let lab = upload.result?.lab, schedule.contains(lab) else { continue }
+            candidates[person, default: [:]][lab, default: GradeCandidates()].add(upload, in: labClass)
+        }
+        rows = try classes.members(of: labClass.id).filter { $0.role == .learner }.map { member in
+            var grades: [String: LabGrade] = [:]
+            for (lab, found) in candidates[member.person.id] ?? [:] {
+                let due = deadline(lab, member, schedule.deadline(of: lab, for: member.person.id))
+                grades[lab] = found.grade(deadline: due)
+            }
+            return Row(member: member, grades: grades)
+        }
+        for lab in library { played[lab.id] = lab }
+        self.schedule = schedule
+        labs = Self.columns(for: rows, schedule, labs: played, order: library.map(\.id))
+    }
+
+    /// The attempts by person and lab, and an edition of each lab in which they were played.
+    private static func storedWork(
+        of labClass: LabClass, _ schedule: Schedule, in classes: ClassStore, rules: CourseRules
+    ) throws(ProgressError) -> ([Int64: [String: GradeCandidates]], [String: Lab]) {
+        let checks = try classes.checks(in: labClass.id)
+        var candidates: [Int64: [String: GradeCandidates]] = [:]
+        var played: [String: Lab] = [:]
+        for stored in try classes.attempts(in: labClass.id) where schedule.contains(stored.attempt.header.lab) {
+            let header = stored.attempt.header
+            var found = candidates[stored.person]?[header.lab] ?? GradeCandidates()
+            found.addHelp(of: stored)
+            if stored.isGradedWork {
+                let state = VerificationState(stored.status, check: checks[stored.attempt.id])
+                let lab = try rules.playedLab(header)
+                if try rules.isKnownEdition(header) || state == .verified {
+                    found.add(stored, maxPoints: lab?.points(in: header.mode) ?? 0, state: state)
+                    played[header.lab] = lab
+                } else {
+                    found.omit(.modifiedCopy(attempt: stored.attempt.id))
+                }
+            }
+            candidates[stored.person, default: [:]][header.lab] = found
+        }
+        return (candidates, played)
+    }
+
+    private static func columns(for rows: [Row], _ schedule: Schedule, labs: [String: Lab], order: [String]) -> [Column]
+    {
+        var ids = schedule.hasAllLabs ? Set(schedule.deadlines.keys) : schedule.labs
+        var maxima: [String: Int] = [:]
+        for row in rows {
+            for (lab, grade) in row.grades {
+                ids.insert(lab)
+                if let work = grade.work { maxima[lab] = max(maxima[lab] ?? 0, work.maxPoints) }
+            }
+        }
+        let places = Dictionary(order.enumerated().map { ($1, $0) }) { first, _ in first }
+        return ids.sorted { (places[$0] ?? .max, $0) < (places[$1] ?? .max, $1) }.map { id in
+            let lab = labs[id]
+            return Column(
+                id: id, title: lab.map { $0.withoutValues($0.title) } ?? id,
+                maxPoints: maxima[id] ?? lab?.points(in: Mode.lab.rawValue) ?? 0, deadline: schedule.deadlines[id],
+                hasWork: maxima[id] != nil)
+        }
+    }
+}
+
+extension MemberAttempt {
+    /// False for practice, demonstrations, and a lab that was only opened.
+    package var isGradedWork: Bool { attempt.header.isGraded && status.inputs > 0 }
+}
