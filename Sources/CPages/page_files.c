@@ -20,6 +20,7 @@ static const struct page_file files[] = {
         #embed "styles/exercises.css" suffix(,)
         #embed "styles/sandbox.css" suffix(,)
         #embed "styles/catalogue.css" suffix(,)
+        #embed "styles/help.css" suffix(,)
         #embed "styles/phone.css" suffix(,)
     0}},
     {"class.css", CSS, (text){
@@ -42,6 +43,9 @@ static const struct page_file files[] = {
     }},
     {"forms.js", JS, (text){
         #embed "scripts/forms.js" suffix(, 0)
+    }},
+    {"help.js", JS, (text){
+        #embed "scripts/help.js" suffix(, 0)
     }},
     {"lab.js", JS, (text){
         #embed "scripts/lab.js" suffix(, 0)

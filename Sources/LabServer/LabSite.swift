@@ -49,6 +49,7 @@ extension Router<SiteContext> {
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
         router.add(middleware: AccessMiddleware(authenticator: authenticator))
+        router.add(middleware: HelpMiddleware(services: authenticator.services))
         router.get("/files/:name") { request, context in
             try Response.file(named: context.parameters.get("name") ?? "", for: request)
         }

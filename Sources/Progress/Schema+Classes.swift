@@ -152,6 +152,7 @@ extension Schema {
             lab TEXT NOT NULL,
             step INTEGER NOT NULL,
             text TEXT NOT NULL,
+            inputs TEXT NOT NULL DEFAULT '',
             asked INTEGER NOT NULL,
             reply TEXT,
             replied INTEGER,

@@ -15,7 +15,7 @@ let unanswered = []
 const joinLines = (lines) => lines.filter(Boolean).join('\n')
 
 // Puts a command into the field and selects its first blank. What it replaces stays in the history.
-export function editCommand(text) {
+function editCommand(text) {
   if (field.value.trim() && field.value !== text) addToHistory(field.value)
   closeSuggestions()
   field.value = text
@@ -111,5 +111,7 @@ document.addEventListener('click', (event) => {
     field.focus()
   }
 })
+
+document.addEventListener('command:edit', (event) => editCommand(event.detail))
 
 restoreDraft()

@@ -3,6 +3,7 @@
 import './page.js'
 import './command-field.js'
 import './forms.js'
+import './help.js'
 import './double-click.js'
 import './shortcuts.js'
 import './panes.js'

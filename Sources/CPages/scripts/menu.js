@@ -1,20 +1,30 @@
-// Closes the menu on Escape and on a click outside it.
-const menu = document.getElementById('menu')
+// Closes the header's menus on Escape and on a click outside them.
+const openMenus = () => document.querySelectorAll('details.menu[open]')
 
-export function closeMenu() {
+function close(menu) {
   for (const details of [menu, ...menu.querySelectorAll('details')]) details.open = false
 }
 
+export function closeMenu() {
+  for (const menu of openMenus()) close(menu)
+}
+
 export function toggleMenu() {
-  if (menu.open) closeMenu()
-  else menu.open = true
+  const menu = document.getElementById('menu')
+  const wasOpen = menu.open
+  closeMenu()
+  menu.open = !wasOpen
   menu.querySelector('summary').focus()
 }
 
 document.addEventListener('click', (event) => {
-  if (menu?.open && !menu.contains(event.target)) closeMenu()
+  for (const menu of openMenus()) if (!menu.contains(event.target)) close(menu)
 })
 
 document.addEventListener('keydown', (event) => {
-  if (event.key === 'Escape' && menu?.open) toggleMenu()
+  if (event.key !== 'Escape') return
+  for (const menu of openMenus()) {
+    close(menu)
+    menu.querySelector('summary').focus()
+  }
 })

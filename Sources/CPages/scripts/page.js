@@ -1,7 +1,6 @@
 // Shows the server's responses, and keeps focus, scroll positions and typed text.
 import { copyAttributes, morphChanged, track } from './morph.js'
 import { setStatus } from './status.js'
-import { closeSuggestions } from './suggestions.js'
 
 const byId = (id) => document.getElementById(id)
 const content = byId('content')
@@ -21,10 +20,9 @@ export function show(text) {
   const fresh = page.getElementById('content')
   const isNewStep = ['attempt', 'step'].some((key) => content.dataset[key] !== fresh.dataset[key])
   const focusPath = ancestorIds(document.activeElement)
-  const isTyping = document.activeElement === byId('command') && byId('command').value !== ''
+  const isTyping = document.activeElement.matches('textarea') && document.activeElement.value !== ''
   const feedback = new Set(feedbackParts().map((part) => part.id))
   const lastEntry = byId('entries').lastElementChild
-  closeSuggestions()
   copyAttributes(content, fresh)
   copyAttributes(byId('side'), page.getElementById('side'))
   if (isNewStep) byId('text').remove()

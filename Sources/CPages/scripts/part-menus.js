@@ -1,7 +1,5 @@
 // The menus of a scene's parts. An entry puts its command into the command field.
 
-import { editCommand } from './command-field.js'
-
 let open = null
 
 export function closeMenu({ refocus = false } = {}) {
@@ -34,7 +32,7 @@ document.addEventListener('click', event => {
   const wasOpen = open?.part
   closeMenu()
   if (part || entry) event.preventDefault()
-  if (entry) editCommand(entry.querySelector('code').textContent)
+  if (entry) document.dispatchEvent(new CustomEvent('command:edit', { detail: entry.querySelector('code').textContent }))
   else if (part && part !== wasOpen) openMenu(part, event.detail > 0 ? [event.clientX, event.clientY] : null)
 })
 

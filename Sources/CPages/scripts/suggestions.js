@@ -79,3 +79,4 @@ function accept(word) {
 field.setAttribute('aria-autocomplete', 'list')
 field.addEventListener('input', suggest)
 field.addEventListener('blur', closeSuggestions)
+document.addEventListener('page:update', closeSuggestions)

@@ -164,3 +164,36 @@ package enum Replay {
         return verdicts.map { "\($0.title) \($0.holds ? "holds" : "fails") (\($0.points))" }.joined(separator: ", ")
     }
 }
+
+extension Replay {
+    /// A replay that advances one line at a time. It is a value, so a copy can be continued later.
+    package struct Cursor: Sendable {
+        package private(set) var session: Session
+        /// The behaviour that recorded the next line.
+        private var behaviour: Int
+
+        package init(_ edition: LabEdition, header: JournalHeader) throws(ReplayError) {
+            session = try Replay.begin(edition.lab, edition.enhancements, header)
+            behaviour = header.behaviour
+        }
+
+        /// After an error, the cursor must not be used again.
+        package mutating func play(_ line: JournalLine) throws(ReplayError) -> [Effect] {
+            guard behaviour <= Behaviour.current else {
+                throw .laterBehaviour(journal: behaviour, engine: Behaviour.current)
+            }
+            guard case .replay(let next) = line.input else {
+                if behaviour == Behaviour.current { return try Replay.play(line, in: &session) }
+                return try session.carryOver(line, from: behaviour)
+            }
+            if next == Behaviour.current {
+                session.rules = InputRules()
+                try Replay.switchBehaviour(line, in: &session)
+            } else {
+                _ = try session.carryOver(line, from: behaviour)
+            }
+            behaviour = next
+            return []
+        }
+    }
+}

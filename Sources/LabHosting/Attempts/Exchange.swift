@@ -8,6 +8,12 @@ package struct Exchange: Sendable {
     package let text: String
     package let effects: [Effect]
 
+    /// The text of the step's line that this input ran.
+    package var echo: String? { if case .echo(let command)? = effects.first { command } else { nil } }
+
+    /// A line of the step is listed with its text, not as `:run 2`.
+    package var command: String { echo ?? text }
+
     var heldBytes: Int {
         text.utf8.count + effects.reduce(0) { $0 + $1.textBytes }
     }

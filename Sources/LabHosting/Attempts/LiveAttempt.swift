@@ -13,8 +13,8 @@ package struct LiveAttempt: Sendable {
     /// The learner's other attempts at this lab in this mode, oldest first.
     package internal(set) var otherAttempts: [OtherAttempt] = []
 
-    package init(_ session: Session, exchanges: [Exchange] = []) {
-        own = Workspace(session, exchanges: exchanges)
+    package init(_ session: Session, exchanges: [Exchange] = [], playable: Playable? = nil) {
+        own = Workspace(session, exchanges: exchanges, playable: playable)
         currentVerdicts = session.currentVerdicts
     }
 

@@ -1,5 +1,5 @@
 import Foundation
-import LabEngine
+package import LabEngine
 import LabFormat
 package import LabLibrary
 package import Progress
@@ -66,6 +66,8 @@ package final class LabProvider: Sendable {
             return catalogue
         }
     }
+
+    package func edition(of id: String) throws(HostingError) -> LabEdition { try lab(id).edition }
 
     /// Only finds labs that a folder lists, so an id from a request is never used as a path.
     func lab(_ id: String) throws(HostingError) -> ParsedLab {

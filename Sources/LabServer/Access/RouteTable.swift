@@ -50,6 +50,8 @@ enum RouteTable {
             GET /labs/:topic/:name/complete
             GET /labs/:topic/:name/film
             GET /labs/:topic/:name/finish
+            GET /labs/:topic/:name/help
+            POST /labs/:topic/:name/help
             GET /labs/:topic/:name/output
             GET /labs/:topic/:name/scene.svg
             GET /labs/:topic/:name/submission
@@ -64,6 +66,7 @@ enum RouteTable {
             .member(.assistant),
             """
             GET /classes/:class
+            POST /classes/:class/help/:request
             """
         ),
         (

@@ -10,6 +10,8 @@ struct Visitor: Sendable, Codable {
     let isOwner: Bool
     /// Only for the routes of a lab.
     var enrolment: Enrolment?
+    /// Only when a learner loads a lab's page as a whole.
+    var help: HelpRequest?
 }
 
 /// What the middleware has found out about a request.

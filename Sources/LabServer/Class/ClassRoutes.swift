@@ -8,6 +8,7 @@ struct ClassRoutes: Sendable {
     let labs: LabProvider
 
     func add(to router: Router<SiteContext>) {
+        HelpRoutes(services: services, labs: labs).add(to: router)
         router.get("\(ClassAddress.route)") { _, context in
             Response.page(ClassFrame(membership: try context.membership, tab: .live).page("Live", "<h1>Live</h1>"))
         }

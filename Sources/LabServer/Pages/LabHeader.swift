@@ -1,7 +1,9 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
+import Progress
 import Wording
 
 /// The bar at the top of a lab's page: course, title, steps, points, and the learner's menu.
@@ -17,6 +19,7 @@ struct LabHeader {
           \(page.course.map { "<a class=\"crumb\" href=\"\($0.pagePath())\">\($0.title)</a>" })
           <h1>\(title)</h1>
           \(page.address.isSandbox ? "<p class=\"facts end\">Not graded</p>" : progress)
+          \(AskForHelp(page: page).markup())
           \(LabMenu(page: page).markup())
         </header>
         """
@@ -28,7 +31,20 @@ struct LabHeader {
             """
         return """
             <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
+            \(deadline)
             <p class="facts end">\(session.plan.mode.counts ? points : "Demonstration")</p>
+            """
+    }
+
+    private var deadline: Markup? {
+        guard session.journal.header.isGraded, let enrolment = page.visitor.enrolment,
+            let date = enrolment.deadlineText
+        else { return nil }
+        guard enrolment.isOverdue else {
+            return "<p id=\"deadline\" class=\"facts\" title=\"Time zone: \(enrolment.timeZone)\">Due \(date)</p>"
+        }
+        return """
+            <p id="deadline" class="tag warn" title="Due \(date)">Deadline passed: further points do not count</p>
             """
     }
 

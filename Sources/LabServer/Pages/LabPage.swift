@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
@@ -60,6 +61,7 @@ final class LabPage {
             <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="\(visitor.person.learner)"
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
               <div id="reading">
+                \(help)
                 \(StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup())
                 <button id="more-text" tabindex="-1" aria-hidden="true" hidden data-keep>More</button>
                 \(address.isSandbox ? SandboxPanel(page: self).markup() : TaskList(page: self).markup())
@@ -71,6 +73,13 @@ final class LabPage {
             </main>
             \(places)
             """)
+    }
+
+    /// The page's script updates it, and screen readers announce what appears in it.
+    private var help: Markup? {
+        guard visitor.enrolment?.role == .learner else { return nil }
+        let card = HelpCard(request: visitor.help, address: address).markup()
+        return "<div id=\"help\" aria-live=\"polite\" data-keep>\(card)</div>"
     }
 
     /// For phones, where the page scrolls as a whole.

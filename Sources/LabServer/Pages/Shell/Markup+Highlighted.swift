@@ -5,6 +5,9 @@ extension Markup {
     /// Colouring a long text would make the page several times as large.
     private static let maxHighlights = 400
 
+    /// An input. Colon commands are not JavaScript, and get no colours.
+    static func typed(_ text: String) -> Markup { text.first == ":" ? .text(text) : .highlighted(text) }
+
     /// A command or a printed value in colours.
     static func highlighted(_ text: String) -> Markup {
         let bytes = Array(text.utf8)

@@ -48,7 +48,7 @@ struct ShellBox {
     }
 
     private func typed(_ text: String) -> Markup {
-        "<pre class=\"typed\" translate=\"no\">\(text.first == ":" ? Markup.text(text) : .highlighted(text))</pre>"
+        "<pre class=\"typed\" translate=\"no\">\(Markup.typed(text))</pre>"
     }
 
     private func reply(_ reply: UnrecordedReply) -> Markup {
@@ -89,12 +89,4 @@ struct ShellBox {
         return page.live.session.predictionToMake == nil
             ? nil : "Make your prediction first. Until then, only read-only commands will run."
     }
-}
-
-extension Exchange {
-    /// The text of the step's line that this input ran.
-    fileprivate var echo: String? { if case .echo(let command)? = effects.first { command } else { nil } }
-
-    /// A line of the step is listed with its text, not as `:run 2`.
-    var command: String { echo ?? text }
 }

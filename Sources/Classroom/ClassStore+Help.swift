@@ -1,0 +1,86 @@
+import GRDB
+package import Progress
+
+/// A request is open until it has a reply. `is_closed` means that the learner has dismissed the reply.
+extension ClassStore {
+    /// The requests that wait for a reply, oldest first.
+    package func openHelpRequests(in classID: Int64) throws(ProgressError) -> [HelpRequest] {
+        try progress.read { db in try Self.helpRequests("class = ? AND reply IS NULL", [classID], db) }
+    }
+
+    /// The request that a learner's page shows: it is open, or its reply has not been dismissed.
+    package func helpRequest(of person: Int64, lab: String, in classID: Int64) throws(ProgressError) -> HelpRequest? {
+        try progress.read { db in
+            try Self.helpRequests("class = ? AND person = ? AND lab = ? AND is_closed = 0", [classID, person, lab], db)
+                .last
+        }
+    }
+
+    /// Opens a request. If one is already open for the lab, it gets the new question and keeps its place in the queue.
+    ///
+    /// - Returns: the learner's open requests if there are too many for another one, and nothing was stored.
+    @discardableResult
+    package func askForHelp(
+        _ question: HelpQuestion, by person: Int64, in classID: Int64, clock: Int64
+    ) throws(ProgressError) -> [HelpRequest]? {
+        let inputs = question.inputs.joined(separator: "\n")
+        return try progress.write { db -> [HelpRequest]? in
+            let open = try Self.helpRequests("class = ? AND person = ? AND reply IS NULL", [classID, person], db)
+            if let earlier = open.first(where: { $0.lab == question.lab }) {
+                try db.execute(
+                    sql: "UPDATE help_request SET step = ?, text = ?, inputs = ? WHERE id = ?",
+                    arguments: [question.step, question.text, inputs, earlier.id])
+                return nil
+            }
+            guard open.count < HelpRequest.maxOpen else { return open }
+            try db.execute(
+                sql: "UPDATE help_request SET is_closed = 1 WHERE class = ? AND person = ? AND lab = ?",
+                arguments: [classID, person, question.lab])
+            try db.execute(
+                sql: """
+                    INSERT INTO help_request (class, person, lab, step, text, inputs, asked) VALUES (?, ?, ?, ?, ?, ?, ?)
+                    """,
+                arguments: [classID, person, question.lab, question.step, question.text, inputs, clock])
+            return nil
+        }
+    }
+
+    /// Deletes a learner's request, unless a reply has arrived in the meantime.
+    package func withdrawHelpRequest(_ id: Int64, of person: Int64) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: "DELETE FROM help_request WHERE id = ? AND person = ? AND reply IS NULL", arguments: [id, person])
+        }
+    }
+
+    /// Removes a reply from the learner's page.
+    package func dismissReply(to id: Int64, of person: Int64) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: "UPDATE help_request SET is_closed = 1 WHERE id = ? AND person = ? AND reply IS NOT NULL",
+                arguments: [id, person])
+        }
+    }
+
+    /// Answers an open request; an empty text closes it without a reply. The first reply stays.
+    ///
+    /// - Returns: the request as it is now; nil if the class has no such request.
+    @discardableResult
+    package func reply(
+        _ text: String, to id: Int64, in classID: Int64, clock: Int64
+    ) throws(ProgressError) -> HelpRequest? {
+        try progress.write { db in
+            try db.execute(
+                sql: "UPDATE help_request SET reply = ?, replied = ? WHERE id = ? AND class = ? AND reply IS NULL",
+                arguments: [text, clock, id, classID])
+            return try Self.helpRequests("id = ? AND class = ?", [id, classID], db).first
+        }
+    }
+
+    private static func helpRequests(
+        _ condition: String, _ arguments: StatementArguments, _ db: Database
+    ) throws -> [HelpRequest] {
+        let query = try db.cachedStatement(sql: "SELECT * FROM help_request WHERE \(condition) ORDER BY id")
+        return try Row.fetchAll(query, arguments: arguments).map(HelpRequest.init)
+    }
+}

@@ -1,0 +1,70 @@
+import LabEngine
+package import Progress
+import Synchronization
+
+/// A stored attempt after one of its inputs.
+package struct AttemptReview: Sendable {
+    package let live: LiveAttempt
+    /// All inputs that can be replayed, including those after the one that is shown.
+    package let inputs: [ReviewedInput]
+    /// How many further inputs this version cannot replay.
+    package let unreplayedInputs: Int
+
+    /// The number of the input that is shown; 0 before the first.
+    package var position: Int { live.session.journal.lines.count }
+}
+
+/// Replays stored attempts for somebody else to look at. It takes no lock and writes nothing.
+package final class AttemptReviewer: Sendable {
+    private static let maxAttempts = 4
+
+    private let labs: LabProvider
+    private let maxBytes: Int
+    /// By attempt id. The last one was used last.
+    private let replays = Mutex<[(id: Int64, replay: SteppedReplay)]>([])
+
+    /// - Parameter maxBytes: what the cached replays may hold. The latest one always keeps two checkpoints.
+    package init(labs: LabProvider, maxBytes: Int = 96 << 20) {
+        self.labs = labs
+        self.maxBytes = maxBytes
+    }
+
+    /// The attempt after `position` inputs; by default after all of them. This blocks.
+    package func review(_ attempt: SavedAttempt, at position: Int? = nil) throws -> AttemptReview {
+        let lines = try labs.store.lines(of: attempt)
+        let cached = replays.withLock { $0.first { $0.id == attempt.id }?.replay }
+        do {
+            var replay =
+                try cached.flatMap { $0.isContinued(by: attempt.header, lines) ? $0 : nil }
+                ?? SteppedReplay(edition(of: attempt.header), header: attempt.header, maxBytes: maxBytes)
+            let live = try replay.attempt(at: position ?? lines.count, of: lines)
+            keep(replay, of: attempt.id)
+            return AttemptReview(live: live, inputs: replay.inputs, unreplayedInputs: lines.count - replay.inputs.count)
+        } catch let error as ReplayError {
+            throw HostingError.attempt(.replay(error))
+        }
+    }
+
+    /// The attempts that are cached, and how many lines their replays have played.
+    var usage: (attempts: Int, playedLines: Int) {
+        replays.withLock { replays in (replays.count, replays.reduce(0) { $0 + $1.replay.playedLines }) }
+    }
+
+    /// The edition that the attempt was last opened with.
+    private func edition(of header: JournalHeader) throws -> LabEdition {
+        if let present = try? labs.edition(of: header.lab), present.logic == header.logic { return present }
+        return try labs.store.texts(logic: header.logic)?.edition ?? labs.edition(of: header.lab)
+    }
+
+    private func keep(_ replay: SteppedReplay, of id: Int64) {
+        replays.withLock { replays in
+            replays.removeAll { $0.id == id }
+            replays.append((id, replay))
+            while replays.count > 1 {
+                let bytes = replays.reduce(0) { $0 + $1.replay.heldBytes }
+                guard replays.count > Self.maxAttempts || bytes > maxBytes else { break }
+                replays.removeFirst()
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+import LabEngine
+
+/// An input of a stored attempt, as a list of inputs shows it.
+package struct ReviewedInput: Sendable, Hashable {
+    package enum Outcome: Sendable {
+        case error, wrongAnswer, failedCheck, hint, revealedBlank, solution, passed
+    }
+
+    /// From 1.
+    package let number: Int
+    /// The step that is current after the input.
+    package let step: Int
+    /// When it arrived, in seconds since 1970.
+    package let clock: Int64?
+    /// The beginning of the input.
+    package let text: String
+    /// Nil if nothing notable happened.
+    package let outcome: Outcome?
+
+    private static let maxLength = 200
+
+    init(_ line: JournalLine, _ exchange: Exchange) {
+        (number, step, clock) = (line.n, line.record.step, line.clock)
+        text = String(String.UnicodeScalarView(exchange.command.unicodeScalars.prefix(Self.maxLength)))
+        let outcomes = exchange.effects.compactMap(Self.outcome)
+        // An input that was refused under an earlier behaviour is not run again, and has no effects.
+        let refusal: Outcome? = line.record.refused == true ? .error : nil
+        outcome = outcomes.contains(.passed) ? .passed : outcomes.first ?? refusal
+    }
+
+    private static func outcome(of effect: Effect) -> Outcome? {
+        switch effect {
+        case .error, .failed, .refused, .broken: .error
+        case .answered(_, let isCorrect, _): isCorrect == false ? .wrongAnswer : nil
+        case .verdicts(let verdicts): verdicts.allSatisfy { $0.holds || $0.part == .goal } ? nil : .failedCheck
+        case .hint: .hint
+        case .revealed: .revealedBlank
+        case .solution: .solution
+        case .passed: .passed
+        case .output, .echo, .points, .filled, .undone, .entered, .finished: nil
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import Classroom
+import LabViews
+
+/// An open help request as the staff see it, with the form for a reply.
+struct HelpPanel {
+    let request: HelpRequest
+    /// Nil while names are hidden.
+    let name: String?
+    let address: ClassAddress
+    /// Where the form leads afterwards. It must be a page of the class.
+    let returnPath: String
+    /// For a page that is about another lab.
+    var labTitle: String?
+    /// The learner's own page has the inputs already, and needs no link to itself.
+    var isOnLearnersPage = false
+
+    private var id: String { "help-\(request.id)" }
+    private var who: String { name ?? "A learner" }
+
+    func markup() -> Markup {
+        let place = [labTitle, "step \(request.step)"].compactMap(\.self).joined(separator: ", ")
+        return """
+            <section id="\(id)" class="card box help-panel" aria-labelledby="\(id)-head">
+              <h2 id="\(id)-head"><span\(if: name != nil, " translate=\"no\"")>\(who)</span> <span
+                class="dim">\(place)</span></h2>
+              <p class="message" dir="auto"><q>\(request.text)</q></p>
+              \(if: !isOnLearnersPage && !request.inputs.isEmpty, inputs)
+              \(form)
+            </section>
+            """
+    }
+
+    private var inputs: Markup {
+        let rows: [Markup] = request.inputs.map { "<li>\(Markup.typed($0))</li>" }
+        return "<ol class=\"last-inputs\" role=\"list\" aria-label=\"Last inputs\" translate=\"no\">\(rows)</ol>"
+    }
+
+    private var form: Markup {
+        let link: Markup = """
+            <a class="button small" href="\(address.work(of: request.person, lab: request.lab))">Open their page</a>
+            """
+        return """
+            <form method="post" action="\(address.path("help/\(request.id)"))">
+              <input type="hidden" name="return" value="\(returnPath)">
+              <textarea id="\(id)-reply" name="text" rows="1" maxlength="\(HelpRequest.maxLength)" required dir="auto"
+                aria-label="Reply to \(name ?? "this learner")" placeholder="Write a reply"></textarea>
+              <p class="buttons">
+                <button name="do" value="reply" class="small main">Reply</button>
+                \(if: !isOnLearnersPage, link)
+                <button name="do" value="close" class="small quiet" formnovalidate aria-label="Close without a reply"
+                  title="Close without a reply">Close</button>
+              </p>
+            </form>
+            """
+    }
+}
