@@ -4,7 +4,6 @@ import LabEngine
 /// Locks an attempt for one run with a file lock, which the system releases when the process ends, even by a crash.
 package final class AttemptLock: Sendable {
     private let descriptor: Int32
-    private let path: String
 
     /// - Throws: an error that names the other process if the attempt is locked already.
     package init(attempt: SavedAttempt, folder: URL) throws(ProgressError) {
@@ -22,18 +21,12 @@ package final class AttemptLock: Sendable {
             throw .unlockable(folder: folder.path, detail: String(cString: strerror(reason)))
         }
         self.descriptor = descriptor
-        self.path = path
         Self.writeHolder(descriptor)
     }
 
     /// Unlocks the attempt now, however long this object is still referenced.
     package func release() {
         flock(descriptor, LOCK_UN)
-    }
-
-    /// Deletes the lock file after its attempt was deleted.
-    func removeFile() {
-        unlink(path)
     }
 
     deinit {
@@ -52,6 +45,38 @@ package final class AttemptLock: Sendable {
         guard descriptor >= 0 else { return false }
         defer { close(descriptor) }
         return holder(descriptor) == ownName
+    }
+
+    /// Makes every process that has the attempt in memory read it again, including this one.
+    static func markChanged(_ attempt: SavedAttempt, in folder: URL) {
+        clearHolder(path(attempt, in: folder))
+    }
+
+    static func markAllChanged(in folder: URL) {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
+        for name in names where name.hasPrefix("attempt-") && name.hasSuffix(".lock") {
+            clearHolder(folder.appendingPathComponent(name).path)
+        }
+    }
+
+    private static func clearHolder(_ path: String) {
+        let descriptor = open(path, O_WRONLY | O_TRUNC | O_NOFOLLOW | O_CLOEXEC)
+        if descriptor >= 0 { close(descriptor) }
+    }
+
+    /// The process that has the attempt locked; nil if none has.
+    static func holder(of attempt: SavedAttempt, in folder: URL) -> String? {
+        let descriptor = open(path(attempt, in: folder), O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else { return nil }
+        defer { close(descriptor) }
+        guard flock(descriptor, LOCK_SH | LOCK_NB) == 0 else { return errno == EWOULDBLOCK ? holder(descriptor) : nil }
+        flock(descriptor, LOCK_UN)
+        return nil
+    }
+
+    /// Deletes the lock file after its attempt was deleted.
+    static func removeFile(of attempt: SavedAttempt, in folder: URL) {
+        unlink(path(attempt, in: folder))
     }
 
     private static var ownName: String { "process \(getpid())" }

@@ -50,6 +50,17 @@ extension ProgressStore {
         folder.map { CommandHistory(path: $0.appending(path: "history-\(SHA256Text.of(learner).prefix(32))").path) }
     }
 
+    /// Does not create the file.
+    func storedHistory(of learner: String) -> [String] {
+        guard let history = history(of: learner), access(history.path, F_OK) == 0 else { return [] }
+        return history.load()
+    }
+
+    func moveHistory(from source: String, to target: String) {
+        for entry in storedHistory(of: source) { history(of: target)?.append(entry) }
+        if let path = history(of: source)?.path { unlink(path) }
+    }
+
     /// Also removes the file `history`, in which versions up to 0.2.0 mixed the lines of all learners.
     func removeHistory(of learner: String) {
         for path in [history(of: learner)?.path, folder?.appending(path: "history").path].compactMap(\.self) {

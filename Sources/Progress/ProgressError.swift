@@ -21,9 +21,13 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     case learnerBusy(String, lab: String, holder: String)
     /// The stored attempt was deleted, or its last line is not the one that the open run wrote or read.
     case changedElsewhere(lab: String)
-    /// The file was moved, deleted or replaced while it was open.
+    /// The file was moved or deleted while it was open.
+    case missing(path: String)
+    /// Another file took its place during a transaction.
     case replaced(path: String)
     case unknownLearner(String)
+    /// A request that cannot be carried out, such as a name that is taken. The message can be shown to any user.
+    case rejected(String)
 
     package var description: String {
         switch self {
@@ -49,10 +53,13 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
             "\(learner) has \(lab) open in another run (\(holder)), so nothing was deleted. End that run with :quit, then try again."
         case .changedElsewhere(let lab):
             "The saved work on \(lab) was changed or deleted after you opened it; your last input was not saved or counted. Open the lab again to continue from the saved state."
+        case .missing(let path):
+            "\(path) was moved or deleted, so nothing can be saved. Put it back, or restore a backup."
         case .replaced(let path):
             "\(path) was moved, deleted or replaced while it was open; your last input was not saved or counted. Open the lab again to continue from the saved state."
         case .unknownLearner(let id):
             "There is no learner \"\(id)\". Run shardlab learners list to see all learners."
+        case .rejected(let message): message
         }
     }
 

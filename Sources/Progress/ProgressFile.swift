@@ -3,12 +3,15 @@ import GRDB
 
 /// Opens and creates the SQLite file.
 enum ProgressFile {
-    /// Opens the file at `path`, which is created with its tables if it is missing.
+    /// Opens the file at `path`, which with `creates` is created with its tables if it is missing.
     ///
     /// - Throws: `ProgressError.damaged` for an empty file, or one without the tables, and SQLite's errors.
-    static func open(_ path: String, in folder: URL) throws -> DatabaseQueue {
+    static func open(_ path: String, in folder: URL, creates: Bool) throws -> DatabaseQueue {
         try FolderLock.during(.writing, in: folder) {
-            if !FileManager.default.fileExists(atPath: path) { try create(path, in: folder) }
+            if !FileManager.default.fileExists(atPath: path) {
+                guard creates else { throw ProgressError.missing(path: path) }
+                try create(path, in: folder)
+            }
             guard size(of: path) != 0 else {
                 throw ProgressError.damaged(path: path, detail: "it is empty")
             }
@@ -77,7 +80,7 @@ enum ProgressFile {
         var configuration = Configuration()
         configuration.busyMode = .timeout(30)
         configuration.prepareDatabase { db in
-            try db.execute(sql: "PRAGMA journal_mode = TRUNCATE; PRAGMA synchronous = EXTRA")
+            try db.execute(sql: "PRAGMA journal_mode = TRUNCATE; PRAGMA synchronous = EXTRA; PRAGMA secure_delete = ON")
         }
         return configuration
     }
@@ -92,6 +95,16 @@ enum ProgressFile {
         }
         guard !applied.isEmpty else { throw ProgressError.damaged(path: path, detail: "its tables are missing") }
         if isSuperseded { throw ProgressError.newer(path: path) }
-        if !isComplete { try migrator.migrate(database) }
+        guard !isComplete else { return }
+        try migrator.migrate(database)
+        // Version 0.2.0 stored the tokens of links in clear.
+        compact(database)
+    }
+
+    /// `secure_delete` overwrites deleted rows, but not the copies that SQLite left behind when it moved them earlier.
+    ///
+    /// Rewriting needs room for a second file. Without it the file stays as it is, and can still be used.
+    static func compact(_ database: DatabaseQueue) {
+        try? database.vacuum()
     }
 }

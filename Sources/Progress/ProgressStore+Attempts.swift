@@ -2,7 +2,7 @@ import GRDB
 package import LabEngine
 
 extension ProgressStore {
-    /// The attempt with this learner, course, lab, mode and seed; nil if it has not begun.
+    /// The attempt with this recorded name, course, lab, mode and seed; nil if it has not begun.
     package func attempt(like header: JournalHeader) throws(ProgressError) -> SavedAttempt? {
         try read { db in try Self.attempt(like: header, db) }
     }
@@ -52,34 +52,34 @@ extension ProgressStore {
         }
     }
 
-    /// All attempts, or those of one learner or lab, sorted by learner, lab, course, mode and start.
+    /// All attempts, or those of one owner or lab, sorted by owner, lab, course, mode and start.
     package func summaries(learner: String? = nil, lab: String? = nil) throws(ProgressError) -> [AttemptSummary] {
-        try read { db in
-            let rows = try Row.fetchAll(
-                db,
-                sql: """
-                    SELECT attempt.*,
-                        (SELECT COUNT(*) FROM line WHERE line.attempt = attempt.id
-                            AND json_extract(json, '$.input.do') <> 'replay') AS inputs,
-                        (SELECT json FROM line WHERE line.attempt = attempt.id ORDER BY n DESC LIMIT 1) AS last
-                    FROM attempt WHERE (? IS NULL OR learner = ?) AND (? IS NULL OR lab = ?)
-                    ORDER BY learner, lab, course, mode, id
-                    """,
-                arguments: [learner, learner, lab, lab])
-            var summaries = try rows.map { row in
-                let last: String? = try row.decode(forColumn: "last")
-                return AttemptSummary(
-                    attempt: try Self.attempt(row), inputs: try row.decode(forColumn: "inputs"),
-                    last: try last.map { try JSONLine.decode(JournalLine.self, from: $0) },
-                    isSelected: try row.decode(forColumn: "selected"))
-            }
-            let series = Dictionary(grouping: summaries, by: \.attempt.header.series)
-            let current = Set(series.values.compactMap { $0.current(preferring: nil)?.attempt.id })
-            for index in summaries.indices {
-                summaries[index].isCurrent = current.contains(summaries[index].attempt.id)
-            }
-            return summaries
+        try read { db in try Self.summaries(learner: learner, lab: lab, db) }
+    }
+
+    static func summaries(learner: String?, lab: String?, _ db: Database) throws -> [AttemptSummary] {
+        // With `?1 IS NULL OR learner = ?1`, SQLite would scan the whole table.
+        let owner = learner == nil ? "?1 IS NULL" : "learner = ?1"
+        let query = try db.cachedStatement(
+            sql: """
+                SELECT attempt.*,
+                    (SELECT COUNT(*) FROM line WHERE line.attempt = attempt.id
+                        AND json_extract(json, '$.input.do') <> 'replay') AS inputs,
+                    (SELECT json FROM line WHERE line.attempt = attempt.id ORDER BY n DESC LIMIT 1) AS last
+                FROM attempt WHERE \(owner) AND (?2 IS NULL OR lab = ?2)
+                ORDER BY learner, lab, course, mode, id
+                """)
+        var summaries = try Row.fetchAll(query, arguments: [learner, lab]).map { row in
+            let last: String? = try row.decode(forColumn: "last")
+            return AttemptSummary(
+                attempt: try attempt(row), inputs: try row.decode(forColumn: "inputs"),
+                last: try last.map { try JSONLine.decode(JournalLine.self, from: $0) },
+                isSelected: try row.decode(forColumn: "selected"))
         }
+        let series = Dictionary(grouping: summaries, by: \.attempt.series)
+        let current = Set(series.values.compactMap { $0.current(preferring: nil)?.attempt.id })
+        for index in summaries.indices { summaries[index].isCurrent = current.contains(summaries[index].attempt.id) }
+        return summaries
     }
 
     /// The lab's texts that were stored under this hash of its logic.
@@ -108,7 +108,7 @@ extension ProgressStore {
         try Row.fetchOne(
             db,
             sql: """
-                SELECT * FROM attempt WHERE learner = ? AND course = ? AND lab = ? AND mode = ?
+                SELECT * FROM attempt WHERE COALESCE(recorded_as, learner) = ? AND course = ? AND lab = ? AND mode = ?
                 AND seed = ? AND practice = ? AND number = ?
                 """,
             arguments: [
@@ -135,15 +135,17 @@ extension ProgressStore {
         }
         let number: Int = try row.decode(forColumn: "number")
         let options: String = try row.decode(forColumn: "options")
+        let owner: String = try row.decode(forColumn: "learner")
+        let recordedAs: String? = try row.decode(forColumn: "recorded_as")
         return SavedAttempt(
             id: try row.decode(forColumn: "id"),
             header: JournalHeader(
                 lab: try row.decode(forColumn: "lab"), course: try row.decode(forColumn: "course"),
-                learner: try row.decode(forColumn: "learner"), mode: try row.decode(forColumn: "mode"),
+                learner: recordedAs ?? owner, mode: try row.decode(forColumn: "mode"),
                 seed: Hex64(seed), practice: try row.decode(forColumn: "practice"),
                 behaviour: try row.decode(forColumn: "behaviour"), logic: try row.decode(forColumn: "logic"),
                 text: try row.decode(forColumn: "text"), attempt: number > 1 ? number : nil,
                 options: options == OptionOrder.drawn.rawValue ? .drawn : nil, salt: try row.decode(forColumn: "salt")),
-            began: try row.decode(forColumn: "began"))
+            began: try row.decode(forColumn: "began"), owner: owner)
     }
 }

@@ -6,7 +6,8 @@ package import LabFormat
 extension ProgressStore {
     /// The identity of the attempt that opening a lab continues, or with `again` of the one that it begins.
     ///
-    /// An existing attempt keeps its course, and so its seed. The course of `requested` is recorded in new attempts.
+    /// An existing attempt keeps its course, recorded name and salt, and so its seed. New attempts get those of
+    /// `requested`.
     /// Practice and graded work never share a seed. A demonstration gets the identity of the graded attempt, whose values
     /// it avoids.
     package func identity(
@@ -14,21 +15,39 @@ extension ProgressStore {
     ) throws(ProgressError) -> SessionIdentity {
         var identity = try separatedFromGradedWork(requested)
         let attempts = try attempts(like: identity, mode: mode == .demo ? .lab : mode)
-        identity.attempt = (attempts.map(\.attempt.header.number).max() ?? 0) + 1
+        let numbers = attempts.map(\.attempt.header.number) + (try mergedNumbers(like: identity))
+        identity.attempt = (numbers.max() ?? 0) + 1
         guard let current = attempts.current(preferring: requested.course)?.attempt.header else {
             return try separatedFromPractice(identity)
         }
-        if !again { (identity.attempt, identity.salt) = (current.number, current.salt) }
+        if !again {
+            (identity.attempt, identity.salt) = (current.number, current.salt)
+            if current.learner != identity.learner {
+                (identity.learner, identity.owner) = (current.learner, identity.learner)
+            }
+        }
         if !again || requested.course.isEmpty { identity.course = current.course }
         return again ? try separatedFromPractice(identity) : identity
     }
 
     /// The learner's attempts on a lab in a mode, in any course, oldest first. Each practice seed has its own attempts.
     package func attempts(like identity: SessionIdentity, mode: Mode) throws(ProgressError) -> [AttemptSummary] {
+        let owner = identity.owner ?? identity.learner
         let series = AttemptSeries(
-            learner: identity.learner, lab: identity.lab, mode: mode.rawValue, practiceSeed: identity.practiceSeed)
-        return try summaries(learner: identity.learner, lab: identity.lab)
-            .filter { $0.attempt.header.series == series }.sorted { $0.attempt.id < $1.attempt.id }
+            owner: owner, lab: identity.lab, mode: mode.rawValue, practiceSeed: identity.practiceSeed)
+        return try summaries(learner: owner, lab: identity.lab)
+            .filter { $0.attempt.series == series }.sorted { $0.attempt.id < $1.attempt.id }
+    }
+
+    /// The numbers of attempts that were recorded under this name and merged into somebody else.
+    ///
+    /// The name of work without a name is used again after a merge, and its new attempts must not be taken for those.
+    private func mergedNumbers(like identity: SessionIdentity) throws(ProgressError) -> [Int] {
+        try read { db in
+            try Int.fetchAll(
+                db, sql: "SELECT number FROM attempt WHERE recorded_as = ? AND lab = ?",
+                arguments: [identity.learner, identity.lab])
+        }
     }
 
     /// Makes an earlier attempt the current one again.
@@ -58,16 +77,27 @@ extension ProgressStore {
     }
 
     private static func series(of attempt: SavedAttempt, _ db: Database) throws -> [SavedAttempt] {
-        try attempts(of: attempt.header.learner, db).filter { $0.header.series == attempt.header.series }
+        try attempts(of: attempt.owner, db).filter { $0.series == attempt.series }
     }
 }
 
 /// What the attempts have in common of which one is current.
 struct AttemptSeries: Hashable {
-    let learner: String
+    let owner: String
     let lab: String
     let mode: String
     let practiceSeed: UInt64?
+}
+
+extension AttemptSeries {
+    init(_ header: JournalHeader, owner: String) {
+        self.init(
+            owner: owner, lab: header.lab, mode: header.mode, practiceSeed: header.practice ? header.seed.value : nil)
+    }
+}
+
+extension SavedAttempt {
+    var series: AttemptSeries { AttemptSeries(header, owner: owner) }
 }
 
 extension JournalHeader {
@@ -76,10 +106,6 @@ extension JournalHeader {
 
     /// False for practice and demonstrations.
     package var isGraded: Bool { !practice && Mode(rawValue: mode)?.counts == true }
-
-    var series: AttemptSeries {
-        AttemptSeries(learner: learner, lab: lab, mode: mode, practiceSeed: practice ? seed.value : nil)
-    }
 }
 
 extension [AttemptSummary] {

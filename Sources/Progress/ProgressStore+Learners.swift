@@ -1,53 +1,42 @@
 import GRDB
-package import LabEngine
 
 /// A learner who began a lab, or joined to do so.
 package struct SavedLearner: Sendable, Hashable, Codable {
+    /// The name under which new journals are recorded: `Person.learner`.
     package var id: String
-    /// When the first attempt began, in seconds since 1970.
+    /// The display name.
+    package var name: String
+    /// `Person.id`.
+    package var person: Int64
+    /// When the learner joined or began the first attempt, in seconds since 1970.
     package var since: Int64
     package var attempts: Int
-}
 
-/// Everything that is stored about a learner.
-package struct LearnerExport: Sendable, Hashable, Codable {
-    package struct Attempt: Sendable, Hashable, Codable {
-        package var header: JournalHeader
-        package var began: Int64
-        package var journal: [JournalLine]
+    static let query = "SELECT *, (SELECT COUNT(*) FROM attempt WHERE learner = learner.id) AS attempts FROM learner"
+
+    init(_ row: Row) throws {
+        id = try row.decode(forColumn: "id")
+        name = try row.decode(forColumn: "name")
+        person = try row.decode(forColumn: "person")
+        since = try row.decode(forColumn: "since")
+        attempts = try row.decode(forColumn: "attempts")
     }
-
-    package var learner: SavedLearner
-    package var attempts: [Attempt]
 }
 
 extension ProgressStore {
-    /// All learners, sorted by id.
+    /// Everybody but staff without attempts, sorted by name.
     package func learners() throws(ProgressError) -> [SavedLearner] {
         try read { db in
             try Row.fetchAll(
                 db,
                 sql: """
-                    SELECT id, since, (SELECT COUNT(*) FROM attempt WHERE learner = learner.id) AS attempts
-                    FROM learner ORDER BY id
+                    \(SavedLearner.query)
+                    WHERE id IN (SELECT learner FROM attempt)
+                        OR person IN (SELECT person FROM member WHERE role = 'learner')
+                        OR (NOT administrator AND person NOT IN (SELECT person FROM member))
+                    ORDER BY name, id
                     """
-            ).map { row in
-                SavedLearner(
-                    id: try row.decode(forColumn: "id"), since: try row.decode(forColumn: "since"),
-                    attempts: try row.decode(forColumn: "attempts"))
-            }
+            ).map(SavedLearner.init)
         }
-    }
-
-    package func export(learner id: String) throws(ProgressError) -> LearnerExport {
-        guard let learner = try learners().first(where: { $0.id == id }) else { throw .unknownLearner(id) }
-        var attempts: [LearnerExport.Attempt] = []
-        for summary in try summaries(learner: id) {
-            attempts.append(
-                .init(
-                    header: summary.attempt.header, began: summary.attempt.began,
-                    journal: try lines(of: summary.attempt)))
-        }
-        return LearnerExport(learner: learner, attempts: attempts)
     }
 }

@@ -51,9 +51,10 @@ extension ProgressStore {
     }
 
     private static func fits(_ pending: PendingLine, _ db: Database) throws -> Bool {
-        guard pending.line.n == (pending.previous?.n ?? 0) + 1,
-            try attempt(id: pending.attempt.id, db) == pending.attempt
-        else { return false }
+        var stored = try attempt(id: pending.attempt.id, db)
+        // A merge does not interrupt an open attempt.
+        stored?.owner = pending.attempt.owner
+        guard pending.line.n == (pending.previous?.n ?? 0) + 1, stored == pending.attempt else { return false }
         let query = try db.cachedStatement(sql: "SELECT json FROM line WHERE attempt = ? ORDER BY n DESC LIMIT 1")
         let last = try String.fetchOne(query, arguments: [pending.attempt.id])
         if last != nil, last == pending.json.previous { return true }

@@ -1,11 +1,10 @@
-import GRDB
 import LabEngine
 
 extension ProgressStore {
     /// Finds or begins the attempt of `header` and locks it for this run; the lock is nil for a store in memory.
     ///
-    /// Another process may forget the learner between the two. It holds the lock while it deletes, so an attempt that
-    /// still exists after it was locked is safe.
+    /// Another process may forget the learner between the two. It does not delete a locked attempt, so one that still
+    /// exists after it was locked is safe.
     func lockedAttempt(
         _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true
     ) throws(ProgressError) -> (SavedAttempt, AttemptLock?) {
@@ -29,27 +28,5 @@ extension ProgressStore {
     /// Whether no other process has locked an attempt since this one did.
     package func isUntouched(_ attempt: SavedAttempt) -> Bool {
         folder.map { AttemptLock.wasLastHeldHere(attempt, in: $0) } ?? true
-    }
-
-    /// Deletes a learner with all attempts and journals.
-    ///
-    /// - Throws: an error if a run has one of the attempts open; nothing is deleted then.
-    package func forget(learner id: String) throws(ProgressError) {
-        let locks = try write { db in
-            let locks = try Self.attempts(of: id, db).map { attempt in
-                do throws(ProgressError) {
-                    return try lock(attempt)
-                } catch {
-                    guard case .attemptTaken(let lab, let holder) = error else { throw error }
-                    throw ProgressError.learnerBusy(id, lab: lab, holder: holder)
-                }
-            }
-            try db.execute(sql: "DELETE FROM learner WHERE id = ?", arguments: [id])
-            guard db.changesCount == 1 else { throw ProgressError.unknownLearner(id) }
-            try Self.forgetSettings(naming: id, db)
-            return locks
-        }
-        for lock in locks { lock?.removeFile() }
-        removeHistory(of: id)
     }
 }

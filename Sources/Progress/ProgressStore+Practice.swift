@@ -8,7 +8,8 @@ extension ProgressStore {
         guard identity.isPractice else { return identity }
         let users = try self.users(ofSeed: identity)
         if users.contains(where: { $0 == (identity.learner, true) }) { return identity }
-        let first = SessionIdentity(course: identity.course, lab: identity.lab, learner: identity.learner)
+        let first = SessionIdentity(
+            course: identity.course, lab: identity.lab, learner: identity.learner, salt: identity.salt)
         let isGraded = first.seed == identity.seed || users.contains { !$0.isPractice }
         return isGraded ? identity.unrelatedPractice : identity
     }

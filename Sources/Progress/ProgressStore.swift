@@ -9,47 +9,56 @@ package struct ProgressStore: Sendable {
 
     /// Nil for a store in memory.
     package let folder: URL?
-    let path: String
-    let database: DatabaseQueue
-    /// Held while the folder's lock is waited for, so that this program's threads need not poll for it among themselves.
-    private let access = NSLock()
+    private let connection: Connection
+
+    var path: String { connection.path }
+    /// For tests, which damage the file on purpose.
+    var database: DatabaseQueue { connection.database }
 
     /// Opens or creates the file in `folder`, and migrates its tables.
     package init(folder: URL) throws(ProgressError) {
-        let path = folder.appendingPathComponent(Self.fileName).path
         do {
             try FileAccess.createFolder(folder)
         } catch {
             throw .unusable(path: folder.path, detail: "the folder cannot be created")
         }
-        try self.init(folder: folder, path: path) { try ProgressFile.open(path, in: folder) }
+        try self.init(folder: folder, creates: true)
+    }
+
+    /// Opens the file in `folder`, and fails if it is missing.
+    package init(existing folder: URL) throws(ProgressError) {
+        try self.init(folder: folder, creates: false)
     }
 
     /// A store in memory.
     package init() throws(ProgressError) {
-        try self.init(folder: nil, path: "memory") {
-            let database = try DatabaseQueue()
-            try Schema.migrator.migrate(database)
-            return database
+        folder = nil
+        do {
+            connection = try Connection()
+        } catch {
+            throw ProgressError(any: error, path: "memory")
         }
     }
 
-    private init(folder: URL?, path: String, open: () throws -> DatabaseQueue) throws(ProgressError) {
+    private init(folder: URL, creates: Bool) throws(ProgressError) {
         self.folder = folder
-        self.path = path
+        let path = folder.appendingPathComponent(Self.fileName).path
         do {
-            database = try open()
+            connection = try Connection(path: path, in: folder, creates: creates)
         } catch {
             throw ProgressError(any: error, path: path)
         }
     }
 
+    /// `report` gets a line for the log when the file was replaced and opened again. It must not use the store.
+    package func onReopening(_ report: @escaping @Sendable (String) -> Void) {
+        connection.onReopening(report)
+    }
+
     /// Runs `body` in a transaction that is rolled back if it throws. `savesInput` words errors for a learner's input.
     package func write<T>(savesInput: Bool = false, _ body: (Database) throws -> T) throws(ProgressError) -> T {
         do {
-            return try access.withLock {
-                try FolderLock.during(.writing, in: folder) { try database.write(body) }
-            }
+            return try connection.use(for: .writing) { try $0.write(body) }
         } catch {
             throw ProgressError(any: error, path: path, savesInput: savesInput)
         }
@@ -57,9 +66,7 @@ package struct ProgressStore: Sendable {
 
     package func read<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
         do {
-            return try access.withLock {
-                try FolderLock.during(.reading, in: folder) { try database.read(body) }
-            }
+            return try connection.use(for: .reading) { try $0.read(body) }
         } catch {
             throw ProgressError(any: error, path: path)
         }
@@ -71,5 +78,10 @@ package struct ProgressStore: Sendable {
             let version = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
             try db.execute(sql: "PRAGMA user_version = \(version)")
         }
+    }
+
+    /// Rewrites the file, so that nothing of deleted rows stays in it.
+    func compact() {
+        try? connection.use(for: .writing, ProgressFile.compact)
     }
 }

@@ -6,11 +6,14 @@ package struct SavedAttempt: Sendable, Hashable {
     package var header: JournalHeader
     /// When it began, in seconds since 1970.
     package var began: Int64
+    /// The `Person.learner` of the person who has it. After a merge it differs from the name in the header.
+    package var owner: String
 
-    package init(id: Int64, header: JournalHeader, began: Int64) {
+    package init(id: Int64, header: JournalHeader, began: Int64, owner: String? = nil) {
         self.id = id
         self.header = header
         self.began = began
+        self.owner = owner ?? header.learner
     }
 }
 

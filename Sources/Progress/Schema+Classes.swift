@@ -20,16 +20,27 @@ extension Schema {
         ALTER TABLE attempt ADD COLUMN recorded_as TEXT;
         ALTER TABLE attempt ADD COLUMN salt TEXT;
         ALTER TABLE attempt ADD COLUMN status TEXT;
-        CREATE INDEX attempt_by_lab ON attempt (lab);
+        CREATE INDEX attempt_by_lab ON attempt (lab, seed);
+        CREATE INDEX attempt_by_recorded_name ON attempt (recorded_as, lab) WHERE recorded_as IS NOT NULL;
+
+        CREATE TABLE former_name (
+            id INTEGER PRIMARY KEY,
+            person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
+            name TEXT NOT NULL,
+            UNIQUE (person, name)
+        );
         """
 
     /// Only hashes of tokens are stored. Version 0.2.0 used a link's token as the cookie, which `is_cookie` still allows.
+    /// Its links are `is_legacy`.
     private static let signIn = """
         ALTER TABLE link RENAME TO old_link;
         CREATE TABLE link (
             hash TEXT PRIMARY KEY NOT NULL,
             person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
             created INTEGER NOT NULL,
+            was_opened INTEGER NOT NULL DEFAULT 0,
+            is_legacy INTEGER NOT NULL DEFAULT 0,
             is_cookie INTEGER NOT NULL DEFAULT 1
         ) WITHOUT ROWID;
         CREATE INDEX link_by_person ON link (person);

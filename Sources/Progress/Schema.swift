@@ -87,8 +87,6 @@ enum Schema {
             try db.execute(sql: "ALTER TABLE attempt ADD COLUMN selected INTEGER NOT NULL DEFAULT 0")
         }
         migrator.registerMigration("people and classes") { db in
-            // The tokens of links were stored as they are, and must not stay in free pages of the file.
-            try db.execute(sql: "PRAGMA secure_delete = ON")
             try db.execute(sql: classTables)
             try hashLinks(db)
         }
@@ -98,7 +96,7 @@ enum Schema {
     private static func hashLinks(_ db: Database) throws {
         for row in try Row.fetchAll(db, sql: "SELECT token, person, since FROM old_link JOIN learner ON id = learner") {
             try db.execute(
-                sql: "INSERT INTO link (hash, person, created, is_cookie) VALUES (?, ?, ?, 1)",
+                sql: "INSERT INTO link (hash, person, created, is_legacy) VALUES (?, ?, ?, 1)",
                 arguments: [Token.hash(try row.decode(forColumn: "token")), row["person"], row["since"]])
         }
         try db.execute(sql: "DROP TABLE old_link")

@@ -15,6 +15,8 @@ package struct SessionIdentity: Sendable, Hashable {
     package var optionOrder: OptionOrder
     /// From the secret of a class, so that the seed cannot be derived from the name.
     package var salt: String?
+    /// The learner who has the attempt now, if it was merged into another. The seed does not depend on it.
+    package var owner: String?
 
     package init(
         course: String = "", lab: String, learner: String, practiceSeed: UInt64? = nil, attempt: Int = 1,

@@ -61,6 +61,9 @@ struct SiteError: Error {
         case .attemptTaken(let lab, let holder):
             self.init(.conflict, "\(lab) is open in a terminal (\(holder)). Type :quit there, then reload this page.")
         case .unknownLearner: self = .notSignedIn
+        case .rejected(let message): self.init(.conflict, message)
+        case .learnerBusy(let name, let lab, _):
+            self.init(.conflict, "\(name) is working on \(lab) right now, so nothing was deleted. Try again later.")
         default:
             self.init(
                 .serviceUnavailable,

@@ -20,6 +20,11 @@ extension ProgressStore {
             .map(Person.init)
     }
 
+    static func existingPerson(id: Int64, _ db: Database) throws -> Person {
+        guard let person = try person(id: id, db) else { throw ProgressError.unknownLearner(argument(id: id)) }
+        return person
+    }
+
     static func person(learner: String, _ db: Database) throws -> Person? {
         try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM learner WHERE id = ?"), arguments: [learner])
             .map(Person.init)
@@ -37,7 +42,10 @@ extension ProgressStore {
 
     /// Adds a person. If the name is or was in use, journals are recorded under the name and a number.
     package static func addPerson(named name: String, clock: Int64, _ db: Database) throws -> Person {
-        let labels = "SELECT id FROM learner UNION SELECT recorded_as FROM attempt WHERE recorded_as IS NOT NULL"
+        let labels = """
+            SELECT id FROM learner UNION SELECT name FROM former_name
+            UNION SELECT recorded_as FROM attempt WHERE recorded_as IS NOT NULL
+            """
         let taken = Set(try String.fetchAll(db, sql: labels).map(LearnerName.key))
         var (learner, number) = (name, 1)
         while taken.contains(LearnerName.key(learner)) || LearnerName.isReserved(learner) {
@@ -45,9 +53,5 @@ extension ProgressStore {
             learner = "\(name) (\(number))"
         }
         return try addedPerson(learner: learner, name: name, clock: clock, db)
-    }
-
-    package func rename(person id: Int64, to name: String) throws(ProgressError) {
-        try write { db in try db.execute(sql: "UPDATE learner SET name = ? WHERE person = ?", arguments: [name, id]) }
     }
 }

@@ -47,9 +47,7 @@ extension ProgressStore {
                 db, sql: "UPDATE session SET link_key = ? WHERE hash = ? AND link_key IS NULL RETURNING person",
                 arguments: [key, Token.hash(token)])
             guard let person else { return }
-            try db.execute(
-                sql: "INSERT INTO link (hash, person, created) VALUES (?, ?, ?)",
-                arguments: [Token.hash(Self.link(ofSession: token, key: key)), person, clock])
+            try Self.insertLink(Self.link(ofSession: token, key: key), for: person, clock: clock, db)
         }
     }
 

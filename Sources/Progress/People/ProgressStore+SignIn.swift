@@ -3,32 +3,68 @@ import GRDB
 /// Personal links, and the sessions that they start. Each returned token is known only to the caller.
 extension ProgressStore {
     package static let sessionSeconds: Int64 = 30 * 24 * 60 * 60
+    /// Per person, without the links of version 0.2.0, which stay until they are revoked.
+    package static let maxLinks = 100
+    /// Per person. A further session ends the oldest.
+    package static let maxSessions = 100
 
-    /// Returns the token of an additional link.
+    /// Returns the token of an additional link. Beyond `maxLinks` it replaces the oldest, preferably one never opened.
     package func addLink(for person: Int64, clock: Int64) throws(ProgressError) -> String {
-        let token = Token.random()
+        try write { db in try Self.addLink(for: person, clock: clock, db) }
+    }
+
+    /// Revokes all of a person's links, ends all of their sessions, and returns the token of a new link.
+    package func replaceLinks(of person: Int64, clock: Int64) throws(ProgressError) -> String {
         try write { db in
-            try db.execute(
-                sql: "INSERT INTO link (hash, person, created) VALUES (?, ?, ?)",
-                arguments: [Token.hash(token), person, clock])
+            try Self.revokeAccess(of: person, db)
+            return try Self.addLink(for: person, clock: clock, db)
         }
+    }
+
+    private static func addLink(for person: Int64, clock: Int64, _ db: Database) throws -> String {
+        _ = try existingPerson(id: person, db)
+        let token = Token.random()
+        try insertLink(token, for: person, clock: clock, db)
         return token
     }
 
+    static func insertLink(_ token: String, for person: Int64, clock: Int64, _ db: Database) throws {
+        try db.execute(
+            sql: """
+                DELETE FROM link WHERE person = :person AND NOT is_legacy AND hash NOT IN (
+                    SELECT hash FROM link WHERE person = :person AND NOT is_legacy
+                    ORDER BY was_opened DESC, created DESC LIMIT :kept);
+                INSERT INTO link (hash, person, created) VALUES (:hash, :person, :clock)
+                """,
+            arguments: ["person": person, "kept": maxLinks - 1, "hash": Token.hash(token), "clock": clock])
+    }
+
+    /// Also notes that the link has been opened.
     package func person(withLink token: String) throws(ProgressError) -> Person? {
-        try read { db in
+        let hash = Token.hash(token)
+        let found = try read { db -> (person: Person, wasOpened: Bool)? in
             try Row.fetchOne(
-                db, sql: "SELECT learner.* FROM link JOIN learner USING (person) WHERE hash = ?",
-                arguments: [Token.hash(token)]
-            ).map(Person.init)
+                db, sql: "SELECT * FROM link JOIN learner USING (person) WHERE hash = ?", arguments: [hash]
+            )
+            .map { (try Person($0), try $0.decode(forColumn: "was_opened")) }
         }
+        if found?.wasOpened == false {
+            try write { try $0.execute(sql: "UPDATE link SET was_opened = 1 WHERE hash = ?", arguments: [hash]) }
+        }
+        return found?.person
     }
 
     /// Returns the token for the cookie.
     package func startSession(for person: Int64, clock: Int64) throws(ProgressError) -> String {
         let token = Token.random()
         try write { db in
-            try db.execute(sql: "DELETE FROM session WHERE person = ? AND expires <= ?", arguments: [person, clock])
+            _ = try Self.existingPerson(id: person, db)
+            try db.execute(
+                sql: """
+                    DELETE FROM session WHERE person = ?1 AND hash NOT IN (
+                        SELECT hash FROM session WHERE person = ?1 AND expires > ?2 ORDER BY created DESC LIMIT ?3)
+                    """,
+                arguments: [person, clock, Self.maxSessions - 1])
             try db.execute(
                 sql: "INSERT INTO session (hash, person, created, expires) VALUES (?, ?, ?, ?)",
                 arguments: [Token.hash(token), person, clock, clock + Self.sessionSeconds])
@@ -51,9 +87,11 @@ extension ProgressStore {
 
     /// Revokes all of a person's links and ends all of their sessions.
     package func revokeAccess(of person: Int64) throws(ProgressError) {
-        try write { db in
-            try db.execute(sql: "DELETE FROM link WHERE person = ?", arguments: [person])
-            try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
-        }
+        try write { db in try Self.revokeAccess(of: person, db) }
+    }
+
+    private static func revokeAccess(of person: Int64, _ db: Database) throws {
+        try db.execute(sql: "DELETE FROM link WHERE person = ?", arguments: [person])
+        try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
     }
 }

@@ -15,7 +15,7 @@ struct LearnerOption: ParsableArguments {
                 ?? SessionIdentity.unnamed
         }
         // Earlier versions stored some names that are not valid any more.
-        if let stored = try Problem.wrapping({ () throws(ProgressError) in try store?.storedName(name) }) {
+        if let stored = try Problem.wrapping({ () throws(ProgressError) in try store?.person(named: name)?.learner }) {
             return stored
         }
         guard let normalized = LearnerName.normalized(name) else {

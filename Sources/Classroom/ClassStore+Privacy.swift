@@ -1,0 +1,102 @@
+package import Foundation
+import GRDB
+package import Progress
+
+/// Export and deletion for the instructor of one class. They never reveal or delete what belongs to another class.
+extension ClassStore {
+    /// A member's data as JSON. For somebody who is also in other classes, it has only the attempts on this class's labs.
+    package func export(person: Int64, in labClass: LabClass) throws(ProgressError) -> Data {
+        guard try member(person, of: labClass.id) != nil else { throw Self.notAMember }
+        let labs = try exportedLabs(of: person, in: labClass)
+        return try Self.json(progress.export(person: person, classes: .only(labClass.id), labs: labs))
+    }
+
+    /// The class as JSON: `records` has its own rows by table, and `people` each member's attempts, one member per line.
+    package func export(_ labClass: LabClass) throws(ProgressError) -> Data {
+        let records = try progress.read { try StoredRows(from: "class", where: "id = \(labClass.id)", $0) }
+        var json = Data(#"{"records":"#.utf8) + (try Self.json(records)) + Data(#","people":["#.utf8)
+        // One member at a time, so that inputs are stored in between.
+        for (index, member) in try members(of: labClass.id).enumerated() {
+            let labs = try exportedLabs(of: member.person.id, in: labClass)
+            json += Data((index == 0 ? "\n" : ",\n").utf8)
+            json += try Self.json(progress.export(person: member.person.id, classes: .excluded, labs: labs))
+        }
+        return json + Data("\n]}\n".utf8)
+    }
+
+    /// Removes a member with their extensions, help requests and uploads. The person and their attempts stay.
+    package func removeMember(_ person: Int64, from classID: Int64) throws(ProgressError) {
+        try progress.erase { db in
+            try Self.removeMember(person, from: classID, db)
+            return []
+        }
+    }
+
+    /// Removes a member, and deletes the person unless they are in another class or an administrator.
+    ///
+    /// - Returns: Whether the person was deleted.
+    /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
+    @discardableResult
+    package func deleteMember(_ person: Int64, of classID: Int64) throws(ProgressError) -> Bool {
+        let deleted = try progress.erase { db in
+            let people = try Self.people(onlyIn: classID, db).filter { $0.id == person }
+            try Self.removeMember(person, from: classID, db)
+            return people
+        }
+        return !deleted.isEmpty
+    }
+
+    /// Deletes a class, and returns the people who were deleted with it.
+    ///
+    /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
+    @discardableResult
+    package func deleteClass(_ classID: Int64) throws(ProgressError) -> [Person] {
+        try progress.erase { db in
+            let people = try Self.people(onlyIn: classID, db)
+            try db.execute(sql: "DELETE FROM class WHERE id = ?", arguments: [classID])
+            return people
+        }
+    }
+
+    /// The members who would be deleted with a class: those who are in no other class and are not administrators.
+    package func people(onlyIn classID: Int64) throws(ProgressError) -> [Person] {
+        try progress.read { db in try Self.people(onlyIn: classID, db) }
+    }
+
+    private static let notAMember = ProgressError.rejected("This person is not in the class.")
+
+    private static func people(onlyIn classID: Int64, _ db: Database) throws -> [Person] {
+        try Row.fetchAll(
+            db,
+            sql: """
+                SELECT learner.* FROM member JOIN learner USING (person) WHERE class = ?1 AND NOT administrator
+                    AND person NOT IN (SELECT person FROM member WHERE class <> ?1)
+                """,
+            arguments: [classID]
+        ).map(Person.init)
+    }
+
+    private static func removeMember(_ person: Int64, from classID: Int64, _ db: Database) throws {
+        try db.execute(sql: "DELETE FROM member WHERE class = ? AND person = ?", arguments: [classID, person])
+        guard db.changesCount == 1 else { throw notAMember }
+    }
+
+    /// Nil for all labs.
+    private func exportedLabs(of person: Int64, in labClass: LabClass) throws(ProgressError) -> Set<String>? {
+        if labClass.hasAllLabs { return nil }
+        let classes = try progress.read { db in
+            try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM member WHERE person = ?", arguments: [person])
+        }
+        return classes == 1 ? nil : try schedule(of: labClass).labs
+    }
+
+    private static func json(_ value: some Encodable) throws(ProgressError) -> Data {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        do {
+            return try encoder.encode(value)
+        } catch {
+            throw .rejected("The data cannot be written as JSON.")
+        }
+    }
+}

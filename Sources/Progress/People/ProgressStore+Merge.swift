@@ -1,0 +1,86 @@
+import GRDB
+import LabEngine
+
+extension ProgressStore {
+    /// Gives everything of `source` to `target`, and deletes `source`. The links and sessions of both then sign in as
+    /// `target`.
+    ///
+    /// - Throws: `ProgressError.rejected` if their highest roles differ, because a merge would then promote one of them.
+    package func merge(person source: Int64, into target: Int64) throws(ProgressError) {
+        let (old, new, attempts) = try write { db -> (Person, Person, [SavedAttempt]) in
+            let (old, new) = (try Self.existingPerson(id: source, db), try Self.existingPerson(id: target, db))
+            guard source != target else { throw ProgressError.rejected("Choose two different people to merge.") }
+            guard new.name != SessionIdentity.unnamed else {
+                throw ProgressError.rejected("Nobody can be merged into the work without a name.")
+            }
+            guard try Self.highestRole(of: old, db) == Self.highestRole(of: new, db) else {
+                throw ProgressError.rejected(
+                    "\(old.name) and \(new.name) have different roles. Give them the same role first.")
+            }
+            try Self.moveAttempts(from: old.learner, to: new.learner, db)
+            try Self.moveRows(from: source, to: target, db)
+            for name in [old.learner, old.name] { try Self.addFormerName(name, of: target, db) }
+            try Setting.replace(learner: old.learner, with: new.learner, db)
+            try db.execute(sql: "DELETE FROM learner WHERE person = ?", arguments: [source])
+            return (old, new, try Self.attempts(of: new.learner, db))
+        }
+        guard let folder else { return }
+        for attempt in attempts { AttemptLock.markChanged(attempt, in: folder) }
+        moveHistory(from: old.learner, to: new.learner)
+    }
+
+    private static func highestRole(of person: Person, _ db: Database) throws -> String {
+        if person.isAdministrator { return "administrator" }
+        let roles = try String.fetchAll(db, sql: "SELECT role FROM member WHERE person = ?", arguments: [person.id])
+        return ["instructor", "assistant"].first(where: roles.contains) ?? "learner"
+    }
+
+    /// Where both have worked on a lab, the attempt with the most recent input becomes the current one.
+    private static func moveAttempts(from source: String, to target: String, _ db: Database) throws {
+        let current = try [source, target].flatMap { try summaries(learner: $0, lab: nil, db) }.filter(\.isCurrent)
+        for attempt in try attempts(of: source, db) {
+            let recorded = attempt.header.learner
+            try db.execute(
+                sql: "UPDATE attempt SET learner = ?, recorded_as = ?, number = ? WHERE id = ?",
+                arguments: [target, recorded, try number(of: attempt, movedTo: target, db), attempt.id])
+        }
+        let series = Dictionary(grouping: current) { AttemptSeries($0.attempt.header, owner: target) }
+        for rivals in series.values {
+            let latest = rivals.max { ($0.last?.clock ?? 0, $0.attempt.id) < ($1.last?.clock ?? 0, $1.attempt.id) }
+            guard var attempt = latest?.attempt else { continue }
+            attempt.owner = target
+            try select(attempt, db)
+        }
+    }
+
+    /// Two people may have practised with the same seed. Only the seed of graded work depends on its number.
+    private static func number(of attempt: SavedAttempt, movedTo target: String, _ db: Database) throws -> Int {
+        guard attempt.header.practice else { return attempt.header.number }
+        let series = AttemptSeries(attempt.header, owner: target)
+        let numbers = try attempts(of: target, db).filter { $0.series == series }.map(\.header.number)
+        return max(attempt.header.number, (numbers.max() ?? 0) + 1)
+    }
+
+    /// Moves the rows of all tables that refer to a person. Of two rows with the same key, the target's stays.
+    private static func moveRows(from source: Int64, to target: Int64, _ db: Database) throws {
+        let people: StatementArguments = ["source": source, "target": target]
+        try db.execute(
+            sql: """
+                UPDATE extension SET due = other.due FROM extension AS other
+                WHERE extension.person = :target AND other.person = :source
+                    AND other.class = extension.class AND other.lab = extension.lab AND other.due > extension.due;
+                UPDATE member SET roster_key = COALESCE(member.roster_key, other.roster_key) FROM member AS other
+                WHERE member.person = :target AND other.person = :source AND other.class = member.class
+                """,
+            arguments: people)
+        // A member and the rows that refer to it cannot move in one statement.
+        try db.execute(sql: "PRAGMA defer_foreign_keys = ON")
+        for key in try ForeignKey.all(db) {
+            for (column, parentColumn) in zip(key.columns, key.parentColumns) where parentColumn == "person" {
+                try db.execute(
+                    sql: "UPDATE OR IGNORE \(key.table) SET \(column) = :target WHERE \(column) = :source",
+                    arguments: people)
+            }
+        }
+    }
+}

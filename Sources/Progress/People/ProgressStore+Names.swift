@@ -1,0 +1,115 @@
+import GRDB
+import LabEngine
+import Wording
+
+/// Finds people by the names that are typed on the command line.
+extension ProgressStore {
+    /// `id:42` selects a person whose name is ambiguous.
+    private static let idPrefix = "id:"
+
+    /// The person with this name, or else with this former name; nil if there is none. An exact match wins.
+    ///
+    /// - Throws: `ProgressError.rejected` if the name fits several people, or is an unknown id.
+    package func person(named name: String) throws(ProgressError) -> Person? {
+        try read { db in
+            let people = try Self.people(named: name, db)
+            if people.count > 1 {
+                let choices = try people.map { try Self.choice($0, db) }
+                throw ProgressError.rejected(
+                    "\"\(name)\" matches \(people.count) people. Instead of the name, use \(listed(choices, "or")).")
+            }
+            if people.isEmpty, Self.id(in: name) != nil { throw ProgressError.unknownLearner(name) }
+            return people.first
+        }
+    }
+
+    /// - Throws: `ProgressError.unknownLearner` if there is no such person.
+    package func existingPerson(named name: String) throws(ProgressError) -> Person {
+        guard let person = try person(named: name) else { throw .unknownLearner(name) }
+        return person
+    }
+
+    /// The `Person.learner` for a name, or the name itself for a new learner.
+    package func knownName(_ name: String) throws(ProgressError) -> String { try person(named: name)?.learner ?? name }
+
+    /// The `Person.learner` for a name.
+    ///
+    /// - Throws: `ProgressError.unknownLearner` if there is no such person.
+    package func existing(_ name: String) throws(ProgressError) -> String { try existingPerson(named: name).learner }
+
+    /// The display name for a `Person.learner`, which is itself the name of somebody who is not stored yet.
+    package func displayName(of learner: String) throws(ProgressError) -> String {
+        try person(learner: learner)?.name ?? learner
+    }
+
+    /// What `--learner` needs to select a learner: the display name, or the id if that name is ambiguous.
+    package func argument(for learner: String) throws(ProgressError) -> String {
+        try read { db in
+            guard let person = try Self.person(learner: learner, db) else { return learner }
+            return try Self.people(named: person.name, db) == [person] ? person.name : Self.argument(id: person.id)
+        }
+    }
+
+    package static func argument(id: Int64) -> String { "\(idPrefix)\(id)" }
+
+    /// The names that people had before a rename or merge, by `Person.id`. Their journals and submissions carry these.
+    package func formerNames() throws(ProgressError) -> [Int64: [String]] {
+        try read(Self.formerNames)
+    }
+
+    static func formerNames(_ db: Database) throws -> [Int64: [String]] {
+        let rows = try Row.fetchAll(
+            db,
+            sql: """
+                SELECT person, id AS name FROM learner WHERE id <> name
+                UNION SELECT person, name FROM former_name
+                UNION SELECT person, recorded_as FROM attempt JOIN learner ON learner.id = attempt.learner
+                    WHERE recorded_as IS NOT NULL
+                ORDER BY 1, 2
+                """)
+        var names: [Int64: [String]] = [:]
+        for row in rows {
+            let (person, name): (Int64, String) = (
+                try row.decode(forColumn: "person"), try row.decode(forColumn: "name")
+            )
+            if name != SessionIdentity.unnamed { names[person, default: []].append(name) }
+        }
+        return names
+    }
+
+    private static func id(in name: String) -> Int64? {
+        name.hasPrefix(idPrefix) ? Int64(name.dropFirst(idPrefix.count)) : nil
+    }
+
+    private static func people(named name: String, _ db: Database) throws -> [Person] {
+        if let id = id(in: name), let person = try person(id: id, db) { return [person] }
+        if name == SessionIdentity.unnamed, let person = try person(learner: name, db) { return [person] }
+        let everybody = try Row.fetchAll(db, sql: "SELECT * FROM learner ORDER BY since, person").map(Person.init)
+        var found = matching(name, among: everybody) { [$0.name] }
+        if found.isEmpty {
+            let former = try formerNames(db)
+            found = matching(name, among: everybody) { former[$0.id] ?? [] }
+        }
+        // The server names its first administrator, whose name must not hide a learner's.
+        let others = found.filter { !$0.isAdministrator }
+        return others.isEmpty ? found : others
+    }
+
+    private static func matching(_ name: String, among people: [Person], names: (Person) -> [String]) -> [Person] {
+        for spelling in [name, LearnerName.normalized(name) ?? name] {
+            let exact = people.filter { names($0).contains(spelling) }
+            if !exact.isEmpty { return exact }
+        }
+        let key = LearnerName.key(name)
+        return people.filter { names($0).contains { LearnerName.key($0) == key } }
+    }
+
+    /// Such as "id:42 (Databases, 3 attempts)".
+    private static func choice(_ person: Person, _ db: Database) throws -> String {
+        let classes = try String.fetchAll(
+            db, sql: "SELECT name FROM class JOIN member ON class = id WHERE person = ? ORDER BY id",
+            arguments: [person.id])
+        let facts = classes + [counted(try attempts(of: person.learner, db).count, "attempt")]
+        return "\(argument(id: person.id)) (\(facts.joined(separator: ", ")))"
+    }
+}

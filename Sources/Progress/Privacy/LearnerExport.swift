@@ -1,0 +1,71 @@
+import GRDB
+package import LabEngine
+
+/// Everything that is stored about a person.
+package struct LearnerExport: Sendable, Hashable, Encodable {
+    package struct Attempt: Sendable, Hashable, Encodable {
+        package var id: Int64
+        package var header: JournalHeader
+        package var began: Int64
+        package var journal: [JournalLine]
+    }
+
+    /// The classes whose rows are included.
+    package enum Classes: Sendable {
+        case all
+        case only(Int64)
+        case excluded
+    }
+
+    package var learner: SavedLearner
+    package var attempts: [Attempt]
+    /// Memberships, help requests, links and so on.
+    package var records: StoredRows
+    /// The lines typed at a terminal; nil if there are none, or the export is limited to some labs.
+    package var history: [String]?
+}
+
+extension ProgressStore {
+    package func export(learner id: String) throws(ProgressError) -> LearnerExport {
+        guard let person = try person(learner: id) else { throw .unknownLearner(id) }
+        return try export(person: person.id)
+    }
+
+    /// - Parameter labs: The labs whose attempts are included; nil for all.
+    package func export(
+        person id: Int64, classes: LearnerExport.Classes = .all, labs: Set<String>? = nil
+    ) throws(ProgressError) -> LearnerExport {
+        let (learner, saved, records) = try read { db -> (SavedLearner, [SavedAttempt], StoredRows) in
+            guard let row = try Row.fetchOne(db, sql: "\(SavedLearner.query) WHERE person = ?", arguments: [id]) else {
+                throw ProgressError.unknownLearner(Self.argument(id: id))
+            }
+            var learner = try SavedLearner(row)
+            let attempts = try Self.summaries(learner: learner.id, lab: nil, db).map(\.attempt)
+                .filter { labs?.contains($0.header.lab) ?? true }
+            learner.attempts = attempts.count
+            let records = try StoredRows(from: "learner", where: "person = \(id)", db) { table in
+                if table == "attempt" { return "id IN (\(attempts.map { String($0.id) }.joined(separator: ", ")))" }
+                return try db.columns(in: table).contains { $0.name == "class" } ? classes.condition : nil
+            }
+            return (learner, attempts, records)
+        }
+        var attempts: [LearnerExport.Attempt] = []
+        for attempt in saved {
+            attempts.append(
+                .init(id: attempt.id, header: attempt.header, began: attempt.began, journal: try lines(of: attempt)))
+        }
+        let typed = labs == nil ? storedHistory(of: learner.id) : []
+        return LearnerExport(
+            learner: learner, attempts: attempts, records: records, history: typed.isEmpty ? nil : typed)
+    }
+}
+
+extension LearnerExport.Classes {
+    fileprivate var condition: String? {
+        switch self {
+        case .all: nil
+        case .only(let id): "class = \(id)"
+        case .excluded: "FALSE"
+        }
+    }
+}

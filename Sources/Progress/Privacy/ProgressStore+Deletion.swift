@@ -1,0 +1,49 @@
+package import GRDB
+import LabEngine
+
+extension ProgressStore {
+    /// Deletes a person with everything that is stored about them.
+    ///
+    /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
+    package func delete(person id: Int64) throws(ProgressError) {
+        try erase { db in [try Self.existingPerson(id: id, db)] }
+    }
+
+    package func forget(learner id: String) throws(ProgressError) {
+        guard let person = try person(learner: id) else { throw .unknownLearner(id) }
+        try delete(person: person.id)
+    }
+
+    /// Runs `body`, which deletes personal data, and deletes the people that it returns in the same transaction.
+    ///
+    /// The file is then rewritten, which takes time in proportion to its size.
+    @discardableResult
+    package func erase(_ body: (Database) throws -> [Person]) throws(ProgressError) -> [Person] {
+        let (people, attempts) = try write { db -> ([Person], [SavedAttempt]) in
+            let people = try body(db)
+            let attempts = try people.flatMap { try delete($0, db) }
+            // A learner's own copy of a lab is stored with its path.
+            try db.execute(sql: "DELETE FROM logic WHERE hash NOT IN (SELECT logic FROM attempt)")
+            return (people, attempts)
+        }
+        if let folder {
+            for attempt in attempts { AttemptLock.removeFile(of: attempt, in: folder) }
+            for person in people { removeHistory(of: person.learner) }
+            compact()
+        }
+        return people
+    }
+
+    /// A run that locks an attempt after this check reads it again, and has to wait for the transaction to do so.
+    private func delete(_ person: Person, _ db: Database) throws -> [SavedAttempt] {
+        let attempts = try Self.attempts(of: person.learner, db)
+        for attempt in attempts {
+            if let folder, let holder = AttemptLock.holder(of: attempt, in: folder) {
+                throw ProgressError.learnerBusy(person.name, lab: attempt.header.lab, holder: holder)
+            }
+        }
+        try db.execute(sql: "DELETE FROM learner WHERE person = ?", arguments: [person.id])
+        try Setting.replace(learner: person.learner, with: nil, db)
+        return attempts
+    }
+}

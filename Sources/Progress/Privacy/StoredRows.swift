@@ -1,0 +1,67 @@
+import Foundation
+package import GRDB
+
+/// Some rows and all that would be deleted with them, by table, for an export.
+package struct StoredRows: Sendable, Hashable, Encodable {
+    /// A value of a column. Bytes are encoded as text if they are UTF-8, and otherwise as `{"base64": "…"}`.
+    struct Value: Sendable, Hashable, Encodable {
+        let stored: DatabaseValue
+
+        func encode(to encoder: any Encoder) throws {
+            var value = encoder.singleValueContainer()
+            switch stored.storage {
+            case .null: try value.encodeNil()
+            case .int64(let number): try value.encode(number)
+            case .double(let number): try value.encode(number)
+            case .string(let text): try value.encode(text)
+            case .blob(let bytes):
+                guard let text = String(validating: bytes, as: UTF8.self) else {
+                    return try value.encode(["base64": bytes.base64EncodedString()])
+                }
+                try value.encode(text)
+            }
+        }
+    }
+
+    private(set) var tables: [String: [[String: Value]]] = [:]
+
+    /// They say nothing about a person, and protect the server.
+    private static let secrets: Set<String> = ["link.hash", "session.hash", "session.link_key", "class.secret"]
+    /// These are exported as journals.
+    private static let journalTables: Set<String> = ["attempt", "line"]
+
+    /// - Parameters:
+    ///   - condition: SQL that selects the rows of `table`.
+    ///   - filter: SQL that rows of a dependent table must also satisfy; nil for all.
+    package init(
+        from table: String, where condition: String, _ db: Database, filter: (String) throws -> String? = { _ in nil }
+    ) throws {
+        let keys = try ForeignKey.all(db).filter(\.cascades)
+        var conditions: [String: [String]] = [:]
+        var pending: [(table: String, condition: String)] = [(table, condition)]
+        while let (parent, condition) = pending.popLast() {
+            conditions[parent, default: []].append(condition)
+            for key in keys where key.parent == parent && key.table != parent {
+                let (own, theirs) = (key.columns.joined(separator: ", "), key.parentColumns.joined(separator: ", "))
+                let owned = "(\(own)) IN (SELECT \(theirs) FROM \(parent) WHERE \(condition))"
+                pending.append((key.table, try filter(key.table).map { "(\(owned) AND \($0))" } ?? owned))
+            }
+        }
+        for (table, conditions) in conditions where !Self.journalTables.contains(table) {
+            let rows = try Row.fetchAll(db, sql: "SELECT * FROM \(table) WHERE \(conditions.joined(separator: " OR "))")
+            if !rows.isEmpty { tables[table] = rows.map { Self.values(of: $0, in: table) } }
+        }
+    }
+
+    private static func values(of row: Row, in table: String) -> [String: Value] {
+        var values: [String: Value] = [:]
+        for (column, value) in row where !secrets.contains("\(table).\(column)") {
+            values[column] = Value(stored: value)
+        }
+        return values
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        try tables.encode(to: encoder)
+    }
+}

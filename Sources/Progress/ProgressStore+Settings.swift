@@ -1,0 +1,65 @@
+import GRDB
+import LabEngine
+
+/// A value that a data folder has once.
+enum Setting: String {
+    /// The `Person.learner` of whoever uses the terminal.
+    case learner
+    /// The `Person.learner` of whoever has claimed the work without a name.
+    case claimant
+    case serverAddress = "address"
+
+    private static let namingLearners: [Setting] = [.learner, .claimant]
+
+    func value(_ db: Database) throws -> String? {
+        try String.fetchOne(db, sql: "SELECT value FROM setting WHERE name = ?", arguments: [rawValue])
+    }
+
+    /// Nil removes the setting.
+    func set(_ value: String?, _ db: Database) throws {
+        try db.execute(sql: "DELETE FROM setting WHERE name = ?", arguments: [rawValue])
+        guard let value else { return }
+        try db.execute(sql: "INSERT INTO setting (name, value) VALUES (?, ?)", arguments: [rawValue, value])
+    }
+
+    /// Replaces a learner who is merged or deleted. A claim also ends when the claimed work is gone.
+    static func replace(learner: String, with successor: String?, _ db: Database) throws {
+        for setting in namingLearners where try setting.value(db) == learner { try setting.set(successor, db) }
+        if learner == SessionIdentity.unnamed { try claimant.set(nil, db) }
+    }
+}
+
+extension ProgressStore {
+    /// The learner who gave their name at a terminal; nil if nobody was asked yet.
+    package func rememberedName() throws(ProgressError) -> String? {
+        try read(Setting.learner.value)
+    }
+
+    package func remember(name: String) throws(ProgressError) {
+        try write { try Setting.learner.set(name, $0) }
+    }
+
+    /// The learner who has claimed the work that was recorded without a name; nil if nobody has.
+    package func claimant() throws(ProgressError) -> String? {
+        try read(Setting.claimant.value)
+    }
+
+    /// Assigns the work without a name to a learner, unless it is already claimed. Returns the learner who has it now.
+    package func claimUnnamedWork(for learner: String, clock: Int64) throws(ProgressError) -> String {
+        try write { db in
+            if let claimant = try Setting.claimant.value(db) { return claimant }
+            try Self.addedPerson(learner: learner, clock: clock, db)
+            try Setting.claimant.set(learner, db)
+            return learner
+        }
+    }
+
+    /// The address that a class server on this store printed last, such as `https://labs.example.org/`.
+    package func serverAddress() throws(ProgressError) -> String? {
+        try read(Setting.serverAddress.value)
+    }
+
+    package func setServerAddress(_ url: String) throws(ProgressError) {
+        try write { try Setting.serverAddress.set(url, $0) }
+    }
+}
