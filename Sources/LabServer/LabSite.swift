@@ -30,12 +30,8 @@ package struct LabSite: Sendable {
         let authenticator = Authenticator(access, services: services)
         let router = Router.site(access, authenticator)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator, forms: forms).add(to: router)
-        LabRoutes(host: host, forms: forms, views: ViewCommands(library: labs.library, isPreview: false))
-            .add(to: router)
-        FinishRoutes(host: host, labs: labs).add(to: router)
-        SubmissionRoutes(host: host, labs: labs).add(to: router)
-        PictureRoutes(host: host, labs: labs).add(to: router)
         if access != .owner { ClassRoutes(services: services, labs: labs).add(to: router) }
+        SandboxRoutes(services: services, labs: labs).add(to: router)
         return router
     }
 }

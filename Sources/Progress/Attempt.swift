@@ -1,5 +1,6 @@
 package import LabEngine
 package import LabFormat
+import LabShell
 
 /// A learner's attempt, locked for this run: its session, and the store that takes its next lines.
 package final class Attempt: Sendable {
@@ -95,6 +96,8 @@ package final class Attempt: Sendable {
     }
 
     private static func stored<T>(_ body: () throws(ProgressError) -> T) throws(AttemptError) -> T {
+        // An interrupted replay has wrong results, which must not be stored.
+        guard !StopRequest.current.isMade else { throw .interrupted }
         do {
             return try body()
         } catch {

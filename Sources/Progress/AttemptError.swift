@@ -8,6 +8,8 @@ package enum AttemptError: Error, Sendable, Hashable, CustomStringConvertible {
     /// It was recorded under another behaviour of the engine, and continues if it is opened with `replaying`.
     case offersReplay(ReplayOffer)
     case logicLost(lab: String)
+    /// A `StopRequest` ended the replay.
+    case interrupted
 
     package var description: String {
         switch self {
@@ -18,6 +20,7 @@ package enum AttemptError: Error, Sendable, Hashable, CustomStringConvertible {
         case .replay(let error):
             "Cannot replay your saved work. \(error)"
         case .offersReplay(let offer): "\(offer) Nothing has changed yet."
+        case .interrupted: "Interrupted. Nothing was changed."
         case .logicLost(let lab):
             "The edition of \(lab) that you started with is missing from the progress file. Restore a backup, or start over with another --data-dir."
         }

@@ -9,10 +9,10 @@ enum FolderLock {
         case reading
         case writing
 
-        fileprivate var operation: Int32 { (self == .reading ? LOCK_SH : LOCK_EX) | LOCK_NB }
+        fileprivate var operation: Int32 { self == .reading ? LOCK_SH : LOCK_EX }
     }
 
-    private static let timeout: Duration = .seconds(30)
+    private static let timeoutSeconds = 30
 
     /// Runs `body` when it is this program's turn; without a folder, at once.
     static func during<Result>(_ kind: Kind, in folder: URL?, _ body: () throws -> Result) rethrows -> Result {
@@ -23,11 +23,18 @@ enum FolderLock {
         return try body()
     }
 
+    /// `flock` has no timeout, so another thread blocks in it. Its copy of the descriptor shares the lock.
     private static func wait(for descriptor: Int32, _ kind: Kind) {
-        let start = ContinuousClock.now
-        while flock(descriptor, kind.operation) != 0 {
-            guard errno == EWOULDBLOCK || errno == EINTR, ContinuousClock.now - start < timeout else { return }
-            usleep(.random(in: 500...8_000))
+        guard flock(descriptor, kind.operation | LOCK_NB) != 0, errno == EWOULDBLOCK || errno == EINTR else { return }
+        let copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
+        guard copy >= 0 else { return }
+        let isLocked = DispatchSemaphore(value: 0)
+        // Not a dispatch queue, whose threads may all be waiting here.
+        Thread.detachNewThread {
+            while flock(copy, kind.operation) != 0, errno == EINTR {}
+            close(copy)
+            isLocked.signal()
         }
+        _ = isLocked.wait(timeout: .now() + .seconds(timeoutSeconds))
     }
 }

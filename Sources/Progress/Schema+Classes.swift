@@ -1,6 +1,6 @@
 extension Schema {
     /// Tables for people and classes. Times are seconds since 1970.
-    static let classTables = [people, signIn, classes, grades, help].joined(separator: "\n")
+    static let classTables = [people, scratch, signIn, classes, grades, help].joined(separator: "\n")
 
     /// `learner.id` is the name under which a person's journals are recorded, and never changes. An attempt's `learner` is
     /// its owner, and `recorded_as` the name in its journal if a merge has made them differ.
@@ -29,6 +29,26 @@ extension Schema {
             name TEXT NOT NULL,
             UNIQUE (person, name)
         );
+        """
+
+    private static let scratch = """
+        CREATE TABLE scratch (
+            id INTEGER PRIMARY KEY,
+            learner TEXT NOT NULL REFERENCES learner(id) ON DELETE CASCADE,
+            name TEXT NOT NULL,
+            origin TEXT NOT NULL,
+            length INTEGER NOT NULL,
+            used INTEGER NOT NULL,
+            UNIQUE (learner, name)
+        );
+        CREATE INDEX scratch_by_use ON scratch (used);
+
+        CREATE TABLE scratch_line (
+            scratch INTEGER NOT NULL REFERENCES scratch(id) ON DELETE CASCADE,
+            n INTEGER NOT NULL,
+            json TEXT NOT NULL,
+            PRIMARY KEY (scratch, n)
+        ) WITHOUT ROWID;
         """
 
     /// Only hashes of tokens are stored. Version 0.2.0 used a link's token as the cookie, which `is_cookie` still allows.

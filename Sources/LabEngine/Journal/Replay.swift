@@ -117,7 +117,8 @@ package enum Replay {
         try compare(line, session)
     }
 
-    private static func play(_ line: JournalLine, in session: inout Session) throws(ReplayError) -> [Effect] {
+    /// Replays the next line of a session.
+    package static func play(_ line: JournalLine, in session: inout Session) throws(ReplayError) -> [Effect] {
         try compareArrival(line, session)
         let effects = session.skipIfUndone(line) ?? session.handle(line.input, clock: line.clock)
         try compare(line, session)

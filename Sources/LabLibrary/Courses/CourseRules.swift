@@ -1,5 +1,6 @@
 package import LabEngine
 package import LabFormat
+import LabShell
 package import Progress
 import Synchronization
 
@@ -84,7 +85,8 @@ package final class CourseRules: Sendable {
         if let cached = replays.withLock({ $0[attempt.id] }), cached.line == summary.last?.n { return cached.matches }
         let lines = try store.lines(of: attempt)
         let matches = known.editions(attempt.header).contains { $0.edition.replays(attempt.header, lines) }
-        replays.withLock { $0[attempt.id] = (summary.last?.n, matches) }
+        // An interrupted replay proves nothing.
+        if !StopRequest.current.isMade { replays.withLock { $0[attempt.id] = (summary.last?.n, matches) } }
         return matches
     }
 }

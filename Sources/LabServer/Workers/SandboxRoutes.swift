@@ -1,0 +1,17 @@
+import Hummingbird
+import LabHosting
+
+/// The routes that run a sandbox. `shardlab serve` answers them in worker processes, where a crash does no harm.
+struct SandboxRoutes: Sendable {
+    let services: SiteServices
+    let labs: LabProvider
+
+    func add(to router: Router<SiteContext>) {
+        let host = services.host
+        LabRoutes(host: host, forms: services.forms, views: ViewCommands(library: labs.library, isPreview: false))
+            .add(to: router)
+        FinishRoutes(host: host, labs: labs).add(to: router)
+        SubmissionRoutes(host: host, labs: labs).add(to: router)
+        PictureRoutes(host: host, labs: labs).add(to: router)
+    }
+}
