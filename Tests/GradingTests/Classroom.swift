@@ -96,7 +96,7 @@ final class Classroom {
 
     func verify(_ name: String = "in", due: String? = nil) throws -> [VerifiedFile] {
         let graded = Grader.inProcess(GradingEditions(library: library)).grade(try SubmittedFile.find([path(name)]))
-        return VerifiedBatch(graded, due: try due.map { try DueDate($0) }).results
+        return VerifiedBatch(graded, deadlines: try Deadlines(due: due.map { [$0] } ?? [])).results
     }
 }
 

@@ -12,7 +12,7 @@ struct DeadlineTests {
     init() throws { room = try Classroom() }
 
     private func csv(due: String?) throws -> String {
-        try Gradebook(room.verify(due: due), options: GradebookOptions()).table(for: nil).csv
+        try GradebookExport(room.verify(due: due), roster: nil, options: GradebookOptions()).csv
     }
 
     @Test("Repeating a lab after the deadline does not remove the points that were on time")

@@ -18,10 +18,10 @@ struct PlatformImportTests {
 
     private func table(
         _ export: String, columns: [String] = [], maxPoints: [String] = [], overwrites: Bool = false
-    ) throws -> GradebookTable {
+    ) throws -> GradebookExport {
         try room.write(export, to: "e.csv")
         let options = try GradebookOptions(columns: columns, maxPoints: maxPoints, overwritesGrades: overwrites)
-        return try Gradebook(room.verify(), options: options).table(for: ClassList(path: room.path("e.csv")))
+        return try GradebookExport(room.verify(), roster: Roster(path: room.path("e.csv")), options: options)
     }
 
     private func canvas(
@@ -42,8 +42,8 @@ struct PlatformImportTests {
     }
 
     /// The cells after the identity columns.
-    private func grades(_ table: GradebookTable) -> [[String]] {
-        table.rows.map { Array($0.dropFirst(table.rows[0][0] == "Student" ? 4 : 3)) }
+    private func grades(_ export: GradebookExport) -> [[String]] {
+        export.table.rows.map { Array($0.dropFirst(export.table.rows[0][0] == "Student" ? 4 : 3)) }
     }
 
     @Test("Points are scaled to the maximum that Canvas exports")
@@ -129,7 +129,7 @@ struct PlatformImportTests {
         arguments: ["Last downloaded from this course", "Última descarga de este curso"])
     func exportTime(title: String) throws {
         let result = try table(moodle("t/base (Real),\(title)", bo: "-,1790582400", al: "-,1790582400"))
-        #expect(result.rows.map(\.last) == [title, "1790582400", "1790582400"])
+        #expect(result.table.rows.map(\.last) == [title, "1790582400", "1790582400"])
     }
 
     @Test("The gradebook does not replace its class list, however the path is spelled")

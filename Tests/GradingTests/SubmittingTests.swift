@@ -34,7 +34,7 @@ struct SubmittingTests {
         #expect(failure { try room.prepare("Bo", unnamed: .claim(clock: 1)) }.hasSuffix("already been claimed by Ann."))
         #expect(failure { try room.prepare("Bo") }.hasPrefix("Bo has no work on t/base. Start with"))
         let path = try room.submit("Ann").path
-        let table = try Gradebook(room.verify(), options: GradebookOptions()).table(for: nil)
+        let table = try GradebookExport(room.verify(), roster: nil, options: GradebookOptions())
         #expect(table.remarks == ["Counted, but recorded without a name: Ann (\(path))."])
     }
 

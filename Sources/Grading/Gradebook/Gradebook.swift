@@ -1,90 +1,94 @@
-import LabEngine
 import LabViews
-import Progress
 
-/// Points of learners: a row for each, and a column for each lab.
-package struct Gradebook {
-    struct Row {
-        /// As submitted.
-        let learner: String
-        /// Accepted submissions; at least one.
-        var results: [VerifiedFile]
+/// The points of learners, wherever they come from: a row for each learner, and a column for each lab.
+package struct Gradebook: Sendable {
+    package struct Lab: Sendable, Hashable {
+        package let id: String
+        /// A platform's assignment may be named after it.
+        package let title: String?
+        package let maxPoints: Int
 
-        /// The learner with a file, so that the instructor can find out who it is.
-        var label: String { "\(learner) (\(results[0].file))" }
-
-        /// The points of the attempt that counts, scaled to `maximum`; nil without a submission.
-        func points(on lab: String, outOf maximum: Double?) -> Double? {
-            guard let best = results.filter({ $0.verification.lab == lab }).best(by: \.score) else { return nil }
-            guard let maximum, let possible = best.counting.of, possible > 0 else { return Double(best.points) }
-            return Points.rounded(Double(best.points) * maximum / Double(possible))
+        package init(id: String, title: String? = nil, maxPoints: Int) {
+            (self.id, self.title, self.maxPoints) = (id, title, maxPoints)
         }
     }
 
-    struct Lab {
-        let id: String
-        /// The points that can be reached.
-        let of: Int
+    package struct Score: Sendable, Hashable {
+        package let points: Int
+        /// The maximum in the edition of the lab that the learner played.
+        package let of: Int
+
+        package init(points: Int, of: Int) {
+            (self.points, self.of) = (points, of)
+        }
+
+        func scaled(to maximum: Double?) -> Double {
+            guard let maximum, of > 0 else { return Double(points) }
+            return Points.rounded(Double(points) * maximum / Double(of))
+        }
     }
 
-    /// Sorted by id.
-    let labs: [Lab]
-    let rows: [Row]
-    let options: GradebookOptions
-    /// About the submissions, whatever the table's form.
-    let remarks: [String]
+    package struct Row: Sendable {
+        /// What tells namesakes apart: a person's id, or a file.
+        package let id: String
+        package let name: String
+        package var rosterKey: String?
+        package let uploader: Uploader?
+        /// By lab; none for a lab without work.
+        package let scores: [String: Score]
 
-    /// Takes the accepted submissions.
-    package init(_ results: [VerifiedFile], options: GradebookOptions) {
-        self.options = options
-        let accepted = results.filter(\.verification.accepted)
-        let labs = Dictionary(grouping: accepted) { $0.verification.lab ?? "" }.map { id, results in
-            Lab(id: id, of: results.compactMap(\.verification.of).max() ?? 0)
+        package init(
+            id: String, name: String, rosterKey: String? = nil, uploader: Uploader? = nil, scores: [String: Score]
+        ) {
+            (self.id, self.name, self.rosterKey, self.uploader, self.scores) = (id, name, rosterKey, uploader, scores)
         }
-        self.labs = labs.sorted { $0.id < $1.id }
-        let isUnnamed = { (result: VerifiedFile) in result.verification.learner == SessionIdentity.unnamed }
-        rows = Dictionary(grouping: accepted.filter { !isUnnamed($0) }) {
-            LearnerName.key($0.verification.learner ?? "")
-        }
-        .sorted { $0.key < $1.key }.map { Row(learner: $1[0].verification.learner ?? "", results: $1) }
-        let claimed = accepted.filter { $0.counting.recordedAs != nil }
-        remarks =
-            remark("Skipped, submitted without a name", accepted.filter(isUnnamed).map(\.file))
-            + remark(
-                "Counted, but recorded without a name", claimed.map { "\($0.verification.learner ?? "") (\($0.file))" })
-            + remark(
-                "Options for labs without accepted submissions were ignored",
-                options.labs.filter { id in !labs.contains { $0.id == id } })
     }
 
-    /// The table for the import into the class list's platform; without a class list, names and points.
-    ///
-    /// - Throws: an error if it is unclear which column of the class list a lab belongs to.
-    package func table(for list: ClassList?) throws(GradingError) -> GradebookTable {
-        if let list { return try PlatformImport(self, list).table }
-        let cells = rows.map { row in
-            [CSVText.plain(row.learner)]
-                + labs.map { lab in
-                    row.points(on: lab.id, outOf: options.maxPoints(of: lab.id)).map { Points.text($0) } ?? ""
-                }
-        }
-        let scaled = labs.compactMap { lab in
-            options.maxPoints(of: lab.id).map { "\(lab.id) is scaled from \(lab.of) to \(Points.text($0)) points." }
-        }
-        return GradebookTable(
-            rows: [["learner"] + labs.map { CSVText.plain($0.id) }] + cells, remarks: remarks + scaled)
+    package var labs: [Lab]
+    package var rows: [Row]
+
+    package init(labs: [Lab], rows: [Row]) {
+        (self.labs, self.rows) = (labs, rows)
     }
+
+    /// Names and points only, for scripts.
+    package func plainTable(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {
+        let cells = zip(distinctNames, rows).map { name, row in [name] + points(of: row, choices).map(Self.cell) }
+        return GradebookTable(rows: [header] + cells)
+    }
+
+    /// The plain table with a column of totals, and a row of the maxima below the header.
+    package func spreadsheet(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {
+        let withTotal = { (name: String, points: [Double?]) -> [String] in
+            [name] + points.map(Self.cell) + [Points.text(points.reduce(0) { $0 + ($1 ?? 0) })]
+        }
+        let maxima = withTotal("Points possible", labs.map { choices.maximum(of: $0.id) ?? Double($0.maxPoints) })
+        let cells = zip(distinctNames, rows).map { name, row in withTotal(name, points(of: row, choices)) }
+        return GradebookTable(rows: [header + ["total"], maxima] + cells)
+    }
+
+    private var header: [String] { ["learner"] + labs.map { CSVText.plain($0.id) } }
+
+    private var distinctNames: [String] {
+        let namesakes = Dictionary(grouping: rows) { NameWords.identifier($0.name) }
+        return rows.map { row in
+            CSVText.plain(namesakes[NameWords.identifier(row.name)]?.count == 1 ? row.name : "\(row.name) (\(row.id))")
+        }
+    }
+
+    private func points(of row: Row, _ choices: ImportChoices) -> [Double?] {
+        labs.map { row.scores[$0.id]?.scaled(to: choices.maximum(of: $0.id)) }
+    }
+
+    private static func cell(_ points: Double?) -> String { points.map { Points.text($0) } ?? "" }
 }
 
-/// A gradebook as cells, and what the instructor should know before using it.
-package struct GradebookTable {
+/// A gradebook as cells, none of which a spreadsheet runs as a formula.
+package struct GradebookTable: Sendable {
     package let rows: [[String]]
-    package let remarks: [String]
 
     package var csv: String { CSVText.text(rows) }
-}
 
-/// One line that lists the items; none without items.
-func remark(_ heading: String, _ items: [String]) -> [String] {
-    items.isEmpty ? [] : ["\(heading): \(items.joined(separator: "; "))."]
+    /// With a byte order mark, without which Excel garbles accents. Canvas and Moodle import it as well.
+    package var spreadsheetCSV: String { "\u{FEFF}" + csv }
 }

@@ -1,47 +1,64 @@
 package import Foundation
 
 /// The time until which points count.
-package struct DueDate {
-    package let date: Date
-    /// The time as it is taken, for the instructor to check.
+package struct DueDate: Sendable {
+    /// Since 1970.
+    package let seconds: Int64
+    /// The time as it was understood, for the instructor to check.
     package let text: String
 
-    package var seconds: Int64 { Int64(date.timeIntervalSince1970) }
-
-    /// Reads `2026-10-01 18:00`, perhaps with seconds and a time zone; a date alone is the end of that day.
+    /// Reads `2026-10-01 18:00`, `2026-10-01 11:59 PM` and ISO 8601, each with an optional time zone. A date alone is the
+    /// end of that day.
     package init(_ text: String, local: TimeZone = .current) throws(GradingError) {
-        let form = #/(\d{4})-(\d\d?)-(\d\d?)(?:[T ]+(\d\d?):(\d\d)(?::(\d\d))?)?\s*(\S*)/#
-        guard let match = text.trimmingCharacters(in: .whitespaces).wholeMatch(of: form) else {
-            throw Self.invalid(text, "is not a valid date")
+        let invalid = { (cause: String) in
+            GradingError("\"\(text)\" \(cause). Use \"2026-10-01 18:00\" or \"2026-10-01 18:00 +02:00\".")
         }
-        let parts = match.output
-        guard let zone = parts.7.isEmpty ? local : Self.zone(String(parts.7)) else {
-            throw Self.invalid(text, "has an unknown time zone")
+        // Platforms put a narrow no-break space before PM.
+        let spaced = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        guard let date = spaced.prefixMatch(of: #/(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?!\d),?/#) else {
+            throw invalid("is not a date that starts with the year")
+        }
+        var rest = spaced[date.range.upperBound...]
+        guard let time = Self.time(removingFrom: &rest) else { throw invalid("has an invalid time") }
+        let zoneName = rest.trimmingCharacters(in: .whitespaces)
+        guard let zone = zoneName.isEmpty ? local : Self.zone(zoneName) else {
+            let isTime =
+                zoneName.first?.isNumber == true || zoneName.first?.isPunctuation == true && zoneName.first != "-"
+            throw invalid(isTime ? "has an invalid time" : "has an unknown time zone")
         }
         var calendar = Calendar(identifier: .gregorian)
         calendar.timeZone = zone
-        let number = { (part: Substring?, missing: Int) in part.flatMap { Int($0) } ?? missing }
-        let hasTime = parts.4 != nil
-        let components = DateComponents(
-            calendar: calendar, timeZone: zone, year: number(parts.1, 0), month: number(parts.2, 0),
-            day: number(parts.3, 0), hour: number(parts.4, 23), minute: number(parts.5, 59),
-            second: number(parts.6, hasTime ? 0 : 59))
-        guard components.isValidDate(in: calendar), let date = calendar.date(from: components) else {
-            throw Self.invalid(text, "is not a valid date")
+        var components = DateComponents(
+            calendar: calendar, timeZone: zone, year: Int(date.1), month: Int(date.2), day: Int(date.3), hour: 12)
+        guard components.year != nil, components.isValidDate(in: calendar) else { throw invalid("is not a valid date") }
+        (components.hour, components.minute, components.second) = time
+        guard time.hour == 24 || components.isValidDate(in: calendar), let moment = calendar.date(from: components)
+        else {
+            throw invalid("does not exist in \(zone.identifier), where the clocks go forward then")
         }
-        self.date = date
-        let taken = parts.7.isEmpty ? "local time zone \(zone.identifier)" : "time zone \(parts.7)"
-        self.text = "Deadline: \(DateFormatting.wall(Int64(date.timeIntervalSince1970))) (\(taken))."
+        seconds = Int64(moment.timeIntervalSince1970)
+        let understood = zoneName.isEmpty ? "local time zone \(zone.identifier)" : "time zone \(zoneName)"
+        self.text = "\(DateFormatting.wall(seconds)) (\(understood))"
     }
 
-    private static func invalid(_ text: String, _ what: String) -> GradingError {
-        GradingError("--due \"\(text)\" \(what). Use \"2026-10-01 18:00\" or \"2026-10-01 18:00 +02:00\".")
+    /// The end of the day if the text does not start with a time; nil if the time is invalid.
+    private static func time(removingFrom text: inout Substring) -> (hour: Int, minute: Int, second: Int)? {
+        let form = #/(?i)[T ]+(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)?)?(?: ?([ap])\.?m\.?(?![a-z]))?/#
+        guard let match = text.prefixMatch(of: form) else { return (23, 59, 59) }
+        text = text[match.range.upperBound...]
+        guard let hour = Int(match.1), let minute = Int(match.2 ?? "0"), let second = Int(match.3 ?? "0"), minute < 60,
+            second < 60
+        else { return nil }
+        if let half = match.4?.lowercased() {
+            return (1...12).contains(hour) ? (hour % 12 + (half == "p" ? 12 : 0), minute, second) : nil
+        }
+        return match.2 != nil && (hour < 24 || (hour, minute, second) == (24, 0, 0)) ? (hour, minute, second) : nil
     }
 
     /// `Z`, `UTC`, `+02:00`, `+0200`, `+02`, `Europe/Berlin` or `CEST`.
     private static func zone(_ text: String) -> TimeZone? {
         if ["Z", "UTC", "GMT"].contains(text.uppercased()) { return TimeZone(secondsFromGMT: 0) }
-        if let offset = text.wholeMatch(of: #/([+-])(\d\d):?(\d\d)?/#) {
+        if let offset = text.wholeMatch(of: #/(?i:UTC|GMT)?([+-])(\d\d?):?(\d\d)?/#) {
             let (hours, minutes) = (Int(offset.2) ?? 0, offset.3.flatMap { Int($0) } ?? 0)
             guard hours <= 14, minutes < 60 else { return nil }
             return TimeZone(secondsFromGMT: (offset.1 == "-" ? -1 : 1) * (hours * 3_600 + minutes * 60))

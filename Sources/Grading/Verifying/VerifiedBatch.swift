@@ -6,25 +6,26 @@ package struct VerifiedBatch {
     package let results: [VerifiedFile]
     /// Other files that were found beside the submissions.
     package let strays: [String]
-    private let due: DueDate?
+    private let deadlines: Deadlines
 
     private static let maxListedStrays = 20
 
     /// - Parameter lab: Work on any other lab is refused.
-    package init(_ graded: [VerifiedFile], due: DueDate? = nil, lab: String? = nil) {
-        self.due = due
+    package init(_ graded: [VerifiedFile], deadlines: Deadlines = Deadlines(), lab: String? = nil) {
+        self.deadlines = deadlines
         strays = graded.filter(\.isStray).map(\.file)
         results = graded.filter { !$0.isStray }.map { result in
-            let dated = due.map { result.applying(deadline: $0.seconds) } ?? result
+            let due = deadlines.deadline(of: result.verification.lab ?? "", for: result.verification.learner ?? "")
+            let dated = due.map(result.applying) ?? result
             return lab.map(dated.expected) ?? dated
         }
     }
 
     package var refused: [VerifiedFile] { results.filter { !$0.verification.accepted } }
 
-    /// Skipped files, files with the same inputs, and how the deadline was read.
+    /// Skipped files, files with the same inputs, and how the deadlines were understood.
     package var remarks: [String] {
-        [skipped].compactMap(\.self) + DuplicateWork.find(in: results).map(\.line) + (due.map { [$0.text] } ?? [])
+        [skipped].compactMap(\.self) + DuplicateWork.find(in: results).map(\.line) + deadlines.remarks(on: results)
     }
 
     private var skipped: String? {

@@ -38,8 +38,24 @@ struct Verify: ParsableCommand {
     @Flag(help: "Replace grades in the class list even if they are higher or not numbers. EX is always kept.")
     var overwriteGrades = false
 
-    @Option(help: "Count only points reached by this deadline, such as \"2026-10-01 18:00\" (local time).")
-    var due: String?
+    @Option(
+        help: ArgumentHelp(
+            "Say who a learner, or the author of a file, is on the class list. Repeatable.", valueName: "name=id"))
+    var match: [String] = []
+
+    @Flag(help: "Add totals and maximum points to the gradebook, and the byte order mark that Excel needs.")
+    var spreadsheet = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Count only points reached by this deadline, such as \"2026-10-01 18:00\" (local time). Repeatable.",
+            valueName: "[lab=]date"))
+    var due: [String] = []
+
+    @Option(
+        name: .customLong("extension"),
+        help: ArgumentHelp("Give a learner a later deadline. Repeatable.", valueName: "name=[lab=]date"))
+    var extensions: [String] = []
 
     @Option(help: "Accept only submissions for this lab, such as scale-out/overview.")
     var lab: String?
@@ -68,18 +84,20 @@ struct Verify: ParsableCommand {
     func run() throws {
         let editions = try GradingEditions(folder: labs, library: .current)
         if inProcess { return try serve(WorkerService(editions)) }
-        let due = try due.map { try DueDate($0) }
-        let list = try classList.map { try ClassList(path: $0) }
-        let options = try GradebookOptions(columns: column, maxPoints: maxPoints, overwritesGrades: overwriteGrades)
+        let deadlines = try Deadlines(due: due, extensions: extensions)
+        let list = try classList.map { try Roster(path: $0) }
+        let options = try GradebookOptions(
+            columns: column, maxPoints: maxPoints, matches: match, overwritesGrades: overwriteGrades,
+            isSpreadsheet: spreadsheet)
         let submitted = try SubmittedFile.find(files)
         let file = try csv.flatMap { $0 == "-" ? nil : try GradebookFile($0, classList: classList, files: submitted) }
-        let batch = VerifiedBatch(gradeShowingProgress(submitted, labs: labs), due: due, lab: lab)
+        let batch = VerifiedBatch(gradeShowingProgress(submitted, labs: labs), deadlines: deadlines, lab: lab)
         if json { try Console.print(try JSONText.pretty(batch.results)) }
         try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + batch.remarks)
         if batch.results.isEmpty { throw Problem("No submissions found in \(files.joined(separator: ", ")).") }
         if csv != nil {
-            let table = try Gradebook(batch.results, options: options).table(for: list)
-            if let file { try file.write(table) } else { try Console.write(table.csv) }
+            let table = try GradebookExport(batch.results, roster: list, options: options)
+            if let file { try file.write(table.csv) } else { try Console.write(table.csv) }
             try show(table.remarks)
         }
         if batch.results.contains(where: \.isUnreadable) { throw ExitStatus.usageError }

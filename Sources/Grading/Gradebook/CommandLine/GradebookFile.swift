@@ -31,9 +31,9 @@ package struct GradebookFile {
         }
     }
 
-    package func write(_ table: GradebookTable) throws(GradingError) {
+    package func write(_ csv: String) throws(GradingError) {
         do {
-            try OutputFile.write(table.csv, to: path)
+            try OutputFile.write(csv, to: path)
         } catch {
             let reason = String(cString: strerror(error.code.rawValue))
             throw GradingError("Cannot write \(path): \(reason). Choose another file with --csv.")

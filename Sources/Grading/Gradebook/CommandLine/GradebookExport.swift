@@ -1,0 +1,64 @@
+/// The gradebook that `verify --csv` writes, and what the instructor should know before using it.
+package struct GradebookExport {
+    package let table: GradebookTable
+    package let remarks: [String]
+    private let isSpreadsheet: Bool
+
+    package var csv: String { isSpreadsheet ? table.spreadsheetCSV : table.csv }
+
+    /// From the accepted submissions. With a roster, the table is an import for its platform.
+    ///
+    /// - Throws: an error if it is unclear which column a lab belongs to.
+    package init(_ results: [VerifiedFile], roster: Roster?, options: GradebookOptions) throws(GradingError) {
+        let grades = SubmittedGrades(results, rosterKeys: try options.rosterKeys(in: roster))
+        try self.init(grades.gradebook, remarks: grades.remarks, roster: roster, options: options) { row in
+            "\(row.name) (\(row.id))"
+        }
+    }
+
+    /// From the members of a class.
+    package init(_ gradebook: Gradebook, roster: Roster?, options: GradebookOptions) throws(GradingError) {
+        let keys = try options.rosterKeys(in: roster)
+        var gradebook = gradebook
+        for (index, row) in gradebook.rows.enumerated() {
+            gradebook.rows[index].rosterKey = keys[NameWords.identifier(row.name)] ?? row.rosterKey
+        }
+        try self.init(gradebook, remarks: [], roster: roster, options: options, label: \.name)
+    }
+
+    private init(
+        _ gradebook: Gradebook, remarks: [String], roster: Roster?, options: GradebookOptions,
+        label: @escaping (Gradebook.Row) -> String
+    ) throws(GradingError) {
+        isSpreadsheet = options.isSpreadsheet
+        let unused = options.labs.filter { id in !gradebook.labs.contains { $0.id == id } }
+        let remarks = remarks + remark("Options for labs without accepted submissions were ignored", unused)
+        guard let roster else {
+            table = isSpreadsheet ? gradebook.spreadsheet(options.choices) : gradebook.plainTable(options.choices)
+            self.remarks = remarks + Self.remarks(onPlain: gradebook, options.choices)
+            return
+        }
+        let text = ImportPlanText(plan: ImportPlan(gradebook, roster: roster, choices: options.choices), label: label)
+        if let problem = text.firstProblem { throw GradingError(problem) }
+        table = try text.plan.table()
+        self.remarks = remarks + text.remarks
+    }
+
+    private static func remarks(
+        onPlain gradebook: Gradebook, _ choices: ImportChoices
+    ) -> [String] {
+        let namesakes = Dictionary(grouping: gradebook.rows) { NameWords.identifier($0.name) }.filter { $1.count > 1 }
+        let scaled = gradebook.labs.compactMap { lab in
+            choices.maximum(of: lab.id).map {
+                "\(lab.id) is scaled from \(lab.maxPoints) to \(Points.text($0)) points."
+            }
+        }
+        let names = namesakes.values.map { $0[0].name }.sorted()
+        return remark("Several people have this name, and each has a row", names) + scaled
+    }
+}
+
+/// One line that lists the items; none without items.
+func remark(_ heading: String, _ items: [String]) -> [String] {
+    items.isEmpty ? [] : ["\(heading): \(items.joined(separator: "; "))."]
+}

@@ -1,0 +1,70 @@
+import Foundation
+
+/// The options of `verify` that shape the gradebook.
+package struct GradebookOptions: Sendable {
+    private(set) var choices = ImportChoices()
+    /// An ID, login or e-mail address on the class list, by learner's name or file.
+    private let matches: [(learner: String, identifier: String)]
+    /// Whether the file gets totals, maxima and a byte order mark.
+    let isSpreadsheet: Bool
+
+    /// - Parameters:
+    ///   - columns: Each is `LAB=TITLE`.
+    ///   - maxPoints: Each is `LAB=POINTS`, or `POINTS` for all other labs.
+    ///   - matches: Each is `NAME=ID` or `FILE=ID`.
+    package init(
+        columns: [String] = [], maxPoints: [String] = [], matches: [String] = [], overwritesGrades: Bool = false,
+        isSpreadsheet: Bool = false
+    ) throws(GradingError) {
+        self.isSpreadsheet = isSpreadsheet
+        choices.overwritesGrades = overwritesGrades
+        for text in columns {
+            guard case (let lab?, let title) = splitAssignment(text), !title.isEmpty else {
+                throw GradingError(
+                    "--column \"\(text)\" is not valid. Use LAB=TITLE, such as \"scale-out/overview=Lab 1\".")
+            }
+            choices.columns[lab] = .titled(title)
+        }
+        for text in maxPoints {
+            let (lab, number) = splitAssignment(text)
+            guard let points = Points.value(number), ImportChoices.maxPointsRange.contains(points) else {
+                throw GradingError("--max-points \"\(text)\" is not valid. Use a positive number, or LAB=NUMBER.")
+            }
+            if let lab { choices.maxPoints[lab] = points } else { choices.defaultMaxPoints = points }
+        }
+        self.matches = try matches.map { text throws(GradingError) in
+            guard case (let learner?, let identifier) = splitAssignment(text), !identifier.isEmpty else {
+                throw GradingError(
+                    "--match \"\(text)\" is not valid. Use NAME=ID, such as \"Learner 07=l07@example.org\".")
+            }
+            return (learner, identifier)
+        }
+    }
+
+    /// The labs that the options mention, sorted.
+    var labs: [String] { Set(choices.columns.keys).union(choices.maxPoints.keys).sorted() }
+
+    /// The roster keys of `--match`, by `NameWords.identifier` of the name or file.
+    func rosterKeys(in roster: Roster?) throws(GradingError) -> [String: String] {
+        guard let roster else { return [:] }
+        let index = NameIndex(roster.entries)
+        var keys: [String: String] = [:]
+        for (learner, identifier) in matches {
+            let found = index.exact(identifier)
+            guard found.count == 1 else {
+                let who = found.isEmpty ? "Nobody" : "More than one person"
+                throw GradingError(
+                    "\(who) on the class list is \"\(identifier)\". Pass an ID, login or e-mail address to --match.")
+            }
+            keys[NameWords.identifier(learner)] = roster.entries[found[0]].key
+        }
+        return keys
+    }
+}
+
+/// Splits an option's value at its first `=`. Without one, there is no key.
+func splitAssignment(_ text: String) -> (key: String?, value: String) {
+    guard let sign = text.firstIndex(of: "="), sign != text.startIndex else { return (nil, text) }
+    let trimmed = { (part: Substring) in part.trimmingCharacters(in: .whitespaces) }
+    return (trimmed(text[..<sign]), trimmed(text[sign...].dropFirst()))
+}

@@ -1,0 +1,123 @@
+import Wording
+
+/// An import plan in words, with the options of `verify` that change it.
+struct ImportPlanText {
+    let plan: ImportPlan
+    /// A learner, with what an instructor needs to find out who it is.
+    let label: (Gradebook.Row) -> String
+
+    /// How many of a person's other grades a warning shows.
+    private static let maxListedGrades = 4
+
+    var firstProblem: String? {
+        guard let column = plan.columns.first(where: { $0.problem != nil }), let problem = column.problem else {
+            return nil
+        }
+        let remedy: String? =
+            switch problem {
+            case .severalColumns: "Choose one with --column '\(column.lab.id)=TITLE'."
+            case .noSuchColumn: "Available columns: \(listed(plan.roster.gradeColumns.map { "\"\($0.title)\"" }))."
+            case .sameColumn: "Choose another with --column."
+            case .invalidMaximum: "Export the gradebook again, or use --max-points."
+            case .notPoints: nil
+            }
+        return problem.message + (remedy.map { " " + $0 } ?? "")
+    }
+
+    var remarks: [String] {
+        matched + skipped + plan.columns.flatMap { [destination(of: $0)] + conflicts(in: $0) + gradesAtRisk(in: $0) }
+    }
+
+    /// The matches that deserve a second look.
+    private var matched: [String] {
+        var (folded, uploaded, borrowed) = ([String](), [String](), [String]())
+        let index = NameIndex(plan.roster.entries)
+        for person in plan.people {
+            guard let entry = person.match.entry else { continue }
+            if case .folded = person.match { folded.append("\(person.row.name) is \(entry.label)") }
+            if case .uploader = person.match { uploaded.append("\(person.row.name) is \(entry.label)") }
+            let uploaders = (person.row.uploader?.positions(in: plan.roster, index) ?? []).map {
+                plan.roster.entries[$0]
+            }
+            if let uploader = uploaders.first, !uploaders.contains(entry) {
+                borrowed.append("\(label(person.row)) by \(uploader.displayName)")
+            }
+        }
+        let combined = plan.combined.map { "\(listed($0.rows.map(label))) are \($0.entry.label)" }
+        return remark("Matched by a similar name", folded) + remark("Matched by who uploaded the file", uploaded)
+            + remark("Counted for the name in the file, but uploaded by somebody else", borrowed)
+            + remark("Combined into one row with the best points", combined)
+    }
+
+    private var skipped: [String] {
+        var (missing, ambiguous, examples) = ([String](), [String](), [String]())
+        for person in plan.people {
+            switch person.match {
+            case .missing: missing.append(label(person.row))
+            case .suggested(let entry): missing.append("\(label(person.row)), perhaps \(entry.label)")
+            case .ambiguous: ambiguous.append(label(person.row))
+            case .chosen, .exact, .folded, .uploader, .excluded: continue
+            }
+            if let identifier = person.match.candidates.first?.identifiers.first {
+                examples.append(shellQuoted("\(person.row.name)=\(identifier)"))
+            }
+        }
+        let advice = "Say who is who with --match \(examples.first ?? "'NAME=ID'")."
+        return remark("Skipped, not on the class list", missing)
+            + remark("Skipped, several people on the class list have this name", ambiguous)
+            + (missing.isEmpty && ambiguous.isEmpty ? [] : [advice])
+            + remark(
+                "Skipped, the class list has no ID, login or e-mail address for them",
+                plan.unidentified.map { label($0.row) })
+            + remark("On the class list, but without an accepted submission", plan.absent.map(\.name))
+    }
+
+    private func shellQuoted(_ text: String) -> String { "'" + text.replacing("'", with: #"'\''"#) + "'" }
+
+    /// Where the lab's points go, and out of how many.
+    private func destination(of column: ImportColumn) -> String {
+        let start = "\(column.lab.id) goes to the \(column.target == .new ? "new " : "")column \"\(column.title)\""
+        let maxPoints = column.lab.maxPoints
+        if let maximum = column.maximum, maximum != Double(maxPoints) {
+            return "\(start), scaled from \(maxPoints) to \(Points.text(maximum)) \(maximum == 1 ? "point" : "points")."
+        }
+        let isUnknown = column.existing != nil && column.maximum == nil
+        let advice = isUnknown ? " If the assignment has a different maximum, use --max-points." : ""
+        return "\(start), out of \(counted(maxPoints, "point")).\(advice)"
+    }
+
+    private func conflicts(in column: ImportColumn) -> [String] {
+        let lab = column.lab.id
+        var (excused, kept, replaced, cleared) = ([String](), [String](), [String](), [String]())
+        for conflict in plan.conflicts where conflict.lab == lab {
+            guard let new = conflict.new else {
+                cleared.append("\(conflict.entry.name) (\(conflict.old))")
+                continue
+            }
+            let text = "\(conflict.entry.name) (\(conflict.old) in the class list, \(new) from the lab)"
+            if conflict.kind == .excused {
+                excused.append(text)
+            } else if conflict.isOverwritten {
+                replaced.append(text)
+            } else {
+                kept.append(text)
+            }
+        }
+        return remark("Excused from \(lab), left unchanged", excused)
+            + remark("Kept existing grades for \(lab) (use --overwrite-grades to replace them)", kept)
+            + remark("Lowered or replaced grades for \(lab)", replaced)
+            + remark("Cleared grades for \(lab) that look like formulas", cleared)
+    }
+
+    private func gradesAtRisk(in column: ImportColumn) -> [String] {
+        let atRisk = plan.gradesAtRisk(in: column).map { entry, grades -> String in
+            let shown = grades.prefix(Self.maxListedGrades).map { "\($0.grade) in \"\($0.column.title)\"" }
+            let more = grades.count > Self.maxListedGrades ? ", and more" : ""
+            return "\(entry.name) (\(shown.joined(separator: ", "))\(more))"
+        }
+        let lab = column.lab.id
+        return remark(
+            "If \(lab) belongs to an existing assignment, use --column '\(lab)=TITLE'. Mapping it during the import could lower or delete these grades",
+            atRisk)
+    }
+}

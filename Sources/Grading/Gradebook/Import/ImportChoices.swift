@@ -1,0 +1,28 @@
+/// What an instructor has decided about an import. Without choices, columns are found by title and no grade is lowered.
+package struct ImportChoices: Sendable {
+    package enum Column: Sendable, Hashable {
+        /// The index of one of the roster's grade columns.
+        case existing(Int)
+        /// The column with this title, with or without what the platform adds to it.
+        case titled(String)
+        case new
+        /// The lab is left out of the import.
+        case skipped
+    }
+
+    package static let maxPointsRange = 0.01...1_000_000
+
+    /// By lab.
+    package var columns: [String: Column] = [:]
+    /// What points are scaled to, by lab.
+    package var maxPoints: [String: Double] = [:]
+    package var defaultMaxPoints: Double?
+    /// Whether all higher grades in the roster, and those that are not numbers, are replaced.
+    package var overwritesGrades = false
+    /// The ids of the conflicts in which the lab's points replace the roster's grade.
+    package var overwritten: Set<String> = []
+
+    package init() {}
+
+    func maximum(of lab: String) -> Double? { maxPoints[lab] ?? defaultMaxPoints }
+}

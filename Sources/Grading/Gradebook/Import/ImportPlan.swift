@@ -1,0 +1,123 @@
+import LabViews
+
+/// What importing a gradebook into Canvas or Moodle would do, so that an instructor can review it first.
+package struct ImportPlan: Sendable {
+    package struct Person: Sendable {
+        package let row: Gradebook.Row
+        package let match: RosterMatch
+    }
+
+    /// An entry of the roster, and the rows that match it. Their best points count.
+    package struct Combined: Sendable {
+        package let entry: Roster.Entry
+        package let rows: [Gradebook.Row]
+    }
+
+    package typealias Grade = (column: Roster.Column, grade: String)
+
+    package let roster: Roster
+    /// One for each lab.
+    package let columns: [ImportColumn]
+    /// One for each row of the gradebook.
+    package let people: [Person]
+    /// The entries that nobody matches.
+    package let absent: [Roster.Entry]
+    /// By lab, then in the order of the roster.
+    package private(set) var conflicts: [GradeConflict] = []
+    /// Those who get a row, in the order of the roster.
+    private let graded: [Combined]
+    /// By lab, a cell for each of `graded`.
+    private var cells: [String: [String]] = [:]
+
+    package init(_ gradebook: Gradebook, roster: Roster, choices: ImportChoices = ImportChoices()) {
+        self.roster = roster
+        columns = Self.columns(of: gradebook.labs, in: roster, choices)
+        let matching = RosterMatching(
+            roster, people: gradebook.rows.map { .init(name: $0.name, rosterKey: $0.rosterKey, uploader: $0.uploader) })
+        people = zip(gradebook.rows, matching.matches).map { Person(row: $0, match: $1) }
+        absent = matching.absent
+        var rows: [Roster.Entry: [Gradebook.Row]] = [:]
+        for person in people {
+            if let entry = person.match.entry { rows[entry, default: []].append(person.row) }
+        }
+        graded = roster.entries.compactMap { entry in
+            entry.identifiers.isEmpty ? nil : rows[entry].map { Combined(entry: entry, rows: $0) }
+        }
+        for column in columns where column.target != .skipped { fill(column, choices) }
+    }
+
+    private static func columns(of labs: [Gradebook.Lab], in roster: Roster, _ choices: ImportChoices) -> [ImportColumn]
+    {
+        var columns = labs.map { ImportColumn($0, in: roster, choices: choices) }
+        var firstLabs: [Roster.Column: String] = [:]
+        for (index, column) in columns.enumerated() {
+            guard let existing = column.existing else { continue }
+            if let other = firstLabs[existing] {
+                columns[index].problem = .sameColumn(labs: [other, column.lab.id], existing)
+            } else {
+                firstLabs[existing] = column.lab.id
+            }
+        }
+        return columns
+    }
+
+    /// An empty cell would delete a grade, so without work the exported one is copied.
+    private mutating func fill(_ column: ImportColumn, _ choices: ImportChoices) {
+        let (lab, existing, decimalComma) = (column.lab.id, column.existing, roster.grades.usesDecimalComma)
+        var texts: [String] = []
+        for person in graded {
+            let points = person.rows.compactMap { $0.scores[lab]?.scaled(to: column.maximum) }.max()
+            let new = points.map { (points: $0, text: Points.text($0, decimalComma: decimalComma)) }
+            let old = existing.flatMap(person.entry.grade)
+            if let old, let conflict = GradeConflict(person.entry, lab: lab, old: old, new: new, choices: choices) {
+                conflicts.append(conflict)
+                texts.append(conflict.isOverwritten ? new?.text ?? "" : old)
+            } else {
+                texts.append(new?.text ?? old ?? "")
+            }
+        }
+        cells[lab] = texts
+    }
+
+    package var problems: [ImportProblem] { columns.compactMap(\.problem) }
+
+    /// The entries that several people match.
+    package var combined: [Combined] { graded.filter { $0.rows.count > 1 } }
+
+    /// The people whom the platform could not identify, because their entry has a name only. They get no row.
+    package var unidentified: [Person] { people.filter { $0.match.entry?.identifiers.isEmpty == true } }
+
+    /// The grades that a new column would delete or lower if it were mapped to an assignment during the import.
+    package func gradesAtRisk(in column: ImportColumn) -> [(entry: Roster.Entry, grades: [Grade])] {
+        guard column.target == .new else { return [] }
+        let used = columns.compactMap(\.existing)
+        let assignments = roster.gradeColumns.filter { !used.contains($0) && $0.title.hasSuffix(")") }
+        return zip(graded, cells[column.lab.id] ?? []).compactMap { person, cell in
+            let points = Points.value(cell) ?? -.infinity
+            let grades = assignments.compactMap { assignment -> Grade? in
+                guard let grade = person.entry.grade(in: assignment) else { return nil }
+                return Points.value(grade) ?? .infinity > points ? (assignment, grade) : nil
+            }
+            return grades.isEmpty ? nil : (person.entry, grades)
+        }
+    }
+
+    /// The file to import. Throws the first of `problems`.
+    package func table() throws(GradingError) -> GradebookTable {
+        if let problem = problems.first { throw GradingError(problem.message) }
+        let included = columns.filter { $0.target != .skipped }
+        let (identity, exportTime) = (roster.identityColumns, roster.grades.exportTime.map { [$0] } ?? [])
+        let titles: [String] = identity.map(\.title) + included.map(\.title) + exportTime.map(\.title)
+        var rows = [titles.map(CSVText.plain)]
+        if roster.platform == .canvas {
+            let padding = [String](repeating: "", count: identity.count - 1)
+            rows.append(["    Points Possible"] + padding + included.map(\.possible))
+        }
+        let points = included.compactMap { cells[$0.lab.id] }
+        for (index, person) in graded.enumerated() {
+            let copied = { (column: Roster.Column) in CSVText.plain(person.entry.cell(column.index)) }
+            rows.append(identity.map(copied) + points.map { $0[index] } + exportTime.map(copied))
+        }
+        return GradebookTable(rows: rows)
+    }
+}

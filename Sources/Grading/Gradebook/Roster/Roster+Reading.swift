@@ -1,0 +1,128 @@
+package import Classroom
+import Foundation
+import LabViews
+import SystemIO
+
+extension Roster {
+    /// For a roster that a server stores, and reads for its pages.
+    package static let maxBytes = 4 << 20
+    /// For a file on the command line.
+    static let maxFileBytes = 32 << 20
+    package static let maxEntries = 50_000
+
+    package init(_ file: RosterFile) throws(GradingError) {
+        try self.init(bytes: file.bytes, name: file.name)
+    }
+
+    package init(path: String) throws(GradingError) {
+        guard let file = FileHandle(forReadingAtPath: path), FileFacts(path)?.kind != .folder else {
+            throw GradingError("Cannot read \(path). Specify a gradebook that was exported as CSV.")
+        }
+        let data = try? file.read(upToCount: Self.maxFileBytes + 1)
+        try self.init(bytes: Array(data ?? Data()), name: path, maxBytes: Self.maxFileBytes)
+    }
+
+    /// - Parameter name: What errors call the file.
+    package init(bytes: [UInt8], name: String, maxBytes: Int = Roster.maxBytes) throws(GradingError) {
+        guard bytes.count <= maxBytes else {
+            throw GradingError("\(name) is larger than \(maxBytes >> 20) MiB. Export fewer people or assignments.")
+        }
+        let (header, rows) = try Self.table(in: CSVDecoding.text(of: bytes, name: name), name: name)
+        if header.platform == .canvas, !header.hasSection {
+            throw GradingError(
+                "\(name) has no Section column, which Canvas requires for the import. Export the gradebook again.")
+        }
+        guard !header.identifiers.isEmpty else {
+            throw GradingError(
+                "\(name) has names only. Export the gradebook with a column that identifies people, such as their e-mail address."
+            )
+        }
+        let possible = rows.prefix(RosterHeader.maxLeadingRows).firstIndex(where: header.isPointsPossible)
+        var people = rows
+        let possibleCells = possible.map { people.remove(at: $0) }
+        let entries = Self.entries(of: people, header)
+        self.init(
+            platform: header.platform, entries: entries, identityColumns: header.identityColumns,
+            grades: GradeColumns(header, entries: entries, possible: possibleCells ?? []))
+    }
+
+    /// The header, and the rows below it.
+    private static func table(in text: String, name: String) throws(GradingError) -> (RosterHeader, [[String]]) {
+        let utf8 = Array(text.utf8)
+        var firstFailure: CSVTable.Failure?
+        var starts: [(table: CSVTable, rows: [[String]])] = []
+        for separator in CSVTable.separators {
+            var table = CSVTable(utf8: utf8, separator: separator)
+            do throws(CSVTable.Failure) {
+                let rows = try Self.rows(of: &table, limit: 2 * RosterHeader.maxLeadingRows)
+                starts.append((table, rows))
+            } catch {
+                firstFailure = firstFailure ?? error
+            }
+        }
+        // A wrong separator can also lead to a header, but to one with fewer columns.
+        let found = starts.compactMap { start in RosterHeader.find(in: start.rows).map { (start: start, header: $0) } }
+        guard let (start, header) = found.max(by: { $0.header.titles.count < $1.header.titles.count }) else {
+            throw firstFailure?.error(in: name) ?? noHeader(in: name, isEmpty: starts.first?.rows.isEmpty == true)
+        }
+        var rows = Array(start.rows.dropFirst(header.row + 1))
+        var table = start.table
+        do throws(CSVTable.Failure) {
+            rows += try Self.rows(of: &table, limit: maxEntries + 1 - rows.count)
+        } catch {
+            throw error.error(in: name)
+        }
+        guard rows.count <= maxEntries else {
+            throw GradingError("\(name) has more than \(maxEntries) rows. Export one section or group at a time.")
+        }
+        return (header, rows)
+    }
+
+    private static func rows(of table: inout CSVTable, limit: Int) throws(CSVTable.Failure) -> [[String]] {
+        var rows: [[String]] = []
+        while rows.count < limit, let row = try table.nextRow() { rows.append(row) }
+        return rows
+    }
+
+    private static func noHeader(in name: String, isEmpty: Bool) -> GradingError {
+        GradingError(
+            isEmpty
+                ? "\(name) is empty. Export the gradebook again."
+                : "\(name) has no header row with names. Use a gradebook export: Canvas has the columns Student, ID and Section; Moodle has First name, Last name and Email address."
+        )
+    }
+
+    /// Of rows that repeat a person or the header, only the first is used.
+    private static func entries(of rows: [[String]], _ header: RosterHeader) -> [Entry] {
+        var entries: [Entry] = []
+        var seen: Set<[String]> = []
+        var uses: [String: Int] = [:]
+        for row in rows where row != header.titles {
+            let filled = { (column: Int) -> String? in column < row.count && !row[column].isEmpty ? row[column] : nil }
+            let names = header.names.compactMap(filled)
+            let identifiers = header.identifiers.compactMap(filled).filter { !CSVText.isFormula($0) }
+            guard identifiers.isEmpty ? !names.isEmpty : seen.insert(names + identifiers).inserted else { continue }
+            let name = names.joined(separator: " ")
+            let key = identifiers.first.map(NameWords.identifier) ?? "name:\(name.lowercased())"
+            let use = uses[key, default: 0] + 1
+            uses[key] = use
+            entries.append(
+                Entry(
+                    key: use == 1 ? key : "\(key) #\(use)", name: name, identifiers: identifiers,
+                    nameParts: header.nameParts(names), cells: row))
+        }
+        return entries
+    }
+}
+
+extension CSVTable.Failure {
+    fileprivate func error(in name: String) -> GradingError {
+        switch self {
+        case .openQuote(let line):
+            GradingError("\(name): the quotation mark on line \(line) is never closed. Export the gradebook again.")
+        case .tooManyColumns(let line):
+            GradingError(
+                "\(name): line \(line) has more than \(CSVTable.maxColumns) columns. Export fewer assignments.")
+        }
+    }
+}

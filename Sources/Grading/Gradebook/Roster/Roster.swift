@@ -1,0 +1,81 @@
+package import Classroom
+import Progress
+
+/// The people of a course and their grades, from a learning platform's gradebook export.
+package struct Roster: Sendable {
+    package enum Platform: Sendable {
+        case canvas
+        /// Moodle, and any other table with a column that identifies people.
+        case moodle
+
+        package var name: String { self == .canvas ? "Canvas" : "Moodle" }
+    }
+
+    package struct Entry: Sendable, Hashable {
+        /// Unique in the roster, and the same in a later export.
+        package let key: String
+        /// As exported, such as "Lovelace, Ada".
+        package let name: String
+        /// IDs, logins and e-mail addresses. The one that the key is made of comes first.
+        package let identifiers: [String]
+        /// The given and the family name, or the whole name if the export does not separate them.
+        let nameParts: [String]
+        /// The exported cells, without the empty ones at the end.
+        let cells: [String]
+
+        /// Such as "Ada Lovelace".
+        package var displayName: String {
+            nameParts.isEmpty ? identifiers.first ?? "" : nameParts.joined(separator: " ")
+        }
+
+        /// The name with an identifier, to tell namesakes apart.
+        package var label: String {
+            let readable = identifiers.first { $0.utf8.contains(UInt8(ascii: "@")) } ?? identifiers.last
+            return readable.map { "\(displayName) (\($0))" } ?? displayName
+        }
+
+        package static func == (first: Entry, second: Entry) -> Bool { first.key == second.key }
+
+        package func hash(into hasher: inout Hasher) { hasher.combine(key) }
+
+        func cell(_ column: Int) -> String { column < cells.count ? cells[column] : "" }
+    }
+
+    package struct Column: Sendable, Hashable {
+        package let index: Int
+        package let title: String
+    }
+
+    /// The roster key of somebody who is not on the roster, whatever their name.
+    package static let nobody = "-"
+
+    package let platform: Platform
+    package let entries: [Entry]
+    /// The columns that the import identifies people by, with the titles that it expects.
+    let identityColumns: [Column]
+    let grades: GradeColumns
+    private let positions: [String: Int]
+
+    init(platform: Platform, entries: [Entry], identityColumns: [Column], grades: GradeColumns) {
+        (self.platform, self.entries, self.identityColumns, self.grades) = (platform, entries, identityColumns, grades)
+        var positions: [String: Int] = [:]
+        for (position, entry) in entries.enumerated() { positions[entry.key] = position }
+        self.positions = positions
+    }
+
+    /// The members of a class, to match names against. The keys are their person ids.
+    package init(members: [Member]) {
+        let entries = members.map { member in
+            let name = member.person.name
+            return Entry(key: String(member.person.id), name: name, identifiers: [], nameParts: [name], cells: [])
+        }
+        self.init(platform: .moodle, entries: entries, identityColumns: [], grades: GradeColumns())
+    }
+
+    /// The columns that can hold points.
+    package var gradeColumns: [Column] { grades.points }
+
+    package func entry(key: String) -> Entry? { position(ofKey: key).map { entries[$0] } }
+
+    func position(ofKey key: String) -> Int? { positions[key] }
+}
