@@ -64,9 +64,9 @@ package final class Attempt: Sendable {
         }
     }
 
-    /// Stores the line that follows `previous`. It is on disk when this returns.
-    package func save(_ line: JournalLine, after previous: JournalLine?) throws(ProgressError) {
-        try store.append(line, after: previous, to: saved)
+    /// The line is on disk when this returns.
+    func save(_ line: PendingLine) throws(ProgressError) {
+        if let error = try store.append([line])[0] { throw error }
     }
 
     private static func begun(

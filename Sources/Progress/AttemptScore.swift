@@ -11,8 +11,8 @@ package struct AttemptScore: Sendable, Comparable {
 
     /// A stored attempt as it stands now.
     package init(_ summary: AttemptSummary) {
-        points = summary.last?.record.points ?? 0
-        passedSteps = summary.last?.record.passed ?? 0
+        points = summary.status.points
+        passedSteps = summary.status.passedSteps
         reached = .max
     }
 

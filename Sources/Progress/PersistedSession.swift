@@ -8,6 +8,8 @@ package struct PersistedSession {
     package private(set) var session: Session
     /// Nil if nothing is stored.
     private let attempt: Attempt?
+    /// What a check would have found after the last input; empty if that was not evaluated.
+    private var verdicts: [Verdict] = []
 
     package init(_ attempt: Attempt) {
         session = attempt.session
@@ -24,11 +26,14 @@ package struct PersistedSession {
     package mutating func handle(_ input: Input) throws(ProgressError) -> [Effect] {
         var next = session
         let effects = next.handle(input, clock: Self.now())
+        let needsVerdicts = attempt != nil && !next.hasPassed(step: next.stepNumber)
+        let found = needsVerdicts ? next.currentVerdicts(after: effects, from: session.state, known: verdicts) : []
         if StopRequest.current.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
-        if let attempt, let pending = PendingLine(after: session, in: next, to: attempt.saved) {
-            try attempt.save(pending.line, after: pending.previous)
+        if let attempt, var pending = PendingLine(after: session, in: next, to: attempt.saved) {
+            pending.outcome = InputOutcome(session: next, effects: effects, verdicts: found)
+            try attempt.save(pending)
         }
-        session = next
+        (session, verdicts) = (next, found)
         return effects
     }
 

@@ -1,4 +1,4 @@
-import GRDB
+package import GRDB
 package import LabEngine
 
 extension ProgressStore {
@@ -62,18 +62,12 @@ extension ProgressStore {
         let owner = learner == nil ? "?1 IS NULL" : "learner = ?1"
         let query = try db.cachedStatement(
             sql: """
-                SELECT attempt.*,
-                    (SELECT COUNT(*) FROM line WHERE line.attempt = attempt.id
-                        AND json_extract(json, '$.input.do') <> 'replay') AS inputs,
-                    (SELECT json FROM line WHERE line.attempt = attempt.id ORDER BY n DESC LIMIT 1) AS last
-                FROM attempt WHERE \(owner) AND (?2 IS NULL OR lab = ?2)
-                ORDER BY learner, lab, course, mode, id
+                SELECT * FROM attempt WHERE \(owner) AND (?2 IS NULL OR lab = ?2) ORDER BY learner, lab, course, mode, id
                 """)
         var summaries = try Row.fetchAll(query, arguments: [learner, lab]).map { row in
-            let last: String? = try row.decode(forColumn: "last")
+            let attempt = try attempt(row)
             return AttemptSummary(
-                attempt: try attempt(row), inputs: try row.decode(forColumn: "inputs"),
-                last: try last.map { try JSONLine.decode(JournalLine.self, from: $0) },
+                attempt: attempt, status: try status(of: attempt.id, stored: row.decode(forColumn: "status"), db),
                 isSelected: try row.decode(forColumn: "selected"))
         }
         let series = Dictionary(grouping: summaries, by: \.attempt.series)
@@ -127,7 +121,7 @@ extension ProgressStore {
         try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM attempt WHERE id = ?"), arguments: [id]).map(attempt)
     }
 
-    private static func attempt(_ row: Row) throws -> SavedAttempt {
+    package static func attempt(_ row: Row) throws -> SavedAttempt {
         // Not `row["id"]`, which ends the program if a damaged file has another type there.
         let digits: String = try row.decode(forColumn: "seed")
         guard let seed = UInt64(digits, radix: 16) else {

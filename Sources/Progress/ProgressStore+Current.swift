@@ -118,7 +118,7 @@ extension [AttemptSummary] {
         let worked = filter { $0.inputs > 0 }
         let latest =
             worked.first { $0.attempt.header.course == course }
-            ?? worked.max { ($0.last?.clock ?? 0, $0.attempt.id) < ($1.last?.clock ?? 0, $1.attempt.id) }
+            ?? worked.max { ($0.status.lastInput ?? 0, $0.attempt.id) < ($1.status.lastInput ?? 0, $1.attempt.id) }
             ?? self.max { $0.attempt.id < $1.attempt.id }
         return filter { $0.attempt.header.course == latest?.attempt.header.course }
             .max { $0.attempt.header.number < $1.attempt.header.number }

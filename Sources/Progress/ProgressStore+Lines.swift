@@ -6,6 +6,8 @@ package struct PendingLine: Sendable {
     let line: JournalLine
     let previous: JournalLine?
     let attempt: SavedAttempt
+    /// Without it, the attempt's status only gets what the line tells.
+    package var outcome: InputOutcome?
     /// The two lines as JSON, if they have already been encoded.
     fileprivate var json: (line: String?, previous: String?)
 
@@ -42,6 +44,7 @@ extension ProgressStore {
         try write(savesInput: true) { db in
             try lines.map { pending in
                 guard try Self.fits(pending, db) else { return .changedElsewhere(lab: pending.attempt.header.lab) }
+                try Self.updateStatus(with: pending, db)
                 let json = try pending.json.line ?? JSONLine.encode(pending.line)
                 try db.cachedStatement(sql: "INSERT INTO line (attempt, n, json) VALUES (?, ?, ?)")
                     .execute(arguments: [pending.attempt.id, pending.line.n, json])
@@ -72,10 +75,11 @@ extension ProgressStore {
 
     /// The attempt's journal, in order.
     package func lines(of attempt: SavedAttempt) throws(ProgressError) -> [JournalLine] {
-        try read { db in
-            try String.fetchAll(
-                db, sql: "SELECT json FROM line WHERE attempt = ? ORDER BY n", arguments: [attempt.id]
-            ).map { try JSONLine.decode(JournalLine.self, from: $0) }
-        }
+        try read { db in try Self.lines(of: attempt.id, db) }
+    }
+
+    static func lines(of attempt: Int64, _ db: Database) throws -> [JournalLine] {
+        let query = try db.cachedStatement(sql: "SELECT json FROM line WHERE attempt = ? ORDER BY n")
+        return try String.fetchAll(query, arguments: [attempt]).map { try JSONLine.decode(JournalLine.self, from: $0) }
     }
 }

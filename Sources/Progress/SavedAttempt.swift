@@ -17,13 +17,14 @@ package struct SavedAttempt: Sendable, Hashable {
     }
 }
 
-/// An attempt with its last line, which tells its points and passed steps.
+/// An attempt and where it stands.
 package struct AttemptSummary: Sendable, Hashable {
     package var attempt: SavedAttempt
-    package var inputs: Int
-    package var last: JournalLine?
+    package var status: AttemptStatus
     /// Whether opening the lab in this attempt's course and mode continues it.
     package var isCurrent = false
     /// Whether it was begun or resumed after the other attempts of its series.
     var isSelected = false
+
+    package var inputs: Int { status.inputs }
 }

@@ -20,6 +20,7 @@ extension Schema {
         ALTER TABLE attempt ADD COLUMN recorded_as TEXT;
         ALTER TABLE attempt ADD COLUMN salt TEXT;
         ALTER TABLE attempt ADD COLUMN status TEXT;
+        ALTER TABLE attempt ADD COLUMN last_input INTEGER;
         CREATE INDEX attempt_by_lab ON attempt (lab, seed);
         CREATE INDEX attempt_by_recorded_name ON attempt (recorded_as, lab) WHERE recorded_as IS NOT NULL;
 

@@ -89,6 +89,7 @@ enum Schema {
         migrator.registerMigration("people and classes") { db in
             try db.execute(sql: classTables)
             try hashLinks(db)
+            try ProgressStore.addMissingStatuses(db)
         }
         return migrator
     }

@@ -95,7 +95,7 @@ final class CourseRulesTests {
     func easierCopy() throws {
         try write(Self.lab.replacing("== 1", with: "== 0"), to: "own/t/base.md")
         try play(root.appending(path: "own/t/base.md").path, [.check])
-        #expect(try store.summaries().map { $0.last?.record.points } == [3])
+        #expect(try store.summaries().map(\.status.points) == [3])
         #expect(try !progress("easy").isStarted)
     }
 

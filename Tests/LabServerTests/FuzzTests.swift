@@ -53,7 +53,7 @@ struct FuzzTests {
         for summary in try site.host.store.summaries() {
             let lines = try site.host.store.lines(of: summary.attempt)
             let hasRevealed = lines.contains { $0.input == .reveal(1) }
-            #expect(hasRevealed || summary.last?.record.points ?? 0 == 0, "\(lines.map(\.input))")
+            #expect(hasRevealed || summary.status.points == 0, "\(lines.map(\.input))")
             // Only the server knows this value.
             #expect(!lines.contains { $0.input.line().contains("731") }, "\(lines.map(\.input))")
         }

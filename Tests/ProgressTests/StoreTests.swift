@@ -69,7 +69,7 @@ struct StoreTests {
         let all = try store.summaries()
         #expect(all.map(\.attempt.header.learner) == ["ann", "bob"])
         #expect(all.map(\.inputs) == [2, 0])
-        #expect(all.map { $0.last?.record.points } == [5, nil])
+        #expect(all.map(\.status.points) == [5, 0])
         #expect(try store.summaries(learner: "bob").count == 1)
     }
 

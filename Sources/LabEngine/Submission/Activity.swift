@@ -37,6 +37,10 @@ package struct Activity: Sendable, Hashable, Codable {
     package struct Reached: Sendable, Hashable, Codable {
         package var clock: Int64?
         package var points: Int
+
+        package init(clock: Int64?, points: Int) {
+            (self.clock, self.points) = (clock, points)
+        }
     }
 
     package static let maxPauseSeconds: Int64 = 600
@@ -121,7 +125,7 @@ extension LabPlan {
 
 extension RecordedVerdict {
     /// The stable ids of a check's verdicts; those of version 0.1.0, which recorded none, follow from their order.
-    static func ids(_ verdicts: [RecordedVerdict]) -> [String] {
+    package static func ids(_ verdicts: [RecordedVerdict]) -> [String] {
         var counts: [String: Int] = [:]
         return verdicts.map { verdict in
             let kind = verdict.part == .keep ? "check" : verdict.part.rawValue

@@ -15,5 +15,10 @@ package struct HelpTaken: Sendable, Hashable, Codable {
         (hints, revealedBlanks, solutions) = (activity.hints, activity.revealedBlanks, activity.solutions)
     }
 
+    package init(mode: String, attempt: Int, practice: Bool, hints: Int, revealedBlanks: Int, solutions: Int) {
+        (self.mode, self.attempt, self.practice) = (mode, attempt, practice)
+        (self.hints, self.revealedBlanks, self.solutions) = (hints, revealedBlanks, solutions)
+    }
+
     package var isEmpty: Bool { hints <= 0 && revealedBlanks <= 0 && solutions <= 0 }
 }

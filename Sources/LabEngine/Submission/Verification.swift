@@ -73,7 +73,11 @@ extension Grading {
         self.init(submission, find: find)
     }
 
-    package init(_ submission: Submission, find: (JournalHeader) -> [GradingEdition]) {
+    /// `watch` sees each replay, the accepted one last.
+    package init(
+        _ submission: Submission, find: (JournalHeader) -> [GradingEdition],
+        watch: (Session, ReplayEvent) -> Void = { _, _ in }
+    ) {
         if let reason = submission.reasonNotToCount {
             self.init(verification: .refused(reason, submission))
             return
@@ -82,7 +86,7 @@ extension Grading {
         var first: Grading?
         for edition in editions {
             let grading = Grading(
-                verification: submission.verification(by: edition.edition), source: edition.source)
+                verification: submission.verification(by: edition.edition, watch: watch), source: edition.source)
             if grading.verification.accepted {
                 self = grading
                 return
@@ -111,13 +115,14 @@ extension Submission {
         return nil
     }
 
-    fileprivate func verification(by graded: LabEdition) -> Verification {
+    fileprivate func verification(by graded: LabEdition, watch: (Session, ReplayEvent) -> Void) -> Verification {
         do {
             // Lines of an earlier behaviour may record any points, and a deadline can fall on any line.
             var replayed: [JournalLine] = []
             let session = try Replay.session(
                 graded.lab, enhancements: graded.enhancements, header: header, lines: lines
             ) {
+                watch($0, $1)
                 guard case .done(var line, _) = $1 else { return }
                 line.record.points = $0.points
                 replayed.append(line)

@@ -97,8 +97,8 @@ extension HostedAttempt {
         live.notices = attempt.notices
         live.otherAttempts = try attempts(like: identity).enumerated().map { index, summary in
             OtherAttempt(
-                id: summary.attempt.id, number: index + 1, passedSteps: summary.last?.record.passed ?? 0,
-                points: summary.last?.record.points ?? 0)
+                id: summary.attempt.id, number: index + 1, passedSteps: summary.status.passedSteps,
+                points: summary.status.points)
         }.filter { $0.id != attempt.saved.id }
         return (live, attempt.saved)
     }

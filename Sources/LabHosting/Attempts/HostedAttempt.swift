@@ -102,7 +102,9 @@ package struct HostedAttempt: Sendable {
         let saved = slot.state.withLock { $0.saved }
         let fileLock = try HostingError.wrapping { () throws(ProgressError) in try saved.flatMap(host.store.lock) }
         let next = try live.handling(typed, clock: PersistedSession.now())
-        let line = saved.flatMap { PendingLine(after: live.session, in: next.session, to: $0) }
+        var line = saved.flatMap { PendingLine(after: live.session, in: next.session, to: $0) }
+        line?.outcome = InputOutcome(
+            session: next.session, effects: next.exchanges.last?.effects ?? [], verdicts: next.currentVerdicts)
         return Handled(live: next, line: line, fileLock: fileLock, isLast: remaining.count == 1)
     }
 

@@ -20,6 +20,15 @@ package struct AttemptRow: Encodable {
     var began: Int64
     /// True if the folder labs has another edition of the lab than the one that was played; nil otherwise.
     package var otherEdition: Bool?
+    /// The current step, from 1.
+    package var step: Int
+    /// The tasks of the current step that do not hold; nil if they are not known.
+    package var openTasks: [String]?
+    package var doneNotChecked: Bool
+    /// As of the last input.
+    package var stuck: Bool
+    /// In seconds since 1970.
+    package var lastInput: Int64?
 
     package var isDone: Bool { steps.map { passed >= $0 } ?? false }
 
@@ -32,10 +41,13 @@ package struct AttemptRow: Encodable {
         mode = header.mode
         practice = header.practice
         attempt = header.attempt
-        passed = summary.last?.record.passed ?? 0
-        points = summary.last?.record.points ?? 0
+        passed = summary.status.passedSteps
+        points = summary.status.points
         inputs = summary.inputs
         began = summary.attempt.began
+        let status = summary.status
+        (step, doneNotChecked, stuck) = (status.step, status.isDoneUnchecked, status.isStuck)
+        lastInput = status.lastInput
         if let played {
             steps = played.steps(playedIn: header.mode).count
             of = played.points(in: header.mode)

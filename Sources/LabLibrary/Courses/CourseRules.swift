@@ -21,7 +21,7 @@ package final class CourseRules: Sendable {
     /// By the hash of their logic.
     private let editions = Mutex<[String: Edition]>([:])
     /// By attempt: whether its journal, up to a line, gives the same results in a known edition.
-    private let replays = Mutex<[Int64: (line: Int?, matches: Bool)]>([:])
+    private let replays = Mutex<[Int64: (line: Int, matches: Bool)]>([:])
 
     package init(store: ProgressStore, library: LabSearchPath) {
         self.store = store
@@ -82,11 +82,13 @@ package final class CourseRules: Sendable {
 
     private func replaysInKnownEdition(_ summary: AttemptSummary) throws(ProgressError) -> Bool {
         let attempt = summary.attempt
-        if let cached = replays.withLock({ $0[attempt.id] }), cached.line == summary.last?.n { return cached.matches }
+        if let cached = replays.withLock({ $0[attempt.id] }), cached.line == summary.status.lines {
+            return cached.matches
+        }
         let lines = try store.lines(of: attempt)
         let matches = known.editions(attempt.header).contains { $0.edition.replays(attempt.header, lines) }
         // An interrupted replay proves nothing.
-        if !StopRequest.current.isMade { replays.withLock { $0[attempt.id] = (summary.last?.n, matches) } }
+        if !StopRequest.current.isMade { replays.withLock { $0[attempt.id] = (summary.status.lines, matches) } }
         return matches
     }
 }

@@ -25,6 +25,7 @@ package struct ProgressReport {
         attempts = summaries.map { summary in
             let played = try? rules.playedLab(summary.attempt.header)
             var row = AttemptRow(summary, lab: played)
+            row.openTasks = played.flatMap { LabOutline($0, mode: row.mode).openTasks(of: summary.status) }
             if let logic = logics[row.lab], let played, logic != LabEdition(lab: played, enhancements: []).logic {
                 row.otherEdition = true
             }

@@ -32,7 +32,9 @@ struct CatalogueOverview {
         sections =
             courses.map { CourseSection($0, catalogue: catalogue, startedLabs: startedLabs) }
             + (others.isEmpty ? [] : [CourseSection(labs: others)])
-        recent = started.sorted { ($0.last?.clock ?? 0, $0.attempt.id) > ($1.last?.clock ?? 0, $1.attempt.id) }
+        recent = started.sorted {
+            ($0.status.lastInput ?? 0, $0.attempt.id) > ($1.status.lastInput ?? 0, $1.attempt.id)
+        }
         self.catalogue = catalogue
     }
 
@@ -66,6 +68,6 @@ struct CatalogueOverview {
         address.mode = summary.mode
         address.course = header.course
         let listed = ListedLab(lab, address: address)
-        return summary.passedSteps < listed.steps ? .resume(listed, step: summary.last?.record.step ?? 1) : nil
+        return summary.passedSteps < listed.steps ? .resume(listed, step: summary.status.step) : nil
     }
 }

@@ -43,11 +43,11 @@ struct ListedLab {
         let summary = own.best(by: AttemptScore.init)
         self.init(lab, address: LabAddress(lab, in: nil), mode: summary?.mode)
         let isDone = own.contains { $0.passedSteps >= lab.steps(in: $0.mode).count }
-        best = summary.map { Result(passedSteps: $0.passedSteps, points: $0.last?.record.points ?? 0, isDone: isDone) }
+        best = summary.map { Result(passedSteps: $0.passedSteps, points: $0.status.points, isDone: isDone) }
     }
 }
 
 extension AttemptSummary {
     var mode: Mode { Mode(rawValue: attempt.header.mode) ?? .lab }
-    var passedSteps: Int { last?.record.passed ?? 0 }
+    var passedSteps: Int { status.passedSteps }
 }

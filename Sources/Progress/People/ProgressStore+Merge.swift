@@ -46,7 +46,9 @@ extension ProgressStore {
         }
         let series = Dictionary(grouping: current) { AttemptSeries($0.attempt.header, owner: target) }
         for rivals in series.values {
-            let latest = rivals.max { ($0.last?.clock ?? 0, $0.attempt.id) < ($1.last?.clock ?? 0, $1.attempt.id) }
+            let latest = rivals.max {
+                ($0.status.lastInput ?? 0, $0.attempt.id) < ($1.status.lastInput ?? 0, $1.attempt.id)
+            }
             guard var attempt = latest?.attempt else { continue }
             attempt.owner = target
             try select(attempt, db)

@@ -1,7 +1,9 @@
 import ArgumentParser
+import Classroom
 import LabLibrary
 import LabTerminal
 import LabViews
+import Progress
 import SystemIO
 
 /// Shows the progress of learners.
@@ -21,15 +23,33 @@ struct ProgressCommand: ParsableCommand {
     @Flag(help: "Show progress by course, lab by lab.")
     var courses = false
 
+    @Flag(help: "List only the learners who have not started a lab.")
+    var notStarted = false
+
     @OptionGroup var data: DataFolder
 
+    func validate() throws {
+        if notStarted, courses || learner != nil {
+            throw ValidationError("--not-started cannot be combined with --courses or --learner.")
+        }
+    }
+
     func run() throws {
-        let report = try ProgressReport(store: data.storeToRead(), learner: learner, library: .current)
+        let store = try data.storeToRead()
+        let waiting = learner == nil ? try ClassStore(store).namesWithoutAttempts() : []
+        if notStarted {
+            if json { return try Console.print(JSONText.pretty(waiting.map { ["learner": $0] })) }
+            for name in waiting { try Console.print(TerminalText.cleanLine(name)) }
+            return
+        }
+        let report = try ProgressReport(store: store, learner: learner, library: .current)
         if json {
             return try Console.print(courses ? JSONText.pretty(report.courses()) : JSONText.pretty(report.attempts))
         }
         let surface = TerminalFacts.now().tableSurface(isPlain: plain)
-        let text = ProgressText(attempts: report.attempts, courses: try report.courses(), surface: surface)
+        let text = ProgressText(
+            attempts: report.attempts, courses: try report.courses(), notStarted: waiting, now: PersistedSession.now(),
+            surface: surface)
         for line in courses ? text.byCourse : text.byAttempt { try Console.print(line) }
     }
 }

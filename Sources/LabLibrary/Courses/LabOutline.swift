@@ -1,0 +1,50 @@
+import LabEngine
+package import LabFormat
+package import Progress
+
+/// The steps and tasks of a lab in one mode, for reports that do not replay an attempt.
+///
+/// Values that differ between learners appear as "…".
+package struct LabOutline: Sendable {
+    package struct Step: Sendable {
+        package let id: String
+        package let title: String
+        package let points: Int
+        /// Titles by the ids of their verdicts.
+        fileprivate var tasks: [String: String] = [:]
+
+        /// The id itself if the attempt uses an edition with other tasks.
+        package func title(ofTask id: String) -> String { tasks[id] ?? id }
+    }
+
+    package let steps: [Step]
+
+    /// Without a mode, the steps of all modes.
+    package init(_ lab: Lab, mode: String? = nil) {
+        steps = (mode.map(lab.steps(playedIn:)) ?? lab.steps).map { step in
+            var outline = Step(id: step.id, title: lab.withoutValues(step.title), points: step.points)
+            let titles: [String: [String]] = [
+                "check": step.checks.map(\.title), "quiz": step.quizzes.map { QuestionText($0.ask).title },
+                "fill": step.fills.map(\.file),
+            ]
+            for (kind, titles) in titles {
+                for (number, title) in zip(1..., titles) {
+                    outline.tasks["\(kind)-\(number)"] = lab.withoutValues(title)
+                }
+            }
+            return outline
+        }
+    }
+
+    package var points: Int { steps.reduce(0) { $0 + $1.points } }
+
+    /// The attempt's current step; nil if it uses an edition with more steps.
+    package func currentStep(of status: AttemptStatus) -> Step? {
+        status.step <= steps.count ? steps[status.step - 1] : nil
+    }
+
+    /// The titles of the open tasks; nil if they are not known.
+    package func openTasks(of status: AttemptStatus) -> [String]? {
+        status.openTasks?.map { currentStep(of: status)?.title(ofTask: $0) ?? $0 }
+    }
+}

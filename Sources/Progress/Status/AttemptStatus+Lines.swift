@@ -1,0 +1,78 @@
+package import LabEngine
+
+extension AttemptStatus {
+    /// Bounds what a damaged line can allocate.
+    private static let maxSteps = 1_000
+
+    private var current: Int { steps.count - 1 }
+
+    /// Takes the next line of the journal into account. The cost does not depend on the number of earlier lines.
+    package mutating func add(_ line: JournalLine, _ outcome: InputOutcome?) {
+        lines = line.n
+        countInput(line)
+        if let isError = outcome?.isError { errorsInARow = isError ? errorsInARow &+ 1 : 0 }
+        let entersStep = steps.count < min(line.record.step, Self.maxSteps)
+        if entersStep {
+            steps += Array(repeating: Step(), count: min(line.record.step, Self.maxSteps) - steps.count)
+            openTasks = outcome?.tasks?.open
+            noteProgress()
+        } else if let tasks = outcome?.tasks ?? TaskStates(line) {
+            update(tasks)
+        }
+        updateScore(line)
+    }
+
+    private mutating func countInput(_ line: JournalLine) {
+        if case .replay = line.input { return }
+        inputs &+= 1
+        steps[current].inputs &+= 1
+        if let clock = line.clock {
+            let (pause, overflows) = clock.subtractingReportingOverflow(lastInput ?? clock)
+            if !overflows, (0...Activity.maxPauseSeconds).contains(pause), !currentStep.isPassed {
+                steps[current].seconds &+= pause
+                secondsWithoutProgress &+= pause
+            }
+            lastInput = clock
+        }
+        guard line.record.refused != true else { return }
+        switch line.input {
+        case .hint: steps[current].hints &+= 1
+        case .solution: steps[current].hasSeenSolution = true
+        case .reveal(let blank) where !currentStep.revealed.contains(blank): steps[current].revealed.append(blank)
+        default: break
+        }
+    }
+
+    private mutating func update(_ tasks: TaskStates) {
+        let completed = openTasks?.filter { !tasks.open.contains($0) } ?? tasks.done
+        openTasks = tasks.open
+        guard !completed.isEmpty, !currentStep.isPassed else { return }
+        for id in completed {
+            if let index = currentStep.tasks.firstIndex(where: { $0.id == id }) {
+                steps[current].tasks[index].seconds &+= secondsWithoutProgress
+            } else {
+                steps[current].tasks.append(TaskTime(id: id, seconds: secondsWithoutProgress))
+            }
+        }
+        noteProgress()
+    }
+
+    private mutating func updateScore(_ line: JournalLine) {
+        let record = line.record
+        if record.points != points {
+            steps[current].points &+= record.points &- points
+            points = record.points
+            history.append(Activity.Reached(clock: line.clock, points: points))
+        }
+        if record.passed > passedSteps {
+            lastPass = line.clock
+            noteProgress()
+        }
+        for index in steps.indices { steps[index].isPassed = index < record.passed }
+        if currentStep.isPassed { openTasks = [] }
+    }
+
+    private mutating func noteProgress() {
+        (secondsWithoutProgress, errorsInARow) = (0, 0)
+    }
+}

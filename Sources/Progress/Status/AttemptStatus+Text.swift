@@ -1,0 +1,93 @@
+import LabEngine
+
+/// The stored form: words separated by spaces, with `-` for nil and each list preceded by its length.
+///
+/// A dashboard reads a thousand of these every second, which JSONDecoder is too slow for.
+extension AttemptStatus {
+    /// A status in another format is computed again from its journal.
+    private static let format = 1
+
+    var text: String {
+        var writer = WordWriter()
+        writer.add(Self.format, lines, inputs, points, errorsInARow)
+        writer.add(lastInput, lastPass, secondsWithoutProgress)
+        writer.add(openTasks?.count)
+        writer.words += openTasks ?? []
+        writer.add(history.count)
+        for change in history { writer.add(change.clock, Int64(change.points)) }
+        writer.add(steps.count)
+        for step in steps {
+            writer.add(step.points, step.isPassed ? 1 : 0, step.inputs, step.hints, step.hasSeenSolution ? 1 : 0)
+            writer.add(step.seconds, Int64(step.revealed.count))
+            for blank in step.revealed { writer.add(blank) }
+            writer.add(step.tasks.count)
+            for task in step.tasks { writer.words += [task.id, String(task.seconds)] }
+        }
+        return writer.words.joined(separator: " ")
+    }
+
+    /// Nil if the text is damaged or in another format.
+    package init?(stored text: String) {
+        var reader = WordReader(bytes: Array(text.utf8))
+        guard reader.int() == Self.format else { return nil }
+        self.init()
+        (lines, inputs, points, errorsInARow) = (reader.int(), reader.int(), reader.int(), reader.int())
+        (lastInput, lastPass, secondsWithoutProgress) = (reader.number(), reader.number(), Int64(reader.int()))
+        openTasks = reader.list { $0.word() }
+        history = reader.list { Activity.Reached(clock: $0.number(), points: $0.int()) } ?? []
+        steps = reader.list { Step(&$0) } ?? []
+        guard reader.hasReadAll, !steps.isEmpty else { return nil }
+    }
+}
+
+extension AttemptStatus.Step {
+    fileprivate init(_ reader: inout WordReader) {
+        (points, isPassed, inputs, hints) = (reader.int(), reader.int() == 1, reader.int(), reader.int())
+        (hasSeenSolution, seconds) = (reader.int() == 1, Int64(reader.int()))
+        revealed = reader.list { $0.int() } ?? []
+        tasks = reader.list { AttemptStatus.TaskTime(id: $0.word(), seconds: Int64($0.int())) } ?? []
+    }
+}
+
+private struct WordWriter {
+    var words: [String] = []
+
+    mutating func add<Number: BinaryInteger>(_ numbers: Number?...) {
+        for number in numbers { words.append(number?.description ?? "-") }
+    }
+}
+
+private struct WordReader {
+    let bytes: [UInt8]
+    var position = 0
+    var isDamaged = false
+
+    var hasReadAll: Bool { !isDamaged && position == bytes.count + 1 }
+
+    mutating func word() -> String {
+        guard position < bytes.count else {
+            isDamaged = true
+            return ""
+        }
+        let start = position
+        while position < bytes.count, bytes[position] != UInt8(ascii: " ") { position += 1 }
+        position += 1
+        return String(decoding: bytes[start..<position - 1], as: UTF8.self)
+    }
+
+    mutating func number() -> Int64? {
+        let word = word()
+        let number = Int64(word)
+        if number == nil, word != "-" { isDamaged = true }
+        return number
+    }
+
+    mutating func int() -> Int { Int(number() ?? 0) }
+
+    mutating func list<Element>(_ element: (inout WordReader) -> Element) -> [Element]? {
+        guard let count = number() else { return nil }
+        var elements: [Element] = []
+        while elements.count < count, !isDamaged { elements.append(element(&self)) }
+        return elements
+    }
+}

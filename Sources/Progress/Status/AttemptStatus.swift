@@ -1,0 +1,84 @@
+package import LabEngine
+
+/// Where an attempt stands. It is stored with each input, so that a class can be shown and graded without its journals.
+///
+/// Clocks are seconds since 1970. Durations are active time: pauses over `Activity.maxPauseSeconds` do not count.
+package struct AttemptStatus: Sendable, Hashable, Codable {
+    package struct Step: Sendable, Hashable, Codable {
+        package var points = 0
+        package var isPassed = false
+        /// Until the step passed.
+        package var seconds: Int64 = 0
+        package var inputs = 0
+        package var hints = 0
+        package var hasSeenSolution = false
+        /// The numbers of the blanks whose answer was shown.
+        var revealed: [Int] = []
+        /// The tasks that have become true.
+        package var tasks: [TaskTime] = []
+    }
+
+    /// The time between a task becoming true and the progress before it.
+    package struct TaskTime: Sendable, Hashable, Codable {
+        /// The id of its verdict, such as `check-2`.
+        package var id: String
+        package var seconds: Int64
+    }
+
+    package static let stuckSeconds: Int64 = 600
+    package static let stuckErrors = 5
+
+    /// The number of the journal's last line.
+    package var lines = 0
+    /// Without the lines that mark a replay.
+    package var inputs = 0
+    package var points = 0
+    package var lastInput: Int64?
+    /// When the most recent step passed.
+    package var lastPass: Int64?
+    /// The steps that have been entered; the last is the current one.
+    package internal(set) var steps = [Step()]
+    /// The points after each input that changed them.
+    package var history: [Activity.Reached] = []
+    /// The ids of the current step's required tasks that do not hold; nil if they are unknown, or it has no tasks.
+    package var openTasks: [String]?
+    /// Since a task last became true, or the step began.
+    package var secondsWithoutProgress: Int64 = 0
+    /// Failed commands and wrong answers.
+    package var errorsInARow = 0
+
+    package init() {}
+
+    /// What the journal alone tells: it records tasks only at a check, and no errors.
+    package init(_ lines: [JournalLine]) {
+        for line in lines { add(line, nil) }
+    }
+
+    /// The current step, from 1.
+    package var step: Int { steps.count }
+    package var currentStep: Step { steps[steps.count - 1] }
+    package var passedSteps: Int { steps.count { $0.isPassed } }
+    package var seconds: Int64 { steps.reduce(0) { $0 &+ $1.seconds } }
+
+    package var hints: Int { steps.reduce(0) { $0 &+ $1.hints } }
+    package var revealedBlanks: Int { steps.reduce(0) { $0 + $1.revealed.count } }
+    package var solutions: Int { steps.count { $0.hasSeenSolution } }
+
+    /// Whether only a check is missing in the current step.
+    package var isDoneUnchecked: Bool { !currentStep.isPassed && openTasks?.isEmpty == true }
+
+    /// As of the last input, however long ago that was.
+    package var isStuck: Bool {
+        !currentStep.isPassed && (secondsWithoutProgress >= Self.stuckSeconds || errorsInARow >= Self.stuckErrors)
+    }
+
+    package func score(deadline: Int64?) -> AttemptScore {
+        AttemptScore(history: history, passedSteps: passedSteps, deadline: deadline)
+    }
+
+    package func helpTaken(in header: JournalHeader) -> HelpTaken {
+        HelpTaken(
+            mode: header.mode, attempt: header.number, practice: header.practice, hints: hints,
+            revealedBlanks: revealedBlanks, solutions: solutions)
+    }
+}

@@ -1,0 +1,50 @@
+package import LabEngine
+
+/// What an input has led to, beyond what its journal line records.
+package struct InputOutcome: Sendable, Hashable, Codable {
+    /// Whether a command failed or an answer was wrong; nil for other inputs, such as a hint.
+    let isError: Bool?
+    /// Nil if the step has no tasks, or they were not evaluated.
+    let tasks: TaskStates?
+
+    /// `verdicts` are what a check would find after the input.
+    package init(session: Session, effects: [Effect], verdicts: [Verdict]) {
+        isError = session.journal.lines.last.flatMap { Self.isError($0.input, effects) }
+        // No command runs before a prediction is made, so that comes first.
+        let prediction = session.predictionToMake.map { "quiz-\($0)" }
+        let ordered = verdicts.filter { $0.id == prediction } + verdicts.filter { $0.id != prediction }
+        tasks = TaskStates(ordered.map { ($0.id, $0.part, $0.state != .fails) })
+    }
+
+    private static func isError(_ input: Input, _ effects: [Effect]) -> Bool? {
+        switch input {
+        case .command, .runShown, .answer: break
+        default: return nil
+        }
+        return effects.contains { effect in
+            switch effect {
+            case .error, .failed, .refused, .answered(_, false?, _): true
+            default: false
+            }
+        }
+    }
+}
+
+/// The required tasks of a step, by the ids of their verdicts.
+struct TaskStates: Sendable, Hashable, Codable {
+    let open: [String]
+    /// Without invariants, which hold from the start.
+    let done: [String]
+
+    init?(_ tasks: [(id: String, part: Verdict.Part, isDone: Bool)]) {
+        guard !tasks.isEmpty else { return nil }
+        open = tasks.filter { !$0.isDone && $0.part != .goal }.map(\.id)
+        done = tasks.filter { $0.isDone && $0.part != .goal && $0.part != .keep }.map(\.id)
+    }
+
+    /// What a check has recorded; nil for other lines.
+    init?(_ line: JournalLine) {
+        guard let verdicts = line.record.verdicts else { return nil }
+        self.init(zip(RecordedVerdict.ids(verdicts), verdicts).map { ($0, $1.part, $1.holds) })
+    }
+}

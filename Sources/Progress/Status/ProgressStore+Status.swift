@@ -1,0 +1,31 @@
+package import GRDB
+import LabEngine
+
+extension ProgressStore {
+    /// The status of an attempt, given its column `status`. Without a usable one, it is what the journal tells.
+    package static func status(of attempt: Int64, stored: String?, _ db: Database) throws -> AttemptStatus {
+        try stored.flatMap(AttemptStatus.init(stored:)) ?? AttemptStatus(lines(of: attempt, db))
+    }
+
+    /// Brings an attempt's status up to date. Call it before the line is inserted, in the same transaction.
+    static func updateStatus(with pending: PendingLine, _ db: Database) throws {
+        let id = pending.attempt.id
+        let query = try db.cachedStatement(sql: "SELECT status FROM attempt WHERE id = ?")
+        var status = try status(of: id, stored: String.fetchOne(query, arguments: [id]), db)
+        if status.lines != pending.line.n - 1 { status = AttemptStatus(try lines(of: id, db)) }
+        status.add(pending.line, pending.outcome)
+        try store(status, of: id, db)
+    }
+
+    /// Gives a status to the attempts that earlier versions stored. A damaged journal is reported when it is opened.
+    static func addMissingStatuses(_ db: Database) throws {
+        for id in try Int64.fetchAll(db, sql: "SELECT id FROM attempt WHERE status IS NULL") {
+            if let lines = try? lines(of: id, db) { try store(AttemptStatus(lines), of: id, db) }
+        }
+    }
+
+    private static func store(_ status: AttemptStatus, of attempt: Int64, _ db: Database) throws {
+        try db.cachedStatement(sql: "UPDATE attempt SET status = ?, last_input = ? WHERE id = ?")
+            .execute(arguments: [status.text, status.lastInput, attempt])
+    }
+}
