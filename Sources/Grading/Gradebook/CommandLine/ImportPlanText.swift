@@ -31,14 +31,12 @@ struct ImportPlanText {
     /// The matches that deserve a second look.
     private var matched: [String] {
         var (folded, uploaded, borrowed) = ([String](), [String](), [String]())
-        let index = NameIndex(plan.roster.entries)
+        let matcher = RosterMatcher(plan.roster)
         for person in plan.people {
             guard let entry = person.match.entry else { continue }
             if case .folded = person.match { folded.append("\(person.row.name) is \(entry.label)") }
             if case .uploader = person.match { uploaded.append("\(person.row.name) is \(entry.label)") }
-            let uploaders = (person.row.uploader?.positions(in: plan.roster, index) ?? []).map {
-                plan.roster.entries[$0]
-            }
+            let uploaders = person.row.uploader.map(matcher.entries) ?? []
             if let uploader = uploaders.first, !uploaders.contains(entry) {
                 borrowed.append("\(label(person.row)) by \(uploader.displayName)")
             }

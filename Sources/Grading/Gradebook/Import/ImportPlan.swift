@@ -66,10 +66,13 @@ package struct ImportPlan: Sendable {
         let (lab, existing, decimalComma) = (column.lab.id, column.existing, roster.grades.usesDecimalComma)
         var texts: [String] = []
         for person in graded {
-            let points = person.rows.compactMap { $0.scores[lab]?.scaled(to: column.maximum) }.max()
-            let new = points.map { (points: $0, text: Points.text($0, decimalComma: decimalComma)) }
+            let scaled = { (row: Gradebook.Row) in row.scores[lab]?.scaled(to: column.maximum) }
+            let row = person.rows.max { scaled($0) ?? -.infinity < scaled($1) ?? -.infinity } ?? person.rows[0]
+            let new = scaled(row).map { (points: $0, text: Points.text($0, decimalComma: decimalComma)) }
             let old = existing.flatMap(person.entry.grade)
-            if let old, let conflict = GradeConflict(person.entry, lab: lab, old: old, new: new, choices: choices) {
+            if let old,
+                let conflict = GradeConflict(person.entry, row: row.id, lab: lab, old: old, new: new, choices: choices)
+            {
                 conflicts.append(conflict)
                 texts.append(conflict.isOverwritten ? new?.text ?? "" : old)
             } else {

@@ -13,6 +13,7 @@ final class NameIndex {
         self.entries = entries
     }
 
+    private(set) lazy var nearestNames = NearestNames(entries)
     private lazy var byIdentifier = index { $0.identifiers.map(NameWords.identifier) }
     private lazy var byExactName = index { [Self.sorted(NameWords.exact($0.name))] }
     private lazy var byFoldedName = index { entry in
