@@ -22,6 +22,7 @@ static const struct page_file files[] = {
         #embed "styles/catalogue.css" suffix(,)
         #embed "styles/help.css" suffix(,)
         #embed "styles/phone.css" suffix(,)
+        #embed "styles/review.css" suffix(,)
     0}},
     {"class.css", CSS, (text){
         #embed "styles/class.css" suffix(,)
@@ -76,6 +77,9 @@ static const struct page_file files[] = {
     }},
     {"preview.js", JS, (text){
         #embed "scripts/preview.js" suffix(, 0)
+    }},
+    {"review.js", JS, (text){
+        #embed "scripts/review.js" suffix(, 0)
     }},
     {"shortcuts.js", JS, (text){
         #embed "scripts/shortcuts.js" suffix(, 0)

@@ -7,7 +7,7 @@ const content = byId('content')
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
 // The stage updates itself on the event `page:update`.
-const parts = ['bar', 'reading', 'shell', 'places'].map(byId).filter(Boolean)
+const parts = ['bar', 'reading', 'shell', 'inputs', 'places'].map(byId).filter(Boolean)
 for (const part of parts) track(part)
 
 // Returns false if the text is not a lab's page.
@@ -21,6 +21,7 @@ export function show(text) {
   const isNewStep = ['attempt', 'step'].some((key) => content.dataset[key] !== fresh.dataset[key])
   const focusPath = ancestorIds(document.activeElement)
   const isTyping = document.activeElement.matches('textarea') && document.activeElement.value !== ''
+  const isStepping = byId('inputs') !== null
   const feedback = new Set(feedbackParts().map((part) => part.id))
   const lastEntry = byId('entries').lastElementChild
   copyAttributes(content, fresh)
@@ -32,8 +33,8 @@ export function show(text) {
   document.title = page.title
   document.body.classList.add('updated')
   if (isNewStep) {
-    scrollTo(0, 0)
-    if (!isTyping) byId('step').focus({ preventScroll: true })
+    if (!isStepping) scrollTo(0, 0)
+    if (!isTyping && !isStepping) byId('step').focus({ preventScroll: true })
   } else {
     if (document.activeElement === document.body) focusFirst(focusPath)
     for (const part of feedbackParts()) if (!feedback.has(part.id)) reveal(part)

@@ -18,19 +18,33 @@ package struct AttemptReview: Sendable {
 package final class AttemptReviewer: Sendable {
     private static let maxAttempts = 4
 
+    private let host: LabHost
     private let labs: LabProvider
     private let maxBytes: Int
     /// By attempt id. The last one was used last.
     private let replays = Mutex<[(id: Int64, replay: SteppedReplay)]>([])
 
     /// - Parameter maxBytes: what the cached replays may hold. The latest one always keeps two checkpoints.
-    package init(labs: LabProvider, maxBytes: Int = 96 << 20) {
+    package init(host: LabHost, labs: LabProvider, maxBytes: Int = 96 << 20) {
+        self.host = host
         self.labs = labs
         self.maxBytes = maxBytes
     }
 
-    /// The attempt after `position` inputs; by default after all of them. This blocks.
-    package func review(_ attempt: SavedAttempt, at position: Int? = nil) throws -> AttemptReview {
+    /// The attempt after `position` inputs; by default after all of them. Jobs of the same `viewer` take turns.
+    package func review(
+        _ attempt: SavedAttempt, at position: Int? = nil, for viewer: String
+    ) async throws -> AttemptReview {
+        let result: Result<(AttemptReview, SteppedReplay), any Error> = try await host.runSerially(for: viewer) {
+            Result { try self.replay(attempt, to: position) }
+        }
+        // Only now is it certain that the job was not interrupted.
+        let (review, replay) = try result.get()
+        keep(replay, of: attempt.id)
+        return review
+    }
+
+    private func replay(_ attempt: SavedAttempt, to position: Int?) throws -> (AttemptReview, SteppedReplay) {
         let lines = try labs.store.lines(of: attempt)
         let cached = replays.withLock { $0.first { $0.id == attempt.id }?.replay }
         do {
@@ -38,8 +52,8 @@ package final class AttemptReviewer: Sendable {
                 try cached.flatMap { $0.isContinued(by: attempt.header, lines) ? $0 : nil }
                 ?? SteppedReplay(edition(of: attempt.header), header: attempt.header, maxBytes: maxBytes)
             let live = try replay.attempt(at: position ?? lines.count, of: lines)
-            keep(replay, of: attempt.id)
-            return AttemptReview(live: live, inputs: replay.inputs, unreplayedInputs: lines.count - replay.inputs.count)
+            let rest = lines.count - replay.inputs.count
+            return (AttemptReview(live: live, inputs: replay.inputs, unreplayedInputs: rest), replay)
         } catch let error as ReplayError {
             throw HostingError.attempt(.replay(error))
         }

@@ -67,6 +67,9 @@ enum RouteTable {
             """
             GET /classes/:class
             POST /classes/:class/help/:request
+            GET /classes/:class/people/:person/labs/:topic/:name
+            GET /classes/:class/people/:person/labs/:topic/:name/film
+            GET /classes/:class/people/:person/labs/:topic/:name/output
             """
         ),
         (

@@ -36,9 +36,9 @@ struct HelpPanel {
     }
 
     private var form: Markup {
-        let link: Markup = """
-            <a class="button small" href="\(address.work(of: request.person, lab: request.lab))">Open their page</a>
-            """
+        var page = LabAddress(lab: request.lab)
+        page.review = ReviewAddress(classAddress: address, person: request.person, hidesName: name == nil)
+        let link: Markup = "<a class=\"button small\" href=\"\(page.path())\">Open their page</a>"
         return """
             <form method="post" action="\(address.path("help/\(request.id)"))">
               <input type="hidden" name="return" value="\(returnPath)">

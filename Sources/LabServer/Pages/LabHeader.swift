@@ -51,16 +51,7 @@ struct LabHeader {
     /// Steps that were reached are links; later ones only have their numbers.
     private func step(_ step: StepPlan) -> Markup {
         let (number, current) = (step.number, session.stepNumber)
-        guard number <= current else { return "<li><span>\(number)</span></li>" }
         let path = page.address.path("", number == current ? [] : [("step", String(number))])
-        let isShown = number == page.earlierStep ?? current
-        let hasPassed = session.hasPassed(step: number)
-        let label = "Step \(number): \(page.replaced(step.title))\(hasPassed ? " (passed)" : "")"
-        return """
-            <li>
-              <a href="\(path)"\(class: hasPassed ? "passed" : "")\(if: isShown, " aria-current=\"step\"")
-                title="\(label)" aria-label="\(label)">\(hasPassed ? Markup.tick : "\(number)")</a>
-            </li>
-            """
+        return StepLink(page: page, step: step).markup(path: number <= current ? path : nil)
     }
 }

@@ -34,6 +34,8 @@ final class LabPage {
     var draft = ""
     /// The browser already shows the inputs up to this number, so the log has only placeholders for them.
     var knownInputs = 0
+    /// Set if a member of staff looks at a learner's attempt. The page is then read-only.
+    var review: Review?
 
     private let path: String
     private let version: Int
@@ -50,13 +52,13 @@ final class LabPage {
     func markup() -> String {
         let title = replaced(live.session.plan.lab.title)
         return PageFrame.page(
-            title, style: "lab",
+            review.map { "\($0.work.who) - \(title)" } ?? title, style: isReadOnly ? "lab review" : "lab",
             head: """
-                <script type="module" src="\(PageFiles.address("lab.js"))"></script>
+                <script type="module" src="\(PageFiles.address(isReadOnly ? "review.js" : "lab.js"))"></script>
                 \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)
                 """,
             """
-            \(LabHeader(page: self).markup(title: title))
+            \(header(title))
             \(StatusLine(page: self).markup())
             <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="\(visitor.person.learner)"
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
@@ -68,15 +70,27 @@ final class LabPage {
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>
                 \(StageView(page: self).markup())
-                \(ShellBox(page: self).markup())
+                \(shell)
               </div>
             </main>
             \(places)
             """)
     }
 
+    private func header(_ title: String) -> Markup {
+        guard let review else { return LabHeader(page: self).markup(title: title) }
+        return ReviewHeader(page: self, review: review).markup(title: title)
+    }
+
+    private var shell: Markup {
+        let shell = ShellBox(page: self).markup()
+        guard let review else { return shell }
+        return "<div id=\"history\">\(shell)\(InputList(page: self, review: review).markup())</div>"
+    }
+
     /// The page's script updates it, and screen readers announce what appears in it.
     private var help: Markup? {
+        if let review { return "<div id=\"help\">\(review.work.helpPanel)</div>" }
         guard visitor.enrolment?.role == .learner else { return nil }
         let card = HelpCard(request: visitor.help, address: address).markup()
         return "<div id=\"help\" aria-live=\"polite\" data-keep>\(card)</div>"
@@ -100,7 +114,9 @@ final class LabPage {
     private(set) lazy var stage: Stage = live.stage(kind: address.scene)
 
     private(set) lazy var renderedScene: RenderedScene =
-        still.map { stage.rendered($0.frame, .interactive) } ?? stage.rendered(.interactive, solved: goal)
+        still.map { stage.rendered($0.frame, sceneOptions) } ?? stage.rendered(sceneOptions, solved: goal)
+
+    private var sceneOptions: RenderOptions { isReadOnly ? RenderOptions() : .interactive }
 
     private lazy var proseMarkup = ProseMarkup(names: PartNames(renderedScene.parts)) { [plan = live.session.plan] in
         plan.replaced($0)
@@ -109,6 +125,8 @@ final class LabPage {
     /// `shownStep`, if it is before the current step.
     var earlierStep: Int? { shownStep.flatMap { (1..<live.session.stepNumber).contains($0) ? $0 : nil } }
 
+    var isReadOnly: Bool { review != nil }
+
     /// Whether the learner is trying something on a copy of the sandbox.
     var isOnCopy: Bool { live.trial != nil }
 
@@ -116,14 +134,19 @@ final class LabPage {
     var disabledOnCopy: Markup { isOnCopy ? " disabled" : "" }
 
     /// A form that acts on the attempt as this page shows it. `number` is that of a line, a blank or a question.
+    ///
+    /// A read-only page gets no form, only its fields, which are disabled.
     func form(number: Int? = nil, style: String = "", _ content: Markup) -> Markup {
-        """
-        <form method="post" action="\(path)"\(class: style)>
-          <input type="hidden" name="n" value="\(version)">
-          \(number.map { "<input type=\"hidden\" name=\"number\" value=\"\($0)\">" })
-          \(content)
-        </form>
-        """
+        if isReadOnly {
+            return "<fieldset class=\"read-only\" disabled><div\(class: style)>\(content)</div></fieldset>"
+        }
+        return """
+            <form method="post" action="\(path)"\(class: style)>
+              <input type="hidden" name="n" value="\(version)">
+              \(number.map { "<input type=\"hidden\" name=\"number\" value=\"\($0)\">" })
+              \(content)
+            </form>
+            """
     }
 
     /// A text of the lab with the learner's values for its variables.

@@ -17,6 +17,9 @@ struct StatusLine {
     }
 
     private var text: String {
+        if let review = page.review {
+            return review.positionText + (review.input.map { ": " + Self.short($0.text) } ?? "")
+        }
         if let running = page.running { return "Running: \(Self.short(running))" }
         if let problem = page.problem { return problem }
         if let reply = page.reply { return Self.short(reply.output.lines.first ?? "Done.") }

@@ -30,6 +30,9 @@ struct StepCode {
         let session = page.live.shown.session
         let hasRun = session.hasRun(line: number)
         let isNext = !hasRun && (1..<number).allSatisfy { session.hasRun(line: $0) } && session.predictionToMake == nil
+        let edit: Markup = """
+            <a class="button small edit" href="\(editPath(command))#command" aria-label="Edit line \(number)">Edit</a>
+            """
         let form = page.form(
             number: number, style: hasRun ? "line ran" : "line",
             """
@@ -38,7 +41,7 @@ struct StepCode {
               <button name="do" value="play" class="small\(if: isNext, " next")"
                 aria-label="Run line \(number)"\(if: hasRun, " title=\"This line has run. Press to run it again.\"")>
                 \(if: hasRun, .tick)Run</button>
-              <a class="button small edit" href="\(editPath(command))#command" aria-label="Edit line \(number)">Edit</a>
+              \(if: !page.isReadOnly, edit)
             </span>
             """)
         return "<li id=\"line-\(number)\">\(form)\(LineAnswer(page: page).markup(below: number))</li>"

@@ -32,7 +32,7 @@ struct StepText {
               \(Self.predictionsFirst(step.nodes).map(node))
               \(if: !step.words.isEmpty, methods)
               \(help?.markup())
-              <div class="extras" id="extras">\(help?.solutionOffer)\(furtherReading)\(terms)</div>
+              <div class="extras" id="extras">\(if: !page.isReadOnly, "\(help?.solutionOffer)\(furtherReading)")\(terms)</div>
             </article>
             """
     }
@@ -86,7 +86,8 @@ struct StepText {
 
     /// Tells newcomers what to do first, where the buttons do not.
     private func guide(_ shell: ShellPlan) -> Markup? {
-        guard isCurrent, number == 1, page.live.session.journal.lines.isEmpty, shell == firstShell else { return nil }
+        guard isCurrent, !page.isReadOnly, number == 1, page.live.session.journal.lines.isEmpty, shell == firstShell
+        else { return nil }
         let action: String? =
             if plan.mode == .demo {
                 "Press \(StepButtons.demonstrateLabel) and watch the scene."
@@ -115,9 +116,10 @@ struct StepText {
         let names = step.words.map { "`\($0.call.prefix { $0 != "(" })`" }
         let rows: [Markup] = step.words.map { word in
             let help = page.address.path("", [("line", "help(\"\(word.call.prefix { $0 != "(" })\")")])
+            let link: Markup = " <a class=\"edit\" href=\"\(help)#command\">Options and example</a>"
             return """
                 <dt><code>\(word.call)</code></dt>
-                <dd>\(word.summary) <a class="edit" href="\(help)#command">Options and example</a></dd>
+                <dd>\(word.summary)\(if: !page.isReadOnly, link)</dd>
                 """
         }
         return """

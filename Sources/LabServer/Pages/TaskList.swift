@@ -12,7 +12,7 @@ struct TaskList {
     private var verdicts: [Verdict] { page.live.currentVerdicts }
 
     func markup() -> Markup {
-        let buttons = StepButtons(page: page).markup()
+        let buttons: Markup = page.isReadOnly ? "" : StepButtons(page: page).markup()
         guard page.earlierStep == nil, !verdicts.isEmpty else { return "<div id=\"tasks\">\(buttons)</div>" }
         // There is room for one piece of advice. The shell lists all of it after a check.
         let advised = session.showsAdvice ? verdicts.first { $0.advice != nil }?.id : nil

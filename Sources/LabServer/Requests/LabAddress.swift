@@ -14,6 +14,8 @@ struct LabAddress: Sendable, Hashable {
     var start: PracticeStart?
     /// The scene that the learner has chosen instead of the step's.
     var scene: String?
+    /// Set for the staff's read-only page, whose links stay below the class.
+    var review: ReviewAddress?
 
     /// The routes of a lab's page and of the free sandbox.
     static let route = "/labs/:topic/:name"
@@ -72,7 +74,7 @@ struct LabAddress: Sendable, Hashable {
     }
 
     var query: [(String, String)] {
-        var query: [(String, String)] = []
+        var query: [(String, String)] = review?.query ?? []
         if let startingPoint { query.append(("start", startingPoint.name)) }
         if mode != .lab { query.append(("mode", mode.rawValue)) }
         if !course.isEmpty { query.append(("course", course)) }
@@ -85,7 +87,8 @@ struct LabAddress: Sendable, Hashable {
     /// The page's path; `part` is a page below it, such as `film`.
     func path(_ part: String = "", _ parameters: [(String, String)] = []) -> String {
         let texts = (query + parameters).map { "\($0)=\(Self.encoded($1))" }
-        return (isSandbox ? Self.sandboxPath : "/labs/\(lab)") + (part.isEmpty ? "" : "/\(part)")
+        let page = review?.path(lab: lab) ?? (isSandbox ? Self.sandboxPath : "/labs/\(lab)")
+        return page + (part.isEmpty ? "" : "/\(part)")
             + (texts.isEmpty ? "" : "?\(texts.joined(separator: "&"))")
     }
 

@@ -19,7 +19,6 @@ struct LabRoutes: Sendable {
         let visitor: Visitor
     }
 
-    private static let fetched = HTTPField.Name("X-Fetched")!
     private static let maxCompletions = 50
 
     func add(to router: Router<SiteContext>) {
@@ -65,7 +64,7 @@ struct LabRoutes: Sendable {
         do throws(HostingError) {
             let outcome = try await action.perform()
             // The page's script takes the new page directly. Without it, the browser is redirected there.
-            let isFetched = request.headers.contains(Self.fetched)
+            let isFetched = request.isFetched
             guard isFetched || !outcome.isRecorded else {
                 return .seeOther(visit.address.path() + action.fragment)
             }
@@ -118,7 +117,7 @@ struct LabRoutes: Sendable {
         }
         return try await visit.attempt.rerun {
             let playback = playable.playback(of: run, on: live.stage(kind: visit.address.scene))
-            return Still(playback, run: run, frame: query.number("frame"), seconds: query["at"].flatMap { Double($0) })
+            return Still(playback, run: run, query: query)
         }
     }
 
@@ -143,9 +142,15 @@ struct LabRoutes: Sendable {
         return .text(try JSONLine.encode(Array(completions)), type: "application/json")
     }
 
-    /// An output that is too long for the page.
     private func output(_ visit: Visit, number: Int?) async throws -> Response {
-        guard let exchange = try await visit.attempt.view().live.shown.exchanges.last(where: { $0.number == number })
+        try await visit.attempt.view().live.output(ofInput: number)
+    }
+}
+
+extension LiveAttempt {
+    /// An output that is too long for the page.
+    func output(ofInput number: Int?) throws -> Response {
+        guard let exchange = shown.exchanges.last(where: { $0.number == number })
         else { throw SiteError(.notFound, "This output is no longer available. Run the command again.") }
         return .text(exchange.outputs.joined(separator: "\n"))
     }

@@ -12,6 +12,7 @@ struct SandboxRoutes: Sendable {
             .add(to: router)
         FinishRoutes(host: host, labs: labs).add(to: router)
         SubmissionRoutes(host: host, labs: labs).add(to: router)
+        ReviewRoutes(host: host, labs: labs).add(to: router)
         PictureRoutes(host: host, labs: labs).add(to: router)
     }
 }

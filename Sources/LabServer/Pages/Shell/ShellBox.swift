@@ -17,7 +17,7 @@ struct ShellBox {
               <div id="log" role="log" aria-label="Shell" tabindex="0">
                 <ol id="entries" role="list">\(entries)\(page.reply.map(reply))\(page.running.map(running))</ol>
               </div>
-              \(prompt)
+              \(if: !page.isReadOnly, prompt)
             </section>
             """
     }

@@ -6,6 +6,7 @@ import Scenes
 struct PlaybackDocument {
     let playback: Playback
     let stage: Stage
+    var options = RenderOptions.interactive
 
     /// gzip finds repetitions only within 32 kB, so larger frames hardly compress and there must be fewer of them.
     private static let largeFrameBytes = 24_000
@@ -34,7 +35,7 @@ struct PlaybackDocument {
             <div class="frame" data-time="\(Figure.decimal(frame.time))"
               data-clock="\(Figure.clock(seconds: Int64(frame.time)))"
               data-caption="\(frame.event?.sentence ?? frame.scene.caption)"\(event)>
-              \(stage.rendered(frame, .interactive).markup)
+              \(stage.rendered(frame, options).markup)
             </div>
             """
     }

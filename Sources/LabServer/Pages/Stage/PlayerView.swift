@@ -12,8 +12,9 @@ struct Still: Sendable {
 
     var frame: Playback.Frame { playback.frames[index] }
 
-    /// The last frame at or before `seconds` into the run, unless the query names a frame.
-    init(_ playback: Playback, run: Playable.Run, frame: Int?, seconds: Double?) {
+    /// The last frame at or before `at` seconds into the run, unless the query names a `frame`.
+    init(_ playback: Playback, run: Playable.Run, query: FormFields) {
+        let (frame, seconds) = (query.number("frame"), query["at"].flatMap { Double($0) })
         self.playback = playback
         self.run = run
         let byTime = seconds.flatMap { seconds in playback.frames.lastIndex { $0.time - playback.start <= seconds } }
@@ -27,7 +28,8 @@ struct PlayerView {
 
     func markup() -> Markup {
         guard let playable = page.live.shown.playable else {
-            return #"<div id="player"><p class="idle">Time only passes when you wait.</p></div>"#
+            let idle = page.isReadOnly ? "Step to a wait to play it." : "Time only passes when you wait."
+            return "<div id=\"player\"><p class=\"idle\">\(idle)</p></div>"
         }
         let still = page.still
         let run = still.flatMap { playable.runs.firstIndex(of: $0.run) } ?? 0
@@ -46,7 +48,8 @@ struct PlayerView {
         }
         let session = page.live.shown.session
         let key = "\(session.identity.attempt)-\(page.isOnCopy ? "copy-" : "")\(playable.number)"
-        let isNew = playable.number == session.journal.lines.count
+        // Somebody who steps through inputs wants to see their results at once.
+        let isNew = playable.number == session.journal.lines.count && !page.isReadOnly
         let idle = playable.runs[run].fork == nil ? "Play the last wait." : "Play what happened on the copy."
         return """
             <div id="player" data-input="\(key)" data-source="\(page.address.path("film"))"\(if: isNew, " data-new")>

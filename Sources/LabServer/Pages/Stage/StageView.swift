@@ -20,19 +20,23 @@ struct StageView {
         let seconds = frame?.time ?? session.state.now.inSeconds
         let caption = page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption
         return """
-            <section id="sandbox" aria-label="\(page.isOnCopy ? "A copy of your sandbox" : "Your sandbox")">
+            <section id="sandbox" aria-label="\(label)">
               <div class="stage-bar">
                 <span id="clock" translate="no">\(Figure.clock(seconds: Int64(seconds)))</span>
                 <span id="on-fork" class="tag warn"\(if: page.still?.run.fork == nil, " hidden")>on a copy</span>
                 <p id="caption"\(class: frame?.event?.isFailure == true ? "failure" : "")>\(caption)</p>
                 <label id="zoom" class="tool"><input type="checkbox" class="visually-hidden">Zoom</label>
-                <div id="stage-tools">\(chooser)\(goalLink)\(copyButton)\(table(of: scene))</div>
+                <div id="stage-tools">\(chooser)\(if: !page.isReadOnly, "\(goalLink)\(copyButton)")\(table(of: scene))</div>
               </div>
               <div id="scene" translate="no" tabindex="0" role="group" aria-label="Scene">\(rendered.markup)</div>
-              <div id="part-menus">\(rendered.parts.map(menu))</div>
+              <div id="part-menus">\(page.isReadOnly ? [] : rendered.parts.map(menu))</div>
               <div class="stage-controls">\(PlayerView(page: page).markup())\(waitButtons)</div>
             </section>
             """
+    }
+
+    private var label: String {
+        page.isReadOnly ? "The learner's sandbox" : page.isOnCopy ? "A copy of your sandbox" : "Your sandbox"
     }
 
     private static let goalCaption = "The dashed outlines show where the solution leads."
@@ -107,7 +111,7 @@ struct StageView {
     }
 
     private var waitButtons: Markup? {
-        guard session.plan.mode != .demo else { return nil }
+        guard session.plan.mode != .demo, !page.isReadOnly else { return nil }
         let buttons = [("10s", "10 s"), ("1m", "1 min"), ("15m", "15 min")].map { span, label -> Markup in
             """
             <button name="line" value="wait(&quot;\(span)&quot;)" class="tool"

@@ -1,0 +1,34 @@
+/// Where the staff see a learner's attempt, after one of its inputs.
+struct ReviewAddress: Sendable, Hashable {
+    let classAddress: ClassAddress
+    let person: Int64
+    var attempt: Int64?
+    /// The number of an input. Nil stands for the latest, whichever that is.
+    var input: Int?
+    /// For a projector.
+    var hidesName = false
+
+    static let route = "\(ClassAddress.route)/people/:person/labs/:topic/:name"
+
+    func path(lab: String) -> String { classAddress.work(of: person, lab: lab) }
+
+    var query: [(String, String)] {
+        var query: [(String, String)] = []
+        if let attempt { query.append(("attempt", String(attempt))) }
+        if let input { query.append(("input", String(input))) }
+        return query + nameQuery
+    }
+
+    func dashboard(lab: String) -> String { classAddress.path("", [("lab", lab)] + nameQuery) }
+
+    private var nameQuery: [(String, String)] { hidesName ? [("names", "hidden")] : [] }
+}
+
+extension LabAddress {
+    /// The same attempt after another input.
+    func at(input: Int?) -> LabAddress {
+        var address = self
+        address.review?.input = input
+        return address
+    }
+}

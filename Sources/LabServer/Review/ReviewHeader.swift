@@ -1,0 +1,72 @@
+import Classroom
+import LabEngine
+import LabFormat
+import LabHosting
+import LabViews
+import Progress
+import Wording
+
+/// The top of the read-only page: whose work it is, its steps and points, and the learner's other attempts.
+struct ReviewHeader {
+    let page: LabPage
+    let review: Review
+
+    private var session: Session { page.live.session }
+    private var work: ReviewedWork { review.work }
+
+    func markup(title: String) -> Markup {
+        """
+        <header id="bar">
+          <p class="banner">
+            <span><b>Read-only.</b> You are viewing the work of <b><bdi>\(work.name ?? "a learner")</bdi></b>.</span>
+            <a href="\(work.dashboardPath)">Back to the dashboard</a>
+          </p>
+          <div class="bar">
+            \(Logo.markup(showsName: false))
+            <a class="crumb" href="\(work.dashboardPath)">\(work.membership.labClass.name)</a>
+            <h1>\(title)</h1>
+            <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
+            <p class="facts end">\(session.points) of \(counted(session.plan.points, "point"))</p>
+            \(chooser)
+          </div>
+        </header>
+        """
+    }
+
+    /// A step that the learner has reached leads to its last input.
+    private func step(_ step: StepPlan) -> Markup {
+        let last = review.replay.inputs.last { $0.step == step.number }?.number ?? (step.number == 1 ? 0 : nil)
+        return StepLink(page: page, step: step).markup(path: last.map { page.address.at(input: $0).path() })
+    }
+
+    private var chooser: Markup? {
+        guard let shown = work.attempt else { return nil }
+        guard work.attempts.count > 1 else { return "<p class=\"tag\">\(Self.title(of: shown.header))</p>" }
+        return """
+            <details id="menu" class="menu">
+              <summary class="button small">\(Self.title(of: shown.header)) <span class="arrow"></span></summary>
+              <div><ul role="list" aria-label="Attempts">\(work.attempts.reversed().map(link))</ul></div>
+            </details>
+            """
+    }
+
+    private func link(to summary: AttemptSummary) -> Markup {
+        var address = work.labAddress.at(input: nil)
+        address.review?.attempt = summary.attempt.id
+        let facts = [
+            counted(summary.last?.record.points ?? 0, "point"), counted(summary.inputs, "input"),
+            work.dates.text(summary.last?.clock ?? summary.attempt.began),
+        ]
+        let isShown = summary.attempt.id == work.attempt?.id
+        return """
+            <li>
+              <a href="\(address.path())"\(if: isShown, " aria-current=\"page\"")>\(Self.title(of: summary.attempt.header)) <span
+                class="dim">\(facts.joined(separator: " \u{B7} "))</span></a>
+            </li>
+            """
+    }
+
+    private static func title(of header: JournalHeader) -> String {
+        "\(capitalised(header.mode)) mode, \(header.practice ? "practice" : "attempt") \(header.number)"
+    }
+}

@@ -1,0 +1,99 @@
+import Classroom
+import Hummingbird
+import LabEngine
+import LabHosting
+import LabScenes
+import LabViews
+import Progress
+import Scenes
+
+/// The read-only page of a learner's attempt, and what its script loads.
+struct ReviewRoutes: Sendable {
+    private let host: LabHost
+    private let labs: LabProvider
+    private let reviewer: AttemptReviewer
+
+    init(host: LabHost, labs: LabProvider) {
+        self.host = host
+        self.labs = labs
+        reviewer = AttemptReviewer(host: host, labs: labs)
+    }
+
+    func add(to router: Router<SiteContext>) {
+        router.get("\(ReviewAddress.route)") { try await show($0, $1) }
+        router.get("\(ReviewAddress.route)/film") { try await film($0, $1) }
+        router.get("\(ReviewAddress.route)/output") { request, context in
+            try await replay(work(request, context), context).live.output(ofInput: request.query.number("n"))
+        }
+    }
+
+    private func work(_ request: Request, _ context: SiteContext) async throws -> ReviewedWork {
+        let (query, classes) = (request.query, ClassStore(host.store))
+        return try await host.pages.run(for: context.visitor.person.learner) {
+            try ReviewedWork(query: query, context: context, classes: classes)
+        }
+    }
+
+    private func replay(_ work: ReviewedWork, _ context: SiteContext) async throws -> AttemptReview {
+        guard let attempt = work.attempt else { throw SiteError(.notFound, "This learner has not opened the lab.") }
+        return try await reviewer.review(attempt, at: work.address.input, for: context.visitor.person.learner)
+    }
+
+    private func show(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let (visitor, query) = (try context.visitor, request.query)
+        let work = try await work(request, context)
+        guard work.attempt != nil else {
+            return .page(try await host.pages.run(for: visitor.person.learner) { try notBegun(work) })
+        }
+        let review = Review(work: work, replay: try await replay(work, context))
+        let live = review.replay.live
+        var address = work.labAddress.at(input: review.replay.position)
+        address.scene = Self.scene(in: query)
+        var still: Still?
+        if let playable = live.shown.playable, let run = query.number("run").flatMap(playable.run) {
+            still = try await host.runSerially(for: visitor.person.learner) {
+                let playback = playable.playback(of: run, on: live.stage(kind: Self.scene(in: query)))
+                return Still(playback, run: run, query: query)
+            }
+        }
+        let markup = await host.pages.run(for: visitor.person.learner) { [address, still] in
+            let page = LabPage(live: live, address: address, visitor: visitor)
+            page.review = review
+            page.still = still
+            return page.markup()
+        }
+        return .page(markup)
+    }
+
+    private func film(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let query = request.query
+        let live = try await replay(work(request, context), context).live
+        guard let playable = live.shown.playable, let run = playable.run(at: query.number("run") ?? 0) else {
+            throw SiteError(.notFound, "There is no animation for this input.")
+        }
+        let frames = try await host.runSerially(for: context.visitor.person.learner) {
+            let stage = live.stage(kind: Self.scene(in: query))
+            let playback = playable.playback(of: run, on: stage)
+            return PlaybackDocument(playback: playback, stage: stage, options: RenderOptions()).source()
+        }
+        return .page(frames)
+    }
+
+    private static func scene(in query: FormFields) -> String? {
+        query["scene"].flatMap { SceneRegistry.scene(named: $0)?.kind }
+    }
+
+    private func notBegun(_ work: ReviewedWork) throws -> String {
+        _ = try labs.edition(of: work.lab)
+        let title = labs.catalogue().title(ofLab: work.lab)
+        let message: Markup = """
+            <section class="card empty">
+              <h1>\(work.who) has not begun this lab</h1>
+              <p>Their work on \u{201C}\(title)\u{201D} will appear here. Demonstrations are not shown.</p>
+              <a class="button main" href="\(work.dashboardPath)">Back to the dashboard</a>
+            </section>
+            """
+        let content: Markup = work.helpPanel.map { "<div class=\"columns\">\(message)\($0)</div>" } ?? message
+        return ClassFrame(membership: work.membership, tab: .live).page(work.who, content)
+    }
+}

@@ -1,0 +1,87 @@
+import Classroom
+import Hummingbird
+import LabEngine
+import LabHosting
+import LabViews
+import Progress
+
+/// A learner's stored work on a lab, as a request of the staff names it.
+struct ReviewedWork: Sendable {
+    let membership: Membership
+    let lab: String
+    let address: ReviewAddress
+    /// Nil while names are hidden.
+    let name: String?
+    /// In all modes, oldest first.
+    let attempts: [AttemptSummary]
+    /// Nil if the learner has not opened the lab.
+    let attempt: SavedAttempt?
+    let openRequest: HelpRequest?
+
+    /// - Throws: a `SiteError` unless the learner, the lab and the attempt belong to the class.
+    init(query: FormFields, context: SiteContext, classes: ClassStore) throws {
+        membership = try context.membership
+        lab = context.labID ?? ""
+        let labClass = membership.labClass
+        guard let id = context.parameters.get("person", as: Int64.self),
+            let member = try classes.member(id, of: labClass.id), member.role == .learner
+        else { throw SiteError(.notFound, "This class has no such learner.") }
+        guard try classes.schedule(of: labClass).contains(lab) else {
+            throw SiteError(.notFound, "This lab is not part of the class.")
+        }
+        attempts = try classes.progress.summaries(learner: member.person.learner, lab: lab)
+            .sorted { $0.attempt.id < $1.attempt.id }
+        attempt = try Self.attempt(named: query["attempt"], among: attempts)
+        address = ReviewAddress(
+            classAddress: ClassAddress(labClass), person: id, attempt: attempt?.id, input: query.number("input"),
+            hidesName: query["names"] == "hidden")
+        name = address.hidesName ? nil : member.person.name
+        openRequest = try classes.helpRequest(of: id, lab: lab, in: labClass.id).flatMap { $0.isOpen ? $0 : nil }
+    }
+
+    /// By default the one with the latest input.
+    private static func attempt(named id: String?, among attempts: [AttemptSummary]) throws -> SavedAttempt? {
+        guard let id else {
+            return attempts.max { ($0.last?.clock ?? 0, $0.attempt.id) < ($1.last?.clock ?? 0, $1.attempt.id) }?.attempt
+        }
+        guard let named = attempts.first(where: { String($0.attempt.id) == id }) else {
+            throw SiteError(.notFound, "This learner has no such attempt at this lab.")
+        }
+        return named.attempt
+    }
+
+    var who: String { name ?? "A learner" }
+    var dates: ClassDate { ClassDate(timeZone: membership.labClass.timeZone) }
+    var dashboardPath: String { address.dashboard(lab: lab) }
+
+    var labAddress: LabAddress {
+        var labAddress = LabAddress(lab: lab)
+        labAddress.review = address
+        return labAddress
+    }
+
+    /// The open request with the form for a reply.
+    var helpPanel: Markup? {
+        openRequest.map { request in
+            HelpPanel(
+                request: request, name: name, address: address.classAddress, returnPath: labAddress.path(),
+                isOnLearnersPage: true
+            ).markup()
+        }
+    }
+}
+
+/// What a lab's page needs to be the read-only page of somebody else's attempt.
+struct Review: Sendable {
+    let work: ReviewedWork
+    let replay: AttemptReview
+
+    /// Nil before the first input.
+    var input: ReviewedInput? { replay.position > 0 ? replay.inputs[replay.position - 1] : nil }
+
+    /// Such as "Input 3 of 10".
+    var positionText: String {
+        if replay.inputs.isEmpty { return "No inputs yet" }
+        return replay.position > 0 ? "Input \(replay.position) of \(replay.inputs.count)" : "Before the first input"
+    }
+}
