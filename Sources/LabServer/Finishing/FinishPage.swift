@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
@@ -16,6 +17,8 @@ struct FinishPage {
     let learner: String
     /// Nil in a preview, which stores no work and has no other labs.
     let overview: CatalogueOverview?
+    /// Nil outside a class.
+    var enrolment: Enrolment?
 
     private var session: Session { live.session }
     private var plan: LabPlan { live.session.plan }
@@ -45,7 +48,7 @@ struct FinishPage {
                 <p class="kicker\(if: session.isFinished, " complete")">\(state)</p>
                 <h1>\(title)</h1>
                 \(plan.lab.description.map { "<p class=\"lead\">\(Markup.prose(plan.replaced($0)))</p>" })
-                <p class="buttons">\(buttons)</p>
+                <p class="buttons">\(buttons(in: section))</p>
                 <p class="note">\(note)</p>
               </div>
               \(if: plan.mode.counts && plan.points > 0, ScoreRing(points: session.points, total: plan.points).markup())
@@ -53,27 +56,43 @@ struct FinishPage {
             """
     }
 
-    private var buttons: Markup {
+    private func buttons(in section: CourseSection?) -> Markup {
         let download: Markup = """
-            <a class="button\(if: session.isFinished, " main")"
-              href="\(address.path(SubmissionRoutes.labPart))">Download submission</a>
+            <a class="button" href="\(address.path(SubmissionRoutes.labPart))">Download submission</a>
             """
         guard session.isFinished else {
             return "<a class=\"button main\" href=\"\(address.path())\">Continue</a>\(if: canSubmit, download)"
         }
-        return "\(if: canSubmit, download)<a class=\"button\" href=\"\(address.path())\">Back to the lab</a>"
+        return """
+            \(onward(in: section).map { "<a class=\"button main\" href=\"\($0.path)\">\($0.label)</a>" })
+            \(if: canSubmit, download)
+            <a class="button" href="\(address.path())">Back to the lab</a>
+            """
+    }
+
+    private func onward(in section: CourseSection?) -> (label: String, path: String)? {
+        guard let overview else { return nil }
+        if let section, section.isDone, let course = section.course { return ("See course results", course.pagePath()) }
+        return overview.next(after: address.lab, in: section).map { ("Next lab", $0.lab.address.path()) }
+            ?? ("All labs", "/")
     }
 
     private func note(best: ListedLab.Result?) -> String {
         guard overview != nil else { return "Learners can download their submission here, and see the next lab." }
         guard canSubmit else { return "\(plan.mode.counts ? "Practice" : "A demonstration") is not graded." }
+        if let enrolment, enrolment.role > .learner { return "Learners are told here that their work is handed in." }
+        if let enrolment, enrolment.isOverdue, let date = enrolment.deadlineText {
+            return "Your work is already handed in. Only the points that you had on \(date) count."
+        }
         if let best, best.points > session.points {
-            return "The file holds your best attempt, which has \(counted(best.points, "point"))."
+            let holder = enrolment == nil ? "The file holds" : "Your work is already handed in. What counts is"
+            return "\(holder) your best attempt, which has \(counted(best.points, "point"))."
         }
         let tasks = live.currentVerdicts.filter { $0.part != .goal }
         if !session.hasPassed(step: session.stepNumber), !tasks.isEmpty, tasks.allSatisfy(\.holds) {
             return "Step \(session.stepNumber) is done, but it does not count until you press Check."
         }
+        if let enrolment { return "Your work is already handed in to \(enrolment.className). The file is only a copy." }
         return "To hand in your work, give this file to your instructor. It carries your name."
     }
 
@@ -120,13 +139,12 @@ struct FinishPage {
                     <h2>\(course.title)</h2>
                     <p class="lead">You have finished every lab of this course.</p>
                   </div>
-                  <a class="button main" href="\(course.pagePath())">See course results</a>
                 </section>
                 """
         }
         return overview?.next(after: address.lab, in: section).map { lab, section in
             let progress = "\(section.doneLabs) of \(counted(section.labs.count, "lab")) done in \(section.title)"
-            return LabCards.feature(lab, kicker: "Up next \u{B7} \(progress)", action: "Next lab")
+            return LabCards.feature(lab, kicker: "Up next \u{B7} \(progress)", action: "Open", isMain: false)
         }
     }
 }

@@ -54,8 +54,8 @@ struct ReviewHeader {
         var address = work.labAddress.at(input: nil)
         address.review?.attempt = summary.attempt.id
         let facts = [
-            counted(summary.last?.record.points ?? 0, "point"), counted(summary.inputs, "input"),
-            work.dates.text(summary.last?.clock ?? summary.attempt.began),
+            counted(summary.status.points, "point"), counted(summary.inputs, "input"),
+            work.dates.text(summary.status.lastInput ?? summary.attempt.began),
         ]
         let isShown = summary.attempt.id == work.attempt?.id
         return """

@@ -42,7 +42,10 @@ struct ReviewedWork: Sendable {
     /// By default the one with the latest input.
     private static func attempt(named id: String?, among attempts: [AttemptSummary]) throws -> SavedAttempt? {
         guard let id else {
-            return attempts.max { ($0.last?.clock ?? 0, $0.attempt.id) < ($1.last?.clock ?? 0, $1.attempt.id) }?.attempt
+            func recency(_ summary: AttemptSummary) -> (Int64, Int64) {
+                (summary.status.lastInput ?? 0, summary.attempt.id)
+            }
+            return attempts.max { recency($0) < recency($1) }?.attempt
         }
         guard let named = attempts.first(where: { String($0.attempt.id) == id }) else {
             throw SiteError(.notFound, "This learner has no such attempt at this lab.")

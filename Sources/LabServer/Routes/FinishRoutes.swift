@@ -22,7 +22,9 @@ struct FinishRoutes: Sendable {
         let live = try await host.attempt(address.key(visitor)).view().live
         let page = try await host.pages.run(for: learner) { () throws(HostingError) -> String in
             let overview = try labs.map { labs throws(HostingError) in try CatalogueOverview(labs, learner: learner) }
-            return FinishPage(live: live, address: address, learner: name, overview: overview).markup()
+            return FinishPage(
+                live: live, address: address, learner: name, overview: overview, enrolment: visitor.enrolment
+            ).markup()
         }
         return .page(page)
     }
