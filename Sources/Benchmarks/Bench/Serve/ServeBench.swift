@@ -11,23 +11,38 @@ extension Benchmark {
             figures: {
                 let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
                 defer { try? FileManager.default.removeItem(at: folder) }
-                return try latencies(of: program, in: folder) + costs(of: program, in: folder)
+                return try latencies(of: program, in: folder) + classPages(of: program) + costs(of: program, in: folder)
             })
     }
 
     private static func latencies(of program: URL, in folder: URL) throws -> [BenchResult] {
-        let (first, second) = (folder.appending(path: "ordinary"), folder.appending(path: "solving"))
-        let ordinary = try Classroom(learners: 100, lines: Classroom.ordinary)
-        let solving = try Classroom(learners: 100, lines: Classroom.solution)
+        let ordinary = try Lesson(program: program, data: folder.appending(path: "ordinary")) {
+            try BenchLearner.join($0, at: $1, lines: BenchLearner.ordinary)
+        }
+        let solving = try Lesson(program: program, data: folder.appending(path: "solving")) {
+            try BenchLearner.join($0, at: $1, lines: BenchLearner.solution)
+        }
         return [
-            .p90(
-                "serve-p90", try ordinary.work(program: program, data: first, seconds: 15),
-                of: "inserts, queries, short waits and checks", wanted: 0.05),
-            .replay("serve-return", try ordinary.returnTimes(program: program, data: first), wanted: 0.05),
-            .p90(
-                "serve-solving", try solving.work(program: program, data: second, seconds: 15),
-                of: "the labs' solutions, with their long waits", wanted: nil),
-            .replay("serve-solved", try solving.returnTimes(program: program, data: second), wanted: 0.05),
+            .p90("serve-p90", ordinary.outcome, of: "inserts, queries, short waits and checks", wanted: 0.05),
+            .replay("serve-return", try ordinary.returnTimes(), wanted: 0.05),
+            .p90("serve-solving", solving.outcome, of: "the labs' solutions, with their long waits", wanted: nil),
+            .replay("serve-solved", try solving.returnTimes(), wanted: 0.05),
+        ]
+    }
+
+    private static func classPages(of program: URL) throws -> [BenchResult] {
+        guard let small = try LargeClass(learners: 250, program: program),
+            let large = try LargeClass(learners: 1_000, program: program)
+        else { return [] }
+        func conditions(_ page: String, _ quarter: Double) -> String {
+            Conditions.with("\(page) for 1,000 learners in six labs; \(BenchTable.figure(quarter)) s for 250")
+        }
+        return [
+            .time(
+                "serve-dashboard", seconds: large.dashboard, wanted: 0.1,
+                conditions: conditions("the dashboard", small.dashboard)),
+            .time(
+                "serve-grades", seconds: large.grades, wanted: 1, conditions: conditions("the CSV file", small.grades)),
         ]
     }
 
@@ -62,13 +77,14 @@ extension Benchmark {
 
 extension BenchResult {
     fileprivate static func p90(
-        _ name: String, _ work: (times: [Double], failures: Int), of inputs: String, wanted: Double?
+        _ name: String, _ work: Lesson.Outcome, of inputs: String, wanted: Double?
     ) -> BenchResult {
         let percentile = { (percent: Int) in work.times[work.times.count * percent / 100] }
         return .time(
             name, seconds: percentile(90), wanted: wanted,
             conditions: Conditions.with(
-                "100 learners with a request a second each, \(work.times.count) in all: pages, and \(inputs); "
+                "\(Lesson.learners) learners with a request every two seconds each, \(work.times.count) in all: "
+                    + "pages, and \(inputs); the dashboard is open; "
                     + "p50 \(BenchTable.figure(percentile(50))) s, p99 \(BenchTable.figure(percentile(99))) s, "
                     + "\(work.failures) failures; server and clients on this machine"))
     }

@@ -8,38 +8,28 @@ enum ServeCost {
 
     /// CPU seconds per ordinary input, including the page that answers it. Inputs are sent one at a time.
     static func secondsPerInput(program: URL, data: URL) throws -> (seconds: Double, inputs: Int) {
-        let classroom = try Classroom(learners: learners * LabsFolder.bundled.ids().count, lines: Classroom.ordinary)
         let server = try ServeProcess(program: program, data: data)
         defer { server.stop() }
-        let client = try ServeClient(port: server.port)
-        client.acceptsGzip = true
-        let tokens = try classroom.learners.map { learner in
-            let token = try client.join(learner.name)
-            _ = try client.get("/labs/\(learner.lab)")
-            return token
-        }
+        let count = learners * LabsFolder.bundled.ids().count
+        let learners = try BenchLearner.join(count, at: server, lines: BenchLearner.ordinary)
+        let clients = try learners.map { try $0.client(of: server) }
         let start = server.cpuSeconds
-        var inputs = 0
-        for (learner, token) in zip(classroom.learners, tokens) {
-            client.signIn(token)
+        for (learner, client) in zip(learners, clients) {
             for (number, line) in learner.lines.enumerated() {
-                try client.type(line, on: "/labs/\(learner.lab)", version: number)
-                inputs += 1
+                try client.type(line, on: learner.path, version: number)
             }
         }
+        let inputs = learners.reduce(0) { $0 + $1.lines.count }
         return ((server.cpuSeconds - start) / Double(inputs), inputs)
     }
 
     /// The largest first page with its styles and scripts, and the largest playback in the solutions of all labs.
     static func compressedBytes(program: URL, data: URL) throws -> (page: Int, playback: Int) {
-        let classroom = try Classroom(learners: LabsFolder.bundled.ids().count, lines: Classroom.solution)
         let server = try ServeProcess(program: program, data: data)
         defer { server.stop() }
-        let client = try ServeClient(port: server.port)
         var (page, playback, files) = (0, 0, 0)
-        for learner in classroom.learners {
-            let path = "/labs/\(learner.lab)"
-            _ = try client.join(learner.name)
+        for learner in try BenchLearner.join(LabsFolder.bundled.ids().count, at: server, lines: BenchLearner.solution) {
+            let (path, client) = (learner.path, try learner.client(of: server))
             if files == 0 { files = try compressedBytes(ofFilesIn: path, client) }
             client.acceptsGzip = true
             page = max(page, try client.get(path).body.count)
@@ -72,11 +62,7 @@ enum ServeCost {
     ///
     /// - Returns: the server's resident memory afterwards, and its growth since the start divided by the attempts.
     static func memory(program: URL, attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int) {
-        // This work need not reach a disk.
-        let memory = URL(filePath: "/dev/shm")
-        let parent =
-            FileManager.default.isWritableFile(atPath: memory.path) ? memory : FileManager.default.temporaryDirectory
-        let folder = parent.appending(path: "shardlab-bench-\(getpid())-open")
+        let folder = ServeProcess.folderInMemory("open")
         defer { try? FileManager.default.removeItem(at: folder) }
         let server = try ServeProcess(program: program, data: folder)
         defer { server.stop() }
@@ -84,7 +70,10 @@ enum ServeCost {
         let client = try ServeClient(port: server.port)
         let start = server.residentBytes
         for attempt in 0..<attempts {
-            if attempt % labs.count == 0 { _ = try client.join("learner \(attempt)") }
+            if attempt % labs.count == 0 {
+                client.signOut()
+                _ = try client.join("learner \(attempt)")
+            }
             try client.type("1 + 1", on: "/labs/\(labs[attempt % labs.count])?seed=\(attempt)", version: 0)
         }
         let total = server.residentBytes

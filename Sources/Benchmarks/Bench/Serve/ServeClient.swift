@@ -8,12 +8,6 @@ final class ServeClient {
         let head: String
         let body: [UInt8]
         let seconds: Double
-
-        /// The number by which the forms of a lab's page say what it shows.
-        var version: String? {
-            guard let mark = body.firstRange(of: Array("name=\"n\" value=\"".utf8)) else { return nil }
-            return String(decoding: body[mark.upperBound...].prefix { $0 != UInt8(ascii: "\"") }, as: UTF8.self)
-        }
     }
 
     private let port: Int
@@ -42,11 +36,14 @@ final class ServeClient {
 
     deinit { close(descriptor) }
 
-    /// Returns the token of the learner's personal link.
-    func join(_ name: String) throws(BenchError) -> String {
-        let answer = try post("/name", [("name", name)])
-        guard let cookie = answer.head.firstMatch(of: /[Ss]et-[Cc]ookie: [^=]+=([^;]+)/) else {
-            throw BenchError("Cannot join the benchmarked server.", kind: .bug)
+    /// Returns the value of the new learner's cookie.
+    func join(_ name: String) throws(BenchError) -> String { try keepCookie(of: post("/name", [("name", name)])) }
+
+    func openLink(_ path: String) throws(BenchError) { _ = try keepCookie(of: get(path)) }
+
+    private func keepCookie(of answer: Answer) throws(BenchError) -> String {
+        guard let cookie = answer.head.firstMatch(of: /[Ss]et-[Cc]ookie: shardlab-\d+=([^;]+)/) else {
+            throw BenchError("Cannot sign in to the benchmarked server.", kind: .bug)
         }
         signIn(String(cookie.1))
         return String(cookie.1)
@@ -56,12 +53,22 @@ final class ServeClient {
 
     func get(_ path: String) throws(BenchError) -> Answer { try send("GET \(path)", "") }
 
+    func signOut() { cookie = "" }
+
+    /// Like `get`, but only a successful answer is returned.
+    func page(_ path: String) throws(BenchError) -> Answer { try Self.successful(get(path), path) }
+
     /// Types a line into the shell of a lab's page, which shows `version`.
-    func type(_ line: String, on path: String, version: Int) throws(BenchError) {
-        let status = try post(path, [("do", "line"), ("n", "\(version)"), ("line", line)]).status
-        guard status == 200 else {
-            throw BenchError("The benchmarked server answered \(path) with \(status).", kind: .bug)
+    @discardableResult
+    func type(_ line: String, on path: String, version: Int) throws(BenchError) -> Answer {
+        try Self.successful(post(path, [("do", "line"), ("n", "\(version)"), ("line", line)]), path)
+    }
+
+    private static func successful(_ answer: Answer, _ path: String) throws(BenchError) -> Answer {
+        guard answer.status == 200 else {
+            throw BenchError("The benchmarked server answered \(path) with \(answer.status).", kind: .bug)
         }
+        return answer
     }
 
     /// Sends a form as the pages' script does.
@@ -83,13 +90,20 @@ final class ServeClient {
             sent.removeFirst(count)
         }
         let head = try readHead()
-        let length = head.firstMatch(of: /[Cc]ontent-[Ll]ength: (\d+)/).flatMap { Int($0.1) } ?? 0
+        let length = Self.contentLength(in: head)
         while rest.count < length { try readMore() }
         let seconds = (ContinuousClock.now - start) / .seconds(1)
         defer { rest.removeFirst(length) }
         return Answer(
             status: Int(head.dropFirst(9).prefix(3)) ?? 0, head: head, body: Array(rest.prefix(length)),
             seconds: seconds)
+    }
+
+    /// Without a regular expression, whose CPU time would be taken from the server.
+    private static func contentLength(in head: String) -> Int {
+        let name = "content-length: "
+        let lines = head.lowercased().utf8.split { $0 == UInt8(ascii: "\r") || $0 == UInt8(ascii: "\n") }
+        return lines.first { $0.starts(with: name.utf8) }.flatMap { Int(Substring($0.dropFirst(name.count))) } ?? 0
     }
 
     private func readHead() throws(BenchError) -> String {

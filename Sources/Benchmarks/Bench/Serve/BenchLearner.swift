@@ -1,0 +1,53 @@
+import LabEngine
+import LabFormat
+import LabLibrary
+
+/// A learner who has joined a server, with a lab of the catalogue and the lines to type into it.
+struct BenchLearner: Sendable {
+    let lab: String
+    let lines: [String]
+    /// The value of the cookie.
+    let token: String
+
+    var path: String { "/labs/\(lab)" }
+
+    /// `lines` gets the lab as each learner does, since values are drawn for everyone.
+    static func join(_ count: Int, at server: ServeProcess, lines: (Session) throws -> [String]) throws -> [Self] {
+        let editions = try LabsFolder.bundled.ids().map { try PlayableLab.edition(LabsFolder.bundled.texts(ofLab: $0)) }
+        let client = try ServeClient(port: server.port)
+        return try (0..<count).map { number in
+            let (edition, name) = (editions[number % editions.count], "learner \(number)")
+            let lab = edition.lab.id
+            let identity = SessionIdentity(lab: lab, learner: name, salt: server.salt(learner: name, lab: lab))
+            let session = try Session(edition.lab, enhancements: edition.enhancements, identity: identity)
+            client.signOut()
+            return BenchLearner(lab: lab, lines: try lines(session), token: try client.join(name))
+        }
+    }
+
+    static func solution(_ session: Session) throws -> [String] {
+        var session = session
+        try Benchmark.solve(&session)
+        return session.journal.lines.map { $0.input.line() }
+    }
+
+    /// An open prediction is answered first, since it holds up every write.
+    static func ordinary(_ session: Session) -> [String] {
+        let isOnly = session.step.quizzes.count == 1
+        let answer = session.predictionToMake.map { [Input.answer($0, "1").line(isOnlyQuestion: isOnly)] } ?? []
+        return answer + [
+            "db.notes.insertMany(Array.from({ length: 100 }, (_, n) => ({ n })))", "db.notes.find({ n: { $lt: 5 } })",
+            "wait('1m')", "sh.status()", ":check", "db.notes.updateMany({}, { $inc: { n: 1 } })", ":undo", ":hint",
+            "db.notes.countDocuments()", "wait('1m')",
+        ]
+    }
+
+    /// A browser in which the learner has opened the lab.
+    func client(of server: ServeProcess) throws -> ServeClient {
+        let client = try ServeClient(port: server.port)
+        client.acceptsGzip = true
+        client.signIn(token)
+        _ = try client.page(path)
+        return client
+    }
+}

@@ -1,0 +1,63 @@
+import Classroom
+import Foundation
+import LabEngine
+import LabLibrary
+import Progress
+
+/// A class with stored work on six labs, for timing the instructor's pages.
+struct LargeClass {
+    private static let labs = ["scale-out", "scale-up"].flatMap { topic in
+        ["overview", "setup", "execute"].map { "\(topic)/\($0)" }
+    }
+    private static let rounds = 9
+
+    /// The median times of the two requests.
+    let dashboard: Double
+    let grades: Double
+
+    /// Nil for a server without classes.
+    init?(learners: Int, program: URL) throws {
+        let data = ServeProcess.folderInMemory("class")
+        defer { try? FileManager.default.removeItem(at: data) }
+        let server = try ServeProcess(program: program, data: data)
+        defer { server.stop() }
+        guard let labClass = server.labClass else { return nil }
+        try Self.fill(labClass, in: ClassStore(ProgressStore(folder: data)), learners: learners)
+        guard let instructor = try server.instructor() else { return nil }
+        func median(_ path: String) throws -> Double {
+            // A pause, so that no answer comes from a cache of the previous one.
+            let times = try (0..<Self.rounds).map { _ in
+                Thread.sleep(forTimeInterval: 1)
+                return try instructor.page(path).seconds
+            }
+            return times.sorted()[Self.rounds / 2]
+        }
+        dashboard = try median(ServeProcess.dashboard)
+        grades = try median("\(ServeProcess.dashboard)/grades.csv")
+    }
+
+    /// Everybody gets a part of the same solution. Neither page replays a journal, so its seed does not matter.
+    private static func fill(_ labClass: LabClass, in classes: ClassStore, learners: Int) throws {
+        let clock = PersistedSession.now()
+        let people = try (0..<learners).compactMap {
+            try classes.addMember(named: "learner \($0)", to: labClass.id, clock: clock)
+        }
+        for lab in labs {
+            let texts = try LabsFolder.bundled.texts(ofLab: lab)
+            let edition = try PlayableLab.edition(texts)
+            var session = try Session(
+                edition.lab, enhancements: edition.enhancements, identity: SessionIdentity(lab: lab, learner: "bench"))
+            try Benchmark.solve(&session)
+            var (header, lines) = (session.journal.header, session.journal.lines)
+            for index in lines.indices { lines[index].clock = clock - 30 * Int64(lines.count - index) }
+            for (number, person) in people.enumerated() {
+                header.learner = person.learner
+                let attempt = try classes.progress.begin(header, texts: texts, clock: clock)
+                let pending = (0...number % lines.count).map {
+                    PendingLine(lines[$0], after: $0 > 0 ? lines[$0 - 1] : nil, to: attempt)
+                }
+                for case let error? in try classes.progress.append(pending) { throw error }
+            }
+        }
+    }
+}

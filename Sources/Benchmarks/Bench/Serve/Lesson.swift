@@ -1,0 +1,100 @@
+import Foundation
+import Synchronization
+import SystemIO
+
+/// A class at work in all labs, while its instructor has the dashboard open.
+struct Lesson {
+    /// The times of the requests that were answered, sorted, and how many were not.
+    struct Outcome: Sendable {
+        var times: [Double] = []
+        var failures = 0
+    }
+
+    static let learners = 500
+    static let secondsBetweenRequests = 2.0
+    private static let seconds = 30.0
+    private static let secondsBetweenUpdates = 1.0
+
+    let outcome: Outcome
+    private let learners: [BenchLearner]
+    private let program: URL
+    private let data: URL
+
+    init(program: URL, data: URL, join: (Int, ServeProcess) throws -> [BenchLearner]) throws {
+        let server = try ServeProcess(program: program, data: data)
+        defer { server.stop() }
+        (self.program, self.data) = (program, data)
+        learners = try join(Self.learners, server)
+        outcome = try Self.work(learners, at: server)
+        guard !outcome.times.isEmpty else {
+            throw BenchError("The benchmarked server answered no request.", kind: .bug)
+        }
+    }
+
+    private static func work(_ learners: [BenchLearner], at server: ServeProcess) throws -> Outcome {
+        // The server closes idle connections, so these are only opened when every lab is.
+        for learner in learners { _ = try learner.client(of: server) }
+        let clients = try learners.map { try $0.client(of: server) }
+        let total = Mutex(Outcome())
+        let (group, start) = (DispatchGroup(), ContinuousClock.now)
+        for (number, (learner, client)) in zip(learners, clients).enumerated() {
+            group.enter()
+            nonisolated(unsafe) let client = client
+            Thread.detachNewThread {
+                let delay = secondsBetweenRequests * Double(number) / Double(learners.count)
+                let own = work(learner, client, firstRequest: number, from: start + .seconds(delay))
+                total.withLock { total in
+                    total.times += own.times
+                    total.failures += own.failures
+                }
+                group.leave()
+            }
+        }
+        let instructor = try server.instructor()
+        while group.wait(timeout: .now() + secondsBetweenUpdates) == .timedOut {
+            guard let instructor, (try? instructor.page(ServeProcess.dashboard)) == nil else { continue }
+            total.withLock { $0.failures += 1 }
+        }
+        return total.withLock { Outcome(times: $0.times.sorted(), failures: $0.failures) }
+    }
+
+    /// Of ten requests, seven are inputs. Requests keep to their schedule, so a slow server gets no less load.
+    private static func work(
+        _ learner: BenchLearner, _ client: ServeClient, firstRequest: Int, from start: ContinuousClock.Instant
+    ) -> Outcome {
+        var outcome = Outcome()
+        var inputs = 0
+        for (number, offset) in zip(firstRequest..., stride(from: 0, to: seconds, by: secondsBetweenRequests)) {
+            Thread.sleep(forTimeInterval: max((start + .seconds(offset) - ContinuousClock.now) / .seconds(1), 0))
+            let answer: ServeClient.Answer?
+            switch number % 10 {
+            case 0: answer = try? client.page(learner.path)
+            case 5: answer = try? client.page("/")
+            case 7: answer = try? client.page("\(learner.path)/complete?line=sh.")
+            default:
+                let line = inputs < learner.lines.count ? learner.lines[inputs] : "sh.status()"
+                answer = try? client.type(line, on: learner.path, version: inputs)
+                inputs += 1
+            }
+            guard let answer else {
+                outcome.failures += 1
+                break
+            }
+            outcome.times.append(answer.seconds)
+        }
+        return outcome
+    }
+
+    /// Asks a new server for the pages of a hundred learners. Returns the times, sorted.
+    func returnTimes() throws -> [Double] {
+        let server = try ServeProcess(program: program, data: data)
+        defer { server.stop() }
+        let client = try ServeClient(port: server.port)
+        client.signIn(learners[0].token)
+        _ = try client.page("/")
+        return try learners.prefix(100).map { learner in
+            client.signIn(learner.token)
+            return try client.page(learner.path).seconds
+        }.sorted()
+    }
+}
