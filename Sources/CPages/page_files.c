@@ -20,6 +20,7 @@ static const struct page_file files[] = {
         #embed "styles/exercises.css" suffix(,)
         #embed "styles/sandbox.css" suffix(,)
         #embed "styles/catalogue.css" suffix(,)
+        #embed "styles/account.css" suffix(,)
         #embed "styles/help.css" suffix(,)
         #embed "styles/phone.css" suffix(,)
         #embed "styles/review.css" suffix(,)

@@ -60,14 +60,32 @@ extension ClassStore {
     ) throws(ProgressError) -> Person? {
         guard !LearnerName.isReserved(name) else { return nil }
         return try progress.write { db in
-            let names = try String.fetchAll(
-                db, sql: "SELECT name FROM member JOIN learner USING (person) WHERE class = ?", arguments: [classID])
-            let key = LearnerName.key(name)
-            guard !names.contains(where: { LearnerName.key($0) == key }) else { return nil }
+            guard try !Self.hasMember(named: name, in: classID, db) else { return nil }
             let person = try ProgressStore.addPerson(named: name, clock: clock, db)
             try Self.set(role, of: person.id, in: classID, clock: clock, db)
             return person
         }
+    }
+
+    /// Adds an existing person to a class as a learner, unless they are in it. False if somebody else has their name.
+    package func admit(
+        _ person: Person, rosterKey: String?, to classID: Int64, clock: Int64
+    ) throws(ProgressError) -> Bool {
+        if try member(person.id, of: classID) != nil { return true }
+        return try progress.write { db in
+            guard try !Self.hasMember(named: person.name, in: classID, db) else { return false }
+            try db.execute(
+                sql: "INSERT INTO member (class, person, role, joined, roster_key) VALUES (?, ?, ?, ?, ?)",
+                arguments: [classID, person.id, Role.learner.rawValue, clock, rosterKey])
+            return true
+        }
+    }
+
+    private static func hasMember(named name: String, in classID: Int64, _ db: Database) throws -> Bool {
+        let names = try String.fetchAll(
+            db, sql: "SELECT name FROM member JOIN learner USING (person) WHERE class = ?", arguments: [classID])
+        let key = LearnerName.key(name)
+        return names.contains { LearnerName.key($0) == key }
     }
 
     /// Adds a person to a class, or changes their role in it.

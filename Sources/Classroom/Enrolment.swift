@@ -11,18 +11,40 @@ package struct Enrolment: Sendable, Hashable, Codable {
     package let salt: String
 }
 
+/// One of a person's classes, with its labs and deadlines.
+package struct ScheduledClass: Sendable {
+    package let membership: Membership
+    package let schedule: Schedule
+
+    package init(membership: Membership, schedule: Schedule) {
+        (self.membership, self.schedule) = (membership, schedule)
+    }
+}
+
+extension Enrolment {
+    /// In the last of the classes that has the lab; nil if there is none.
+    package init?(of person: Person, lab: String, in classes: [ScheduledClass]) {
+        guard let found = classes.last(where: { $0.schedule.contains(lab) }) else { return nil }
+        let labClass = found.membership.labClass
+        self.init(
+            classID: labClass.id, className: labClass.name, role: found.membership.role, timeZone: labClass.timeZone,
+            deadline: found.schedule.deadline(of: lab, for: person.id),
+            salt: labClass.salt(learner: person.learner, lab: lab))
+    }
+}
+
 extension ClassStore {
+    /// Oldest class first.
+    package func scheduledClasses(of person: Person) throws(ProgressError) -> [ScheduledClass] {
+        var classes: [ScheduledClass] = []
+        for membership in try memberships(of: person) {
+            classes.append(ScheduledClass(membership: membership, schedule: try schedule(of: membership.labClass)))
+        }
+        return classes
+    }
+
     /// Of the classes that have the lab, the one that was created last; nil if there is none.
     package func enrolment(of person: Person, lab: String) throws(ProgressError) -> Enrolment? {
-        for membership in try memberships(of: person).reversed() {
-            let labClass = membership.labClass
-            let schedule = try schedule(of: labClass)
-            guard schedule.contains(lab) else { continue }
-            return Enrolment(
-                classID: labClass.id, className: labClass.name, role: membership.role, timeZone: labClass.timeZone,
-                deadline: schedule.deadline(of: lab, for: person.id),
-                salt: labClass.salt(learner: person.learner, lab: lab))
-        }
-        return nil
+        Enrolment(of: person, lab: lab, in: try scheduledClasses(of: person))
     }
 }

@@ -29,7 +29,7 @@ package struct LabSite: Sendable {
         let services = SiteServices(host: host, forms: forms)
         let authenticator = Authenticator(access, services: services)
         let router = Router.site(access, authenticator)
-        HomeRoutes(host: host, labs: labs, authenticator: authenticator, forms: forms).add(to: router)
+        HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
         if access != .owner { ClassRoutes(services: services, labs: labs).add(to: router) }
         SandboxRoutes(services: services, labs: labs).add(to: router)
         return router
@@ -42,6 +42,7 @@ extension Router<SiteContext> {
         let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
         router.add(middleware: SecurityHeadersMiddleware())
         router.add(middleware: CompressionMiddleware())
+        router.add(middleware: PathPrefixMiddleware())
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
         router.add(middleware: AccessMiddleware(authenticator: authenticator))

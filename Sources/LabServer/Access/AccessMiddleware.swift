@@ -15,37 +15,60 @@ struct AccessMiddleware: RouterMiddleware {
         guard let audience = context.endpointPath.flatMap({ RouteTable.audience(request.method, $0) }) else {
             throw SiteError(.notFound, "Page not found.")
         }
+        guard audience != .anonymous else { return try await next(request, context) }
         var context = context
-        context.siteURL = SiteURL(isSecure: false, authority: request.head.authority ?? "")
-        if audience != .anonymous { context.knownVisitor = try await authenticator.visitor(of: request) }
+        context.knownAccount = try await authenticator.account(of: request)
+        context.knownVisitor = context.knownAccount.map {
+            Visitor(person: $0.person, isOwner: authenticator.isSingleUser)
+        }
         switch audience {
         case .anyone, .anonymous: break
-        case .signedIn: context.knownVisitor = try await enrolled(context.visitor, context)
-        case .member(let role): context.knownMembership = try await membership(context, atLeast: role)
+        case .signedIn:
+            if context.knownVisitor == nil, request.isReadOnly, let path = ReturnPath(request.head.path) {
+                return try await JoinRoutes(authenticator).welcome(returningTo: path, status: .unauthorized)
+            }
+            context.knownVisitor = try await enrolled(context)
+        case .member(let role): context.knownMembership = try membership(request, context, atLeast: role)
         case .administrator: if try !context.visitor.person.isAdministrator { throw Self.refusal(.administrator) }
         }
+        // Any form of the staff may change people or classes, even one that fails halfway.
+        defer { if audience.isStaff, !request.isReadOnly { authenticator.clearCache() } }
         return try await next(request, context)
     }
 
-    private func enrolled(_ visitor: Visitor, _ context: Context) async throws -> Visitor {
-        guard !visitor.isOwner, let lab = context.labID else { return visitor }
-        var visitor = visitor
-        visitor.enrolment = try await authenticator.services.query { [person = visitor.person] in
-            try $0.enrolment(of: person, lab: lab)
-        }
+    private func enrolled(_ context: Context) async throws -> Visitor {
+        var visitor = try context.visitor
+        guard let lab = context.labID else { return visitor }
+        let classes = try await authenticator.classes(context.account.memberships)
+        visitor.enrolment = Enrolment(of: visitor.person, lab: lab, in: classes)
         return visitor
     }
 
     /// Whether a class exists is only revealed to its members.
-    private func membership(_ context: Context, atLeast role: Role) async throws -> Membership {
-        let (person, id) = (try context.visitor.person, context.parameters.get("class", as: Int64.self))
-        let memberships = try await authenticator.services.query { try $0.memberships(of: person) }
-        guard let membership = memberships.first(where: { $0.labClass.id == id }) else { throw SiteError.unknownClass }
+    private func membership(_ request: Request, _ context: Context, atLeast role: Role) throws -> Membership {
+        let id = context.parameters.get("class", as: Int64.self)
+        guard let membership = try context.account.memberships.first(where: { $0.labClass.id == id }) else {
+            throw SiteError.unknownClass
+        }
         guard membership.role >= role else { throw Self.refusal(role) }
+        authenticator.joinLimiter.expect(membership.labClass.code, from: context.clientAddress(of: request))
         return membership
     }
 
     private static func refusal(_ role: Role) -> SiteError {
         SiteError(.forbidden, "This page requires the \(role.rawValue) role.")
     }
+}
+
+extension RouteTable.Audience {
+    fileprivate var isStaff: Bool {
+        switch self {
+        case .anyone, .anonymous, .signedIn: false
+        case .member, .administrator: true
+        }
+    }
+}
+
+extension Request {
+    var isReadOnly: Bool { method == .get || method == .head }
 }

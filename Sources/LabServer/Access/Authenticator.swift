@@ -4,15 +4,33 @@ import Hummingbird
 import LabEngine
 import Progress
 
-/// Finds out whose request it is, and starts sessions.
+/// A person who is signed in, with their classes.
+struct Account: Sendable {
+    let person: Person
+    /// Oldest class first.
+    var memberships: [Membership] = []
+    /// The token of the personal link that this browser can show.
+    var link: String?
+}
+
+/// Finds out whose request it is, and which classes they are in.
 ///
 /// A single-user site takes the name that was entered at a terminal, or asks for it once. Other sites identify people by
 /// the token of a session, which the browser stores in a cookie.
 ///
 /// Its functions use untyped throws, because typed ones crash the optimiser of Swift 6.3 in their callers.
 final class Authenticator: Sendable {
+    /// How long it may take to notice a change that another process has made.
+    static let cacheSeconds = 5
+    /// A session in use is renewed at most this often, because that is a write.
+    private static let renewalSeconds: Int64 = 24 * 60 * 60
+
     let isSingleUser: Bool
     let services: SiteServices
+    let joinLimiter = JoinLimiter()
+    /// By the cookie's token.
+    private let accounts = ExpiringCache<String, Account>(lifetime: .seconds(cacheSeconds))
+    private let schedules = ExpiringCache<LabClass, Schedule>(lifetime: .seconds(cacheSeconds))
 
     init(_ access: LabSite.Access, services: SiteServices) {
         isSingleUser = access == .owner
@@ -20,64 +38,55 @@ final class Authenticator: Sendable {
     }
 
     /// Nil for a visitor who is not signed in.
-    func visitor(of request: Request) async throws -> Visitor? {
-        let token = request.cookies[Self.cookieName(for: request)]?.value
-        let person = try await services.query { [isSingleUser] classes -> Person? in
-            if isSingleUser { return try Self.owner(in: classes.progress) }
-            return try token.flatMap { try classes.progress.person(withCookie: $0, clock: PersistedSession.now()) }
-        }
-        return person.map { Visitor(person: $0, isOwner: isSingleUser) }
-    }
-
-    /// Starts a session with a personal link.
-    func signIn(withLink token: String, request: Request) async throws -> (person: Person, cookie: Cookie) {
-        guard !isSingleUser, let person = try await services.query({ try $0.progress.person(withLink: token) }) else {
-            throw SiteError(.notFound, "This link is not valid. Copy the full link, or ask your instructor for it.")
-        }
-        return (person, try await startSession(for: person, request: request))
-    }
-
-    /// Registers a name. Returns the cookie that identifies the new learner, if the site uses one.
-    func join(_ text: String, request: Request) async throws -> Cookie? {
-        guard let name = LearnerName.normalized(text) else {
-            throw SiteError(.badRequest, "Enter a name of 1 to \(LearnerName.maxLength) characters.")
-        }
-        if isSingleUser {
-            try await services.query { try $0.progress.remember(name: $0.progress.knownName(name)) }
-            return nil
-        }
-        let person = try await services.query { classes -> Person? in
-            guard let open = try classes.classes().first(where: { $0.admission == .open }) else {
-                throw SiteError(.forbidden, "Enter the join code of your class.")
+    func account(of request: Request) async throws -> Account? {
+        guard let token = isSingleUser ? "" : SessionCookie.token(in: request) else { return nil }
+        return try await accounts.value(for: token) {
+            try await services.query(for: token) { [isSingleUser] classes -> Account? in
+                try isSingleUser ? Self.owner(in: classes.progress) : Self.account(token, in: classes)
             }
-            return try classes.addMember(named: name, to: open.id, clock: PersistedSession.now())
         }
-        guard let person else {
-            throw SiteError(
-                .conflict,
-                "The name \(name) is already taken. If that is you, open your personal link or ask your instructor for it. Otherwise, add your last name."
-            )
-        }
-        return try await startSession(for: person, request: request)
     }
 
-    private func startSession(for person: Person, request: Request) async throws -> Cookie {
-        let token = try await services.query {
-            try $0.progress.startSession(for: person.id, clock: PersistedSession.now())
+    /// The classes with their labs and deadlines, in the same order.
+    func classes(_ memberships: [Membership]) async throws -> [ScheduledClass] {
+        var classes: [ScheduledClass] = []
+        for membership in memberships {
+            let labClass = membership.labClass
+            let schedule = try await schedules.value(for: labClass) {
+                try await services.query { try $0.schedule(of: labClass) }
+            }
+            if let schedule { classes.append(ScheduledClass(membership: membership, schedule: schedule)) }
         }
-        return Cookie(
-            name: Self.cookieName(for: request), value: token, maxAge: Int(ProgressStore.sessionSeconds), path: "/",
-            sameSite: .lax)
+        return classes
     }
 
-    private static func owner(in store: ProgressStore) throws -> Person? {
-        guard let name = try store.rememberedName() else { return try store.person(learner: SessionIdentity.unnamed) }
-        return try store.person(learner: name) ?? store.addedPerson(learner: name, clock: PersistedSession.now())
+    /// Runs a change to people, sessions or classes, which the next request must see.
+    func change<Value: Sendable>(_ body: @escaping @Sendable (ClassStore) throws -> Value) async throws -> Value {
+        defer { clearCache() }
+        return try await services.query(body)
     }
 
-    /// Browsers send a cookie to all ports of a host, so its name includes the port.
-    private static func cookieName(for request: Request) -> String {
-        let port = request.head.authority?.split(separator: ":").last.flatMap { Int($0) } ?? 80
-        return "shardlab-\(port)"
+    func clearCache() {
+        accounts.removeAll()
+        schedules.removeAll()
+    }
+
+    private static func account(_ token: String, in classes: ClassStore) throws -> Account? {
+        let clock = PersistedSession.now()
+        guard let session = try classes.progress.session(withCookie: token, clock: clock) else { return nil }
+        if let expires = session.expires, expires + renewalSeconds < clock + ProgressStore.sessionSeconds {
+            // A full disk must not keep anybody from reading their pages. The next request tries again.
+            try? classes.progress.renewSession(token, clock: clock)
+        }
+        let person = session.person
+        return Account(person: person, memberships: try classes.memberships(of: person), link: session.link)
+    }
+
+    private static func owner(in store: ProgressStore) throws -> Account? {
+        guard let name = try store.rememberedName() else {
+            return try store.person(learner: SessionIdentity.unnamed).map { Account(person: $0) }
+        }
+        let known = try store.person(learner: name)
+        return Account(person: try known ?? store.addedPerson(learner: name, clock: PersistedSession.now()))
     }
 }

@@ -26,6 +26,7 @@ enum RouteTable {
             """
             GET /files/:name
             GET /files/:version/:name
+            GET /health
             GET /labs/:topic/:name/thumbnail.svg
             GET /preview
             POST /preview
@@ -38,11 +39,19 @@ enum RouteTable {
             GET /
             POST /name
             GET /me/:token
+            GET /join
+            GET /join/:code
+            POST /join/:code
+            GET /sign-out
+            POST /sign-out
             """
         ),
         (
             .signedIn,
             """
+            GET /account
+            POST /account
+            POST /join
             GET /courses/:id
             GET /courses/:id/submissions
             GET /labs/:topic/:name

@@ -1,4 +1,5 @@
 import Classroom
+import HTTPTypes
 package import Hummingbird
 import NIOCore
 import Progress
@@ -18,10 +19,14 @@ struct Visitor: Sendable, Codable {
 package struct SiteContext: RequestContext {
     package var coreContext: CoreRequestContextStorage
     let remoteAddress: SocketAddress?
+    /// Nil unless the server was started with `--public-url`.
+    var publicURL: SiteURL?
     /// The site's address as the browser knows it.
     var siteURL = SiteURL(isSecure: false, authority: "localhost")
     /// Nil if nobody is signed in.
     var knownVisitor: Visitor?
+    /// As `knownVisitor`, but not known in a worker.
+    var knownAccount: Account?
     /// For the routes of a class.
     var knownMembership: Membership?
 
@@ -40,12 +45,32 @@ package struct SiteContext: RequestContext {
         }
     }
 
+    var account: Account {
+        get throws(SiteError) {
+            guard let knownAccount else { throw .notSignedIn }
+            return knownAccount
+        }
+    }
+
     /// The class in the route's path, and the visitor's role in it.
     var membership: Membership {
         get throws(SiteError) {
             guard let knownMembership else { throw .unknownClass }
             return knownMembership
         }
+    }
+}
+
+extension SiteContext {
+    private static let forwardedFor = HTTPField.Name("X-Forwarded-For")!
+
+    /// The sender's IP address. Only a proxy on this machine is trusted to name another, by appending it to the header.
+    func clientAddress(of request: Request) -> String {
+        let peer = remoteAddress?.ipAddress ?? ServerAddress.loopback
+        guard HostRule.isLoopback(peer),
+            let forwarded = request.headers[values: Self.forwardedFor].last?.split(separator: ",").last
+        else { return peer }
+        return String(forwarded.drop(while: \.isWhitespace).prefix(64))
     }
 }
 

@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
@@ -16,6 +17,10 @@ struct CatalogueOverview {
 
     /// In the recommended order. Labs that are in no course come last.
     let sections: [CourseSection]
+    /// The newest first. Staff only get the class that they teach if they have no other.
+    let classes: [ClassSection]
+    /// Whether the learner's classes have only the labs that they have chosen.
+    var isLimitedToClasses: Bool { !classes.isEmpty && !classes.contains(where: \.labClass.hasAllLabs) }
     /// Whether the learner has not done any graded work yet.
     var isNewcomer: Bool { recent.isEmpty }
 
@@ -23,9 +28,14 @@ struct CatalogueOverview {
     private let recent: [AttemptSummary]
     private let catalogue: Catalogue
 
-    init(_ labs: LabProvider, learner: String) throws(HostingError) {
+    init(_ labs: LabProvider, visitor: Visitor) throws {
+        let classes = visitor.isOwner ? [] : try ClassStore(labs.store).scheduledClasses(of: visitor.person)
+        try self.init(labs, person: visitor.person, classes: classes)
+    }
+
+    init(_ labs: LabProvider, person: Person, classes: [ScheduledClass]) throws {
         let catalogue = labs.catalogue()
-        let (attempts, courses) = try labs.progress(of: learner, in: catalogue.courses)
+        let (attempts, courses) = try labs.progress(of: person.learner, in: catalogue.courses)
         let started = attempts.filter { $0.attempt.header.isGraded && $0.inputs > 0 }
         let startedLabs = Set(started.map(\.attempt.header.lab))
         let others = catalogue.otherLabs.compactMap { catalogue.labs[$0] }.map { ListedLab($0, attempts: started) }
@@ -36,6 +46,10 @@ struct CatalogueOverview {
             ($0.status.lastInput ?? 0, $0.attempt.id) > ($1.status.lastInput ?? 0, $1.attempt.id)
         }
         self.catalogue = catalogue
+        let (listed, clock) = (sections.flatMap(\.labs), PersistedSession.now())
+        self.classes = classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
+            ClassSection($0, person: person.id, listed: listed, clock: clock)
+        }
     }
 
     /// Nil if every lab is done.
@@ -52,8 +66,12 @@ struct CatalogueOverview {
         return containing.first { $0.course?.id == course } ?? containing.first { !$0.isDone } ?? containing.first
     }
 
-    /// The next unfinished lab that can be opened: in `section` if it has one, or else in another course.
+    /// The next unfinished lab that can be opened: of a class, or else in `section`, or else in another course.
     func next(after lab: String?, in section: CourseSection?) -> (lab: ListedLab, section: CourseSection)? {
+        for labClass in classes {
+            if let next = labClass.next(after: lab) { return (next, labClass.asCourse) }
+        }
+        guard !isLimitedToClasses else { return nil }
         for section in [section].compactMap(\.self) + sections {
             if let next = section.next(after: lab) { return (next, section) }
         }
@@ -67,7 +85,8 @@ struct CatalogueOverview {
         var address = LabAddress(lab: lab.id)
         address.mode = summary.mode
         address.course = header.course
-        let listed = ListedLab(lab, address: address)
+        var listed = ListedLab(lab, address: address)
+        listed.due = classes.flatMap(\.labs).first { $0.id == lab.id }?.due
         return summary.passedSteps < listed.steps ? .resume(listed, step: summary.status.step) : nil
     }
 }

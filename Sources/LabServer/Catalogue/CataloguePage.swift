@@ -1,26 +1,38 @@
+import Classroom
 import LabFormat
 import LabViews
+import Progress
 import Wording
 
-/// The home page: the lab to do next, and the courses with the learner's progress.
+/// The home page: the lab to do next, the labs of the learner's classes, and the courses.
 struct CataloguePage {
     let overview: CatalogueOverview
-    let learner: String
-    /// Nil on a server with a single learner.
-    var personalLink: PersonalLink?
+    let visitor: Visitor
+    let memberships: [Membership]
+    /// A newcomer has to save it before it is needed.
+    let personalLink: PersonalLink?
 
     func markup() -> String {
-        // A newcomer has to save the link before it is needed.
-        let link = personalLink?.markup()
-        return SiteFrame.page(
-            "Labs", learner: learner,
+        SiteFrame.page(
+            "Labs", visitor: visitor,
             """
-            <h1 class="visually-hidden">Labs</h1>
-            \(overview.isNewcomer ? link : nil)
+            \(heading)
+            \(personalLink?.card)
             \(suggestion)
-            \(overview.sections.map(section))
-            \(overview.isNewcomer ? nil : link)
+            \(overview.classes.compactMap(section))
+            \(courses)
             """)
+    }
+
+    private var heading: Markup {
+        guard !visitor.isOwner else { return "<h1 class=\"visually-hidden\">Labs</h1>" }
+        let title = memberships.count == 1 ? memberships[0].labClass.name : "Your labs"
+        let taught = memberships.filter { $0.role > .learner }
+        let join: Markup = "<a href=\"\(JoinRoutes.path)\">Join \(memberships.isEmpty ? "a" : "another") class</a>"
+        let path = taught.count == 1 ? ClassAddress(taught[0].labClass).path() : ClassAddress.list
+        let dashboard: Markup = "<a class=\"button\" href=\"\(path)\">Dashboard</a>"
+        let isStaff = visitor.person.isAdministrator || !taught.isEmpty
+        return "<div class=\"title-row\"><h1>\(title)</h1>\(isStaff ? dashboard : join)</div>"
     }
 
     private var suggestion: Markup? {
@@ -35,6 +47,39 @@ struct CataloguePage {
         case nil:
             return nil
         }
+    }
+
+    /// Nil if there is nothing to say beyond the page's heading.
+    private func section(_ section: ClassSection) -> Markup? {
+        let (labClass, isOnlyClass) = (section.labClass, memberships.count == 1)
+        if labClass.hasAllLabs, section.labs.isEmpty, isOnlyClass { return nil }
+        let title = !isOnlyClass ? labClass.name : labClass.hasAllLabs ? "Labs with a deadline" : "Assigned labs"
+        let overdue = section.labs.count(where: \.isOverdue)
+        let hasDeadlines = section.labs.contains { $0.due != nil }
+        let empty = labClass.hasAllLabs ? "This class has all the labs below." : "No labs have been assigned yet."
+        return """
+            <section class="course">
+              <div class="course-head">
+                <h2>\(title)</h2>
+                \(if: overdue > 0, "<span class=\"tag bad\">\(overdue) overdue</span>")
+                \(if: !section.labs.isEmpty, LabCards.progress(in: section.asCourse))
+              </div>
+              \(if: hasDeadlines, "<p class=\"story\">Deadlines are in the time zone \(labClass.timeZone).</p>")
+              \(section.labs.isEmpty ? "<p class=\"story\">\(empty)</p>" : LabCards.grid(section.labs))
+            </section>
+            """
+    }
+
+    /// Labs outside the learner's classes stay open, but out of the way.
+    private var courses: Markup {
+        let sections: Markup = "\(overview.sections.map(section))"
+        guard overview.isLimitedToClasses else { return sections }
+        return """
+            <details class="library">
+              <summary><b>All labs</b> <span class="dim">Open for practice. Only assigned labs are graded.</span></summary>
+              \(sections)
+            </details>
+            """
     }
 
     private func section(_ section: CourseSection) -> Markup {

@@ -7,11 +7,11 @@ struct CoursePage {
     let course: Course
     let section: CourseSection
     let overview: CatalogueOverview
-    let learner: String
+    let visitor: Visitor
 
     func markup() -> String {
         SiteFrame.page(
-            course.title, learner: learner,
+            course.title, visitor: visitor,
             """
             \(summary)
             <section class="course">

@@ -6,9 +6,11 @@ import LabLibrary
 struct CourseSection {
     /// Nil for the labs that are in no course.
     var course: Course?
+    /// The title of labs that are not a course.
+    var name = "More labs"
     let labs: [ListedLab]
 
-    var title: String { course?.title ?? "More labs" }
+    var title: String { course?.title ?? name }
     var doneLabs: Int { labs.count(where: \.isDone) }
     var isDone: Bool { !labs.isEmpty && labs.allSatisfy(\.isDone) }
     var hasWork: Bool { labs.contains { $0.best != nil } }

@@ -16,6 +16,7 @@ enum LabCards {
             <p class="kicker">\(kicker)</p>
             <h2 id="feature-title">\(lab.title)</h2>
             \(if: !lab.description.isEmpty, "<p class=\"lead\">\(Markup.prose(lab.description))</p>")
+            \(deadline(lab))
             <a class="button\(if: isMain, " main")" href="\(lab.address.path())"
               aria-describedby="feature-title">\(action)</a>
           </div>
@@ -49,12 +50,19 @@ enum LabCards {
               <img src="\(lab.thumbnailPath)" alt="" loading="lazy">
               <h3>\(title)</h3>
               \(if: !lab.description.isEmpty, "<p>\(Markup.prose(lab.description))</p>")
+              \(deadline(lab))
               <p class="lab-facts">
                 \(if: isLocked, "<span class=\"requires\">Finish \(prerequisites) first.</span>")
                 \(if: !isLocked, "<span>\(lab.minutes) min \u{B7} \(lab.difficulty.rawValue)</span>\(tag(lab))")
               </p>
             </li>
             """
+    }
+
+    private static func deadline(_ lab: ListedLab) -> Markup? {
+        guard let due = lab.due else { return nil }
+        let lead = lab.isOverdue ? "Overdue since" : due.isExtended ? "Extended to" : "Due"
+        return "<p class=\"due\(if: lab.isOverdue, " overdue")\(if: lab.isDone, " met")\">\(lead) \(due.text)</p>"
     }
 
     private static func tag(_ lab: ListedLab) -> Markup? {

@@ -10,20 +10,30 @@ struct ListedLab {
         let isDone: Bool
     }
 
+    /// A deadline as it applies to the learner.
+    struct Due {
+        let seconds: Int64
+        let text: String
+        let isExtended: Bool
+        let hasPassed: Bool
+    }
+
     let title: String
     let description: String
     let minutes: Int
     let difficulty: Difficulty
-    let address: LabAddress
+    var address: LabAddress
     var steps: Int
     var points: Int
     /// Of the best attempt that counts; nil if the lab has not been started.
     var best: Result?
     /// The titles of unfinished prerequisites. The lab is locked while there are any.
     var requires: [String] = []
+    var due: Due?
 
     var id: String { address.lab }
     var isDone: Bool { best?.isDone == true }
+    var isOverdue: Bool { due?.hasPassed == true && !isDone }
     /// The same in every course and mode, so that a browser loads it once.
     var thumbnailPath: String { LabAddress(lab: id).path(Thumbnails.fileName) }
 

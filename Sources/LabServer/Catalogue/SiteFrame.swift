@@ -1,21 +1,29 @@
 import LabViews
+import Progress
 
 /// What the pages outside a lab have in common.
 enum SiteFrame {
-    /// - Parameter learner: Nil if the visitor may not be signed in.
-    static func page(_ title: String, learner: String?, style: String = "", _ content: Markup) -> String {
-        let links: Markup? = learner.map {
-            "<p class=\"who\">\($0)</p><a class=\"button small\" href=\"\(LabAddress.sandboxPath)\">Free sandbox</a>"
-        }
-        return PageFrame.page(
+    /// - Parameter visitor: Nil for a header with nothing but the logo.
+    static func page(_ title: String, visitor: Visitor?, style: String = "", _ content: Markup) -> String {
+        PageFrame.page(
             title,
             """
             <header class="bar">
               \(Logo.markup(showsName: true))
-              \(links)
+              \(visitor.map(links))
             </header>
             <main id="content"\(class: style)>\(content)</main>
             """)
+    }
+
+    private static func links(for visitor: Visitor) -> Markup {
+        let name = visitor.person.name
+        let sandbox: Markup = "<a class=\"button small\" href=\"\(LabAddress.sandboxPath)\">Free sandbox</a>"
+        guard !visitor.isOwner else { return "<p class=\"who\">\(name)</p>\(sandbox)" }
+        return """
+            <a class="who" href="\(AccountRoutes.signOutPath)">Not <span translate="no">\(name)</span>?</a>
+            <a class="button small" href="\(AccountRoutes.path)">Account</a>\(sandbox)
+            """
     }
 
     /// A card with a heading; nil without content.

@@ -14,7 +14,7 @@ struct Confirmation {
     /// Where Cancel leads; by default to `action`.
     var back: String?
 
-    fileprivate static let field = "confirmed"
+    static let field = "confirmed"
 
     fileprivate var markup: Markup {
         let hidden: [Markup] = (fields + [(Self.field, "1")]).map { .hidden($0.name, $0.value) }

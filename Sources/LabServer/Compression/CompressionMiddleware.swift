@@ -22,9 +22,7 @@ struct CompressionMiddleware: RouterMiddleware {
         guard Self.isCompressible(response) else { return response }
         response.headers[.vary] = HTTPField.Name.acceptEncoding.rawName
         guard request.acceptsGzip else { return response }
-        let collector = BodyCollector()
-        try await response.body.write(collector)
-        let body = collector.buffer
+        let body = try await response.body.collected()
         let compressed = await compress(body, for: request.headers[.cookie] ?? "")
         response.body = ResponseBody(byteBuffer: compressed ?? body)
         if compressed != nil { response.headers[.contentEncoding] = "gzip" }
@@ -42,6 +40,14 @@ struct CompressionMiddleware: RouterMiddleware {
             !headers[values: .cacheControl].contains(Response.secretCacheControl), let type = headers[.contentType]
         else { return false }
         return textTypes.contains(where: type.hasPrefix)
+    }
+}
+
+extension ResponseBody {
+    func collected() async throws -> ByteBuffer {
+        let collector = BodyCollector()
+        try await write(collector)
+        return collector.buffer
     }
 }
 

@@ -14,7 +14,7 @@ import Wording
 struct FinishPage {
     let live: LiveAttempt
     let address: LabAddress
-    let learner: String
+    let visitor: Visitor
     /// Nil in a preview, which stores no work and has no other labs.
     let overview: CatalogueOverview?
     /// Nil outside a class.
@@ -28,7 +28,7 @@ struct FinishPage {
         let title = plan.replaced(plan.lab.title)
         let section = overview?.section(of: address.lab, course: address.course)
         return SiteFrame.page(
-            title, learner: overview == nil ? nil : learner,
+            title, visitor: overview == nil ? nil : visitor,
             """
             \(summary(title, in: section))
             <div class="panels">\(scene)\(steps)</div>

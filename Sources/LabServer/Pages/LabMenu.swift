@@ -16,7 +16,7 @@ struct LabMenu {
         <details id="menu" class="menu">
           <summary class="button small">Menu</summary>
           <div>
-            \(page.address.isSandbox ? "<ul role=\"list\"><li><a href=\"/\">All labs</a></li></ul>" : labItems)
+            \(page.address.isSandbox ? "<ul role=\"list\"><li><a href=\"/\">All labs</a></li>\(accountLinks)</ul>" : labItems)
             <div id="keys" data-keep></div>
           </div>
         </details>
@@ -37,11 +37,19 @@ struct LabMenu {
     private var links: Markup {
         let address = page.address
         let canSubmit = session.plan.mode.counts && address.seed == nil && address.start == nil
-        // The personal link is a secret. On a compressed page that reflects input, the length would reveal it.
         return """
             <li><a href="\(address.path("finish"))">Results</a></li>
             \(if: canSubmit, "<li><a href=\"\(address.path("submission"))\">Download your submission</a></li>")
-            \(if: !page.visitor.isOwner, "<li><a href=\"/#personal-link\">Your personal link</a></li>")
+            \(accountLinks)
+            """
+    }
+
+    /// The personal link itself is a secret. On a compressed page that reflects input, the length would reveal it.
+    private var accountLinks: Markup? {
+        guard !page.visitor.isOwner else { return nil }
+        return """
+            <li><a href="\(AccountRoutes.path)#personal-link">Your personal link</a></li>
+            <li><a href="\(AccountRoutes.signOutPath)">Not \(page.visitor.person.name)? Sign out</a></li>
             """
     }
 

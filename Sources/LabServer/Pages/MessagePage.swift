@@ -26,6 +26,6 @@ enum MessagePage {
 
     private static func page(_ title: String, _ content: Markup) -> String {
         SiteFrame.page(
-            title, learner: nil, style: "single", "<div class=\"dialog card\"><h1>\(title)</h1>\(content)</div>")
+            title, visitor: nil, style: "single", "<div class=\"dialog card\"><h1>\(title)</h1>\(content)</div>")
     }
 }

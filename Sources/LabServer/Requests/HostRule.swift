@@ -18,6 +18,11 @@ struct HostRule: Sendable {
         return names.contains(host) || Self.isAddress(host)
     }
 
+    /// - Parameter host: a name or an IP address.
+    static func isLoopback(_ host: String) -> Bool {
+        loopback.contains(host) || host == "::1" || host.trimmingPrefix("::ffff:").hasPrefix("127.") && isAddress(host)
+    }
+
     static func host(in authority: String) -> String {
         if authority.hasPrefix("["), let end = authority.firstIndex(of: "]") { return String(authority[...end]) }
         return String(authority.prefix { $0 != ":" })

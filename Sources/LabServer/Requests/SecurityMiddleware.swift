@@ -16,8 +16,8 @@ struct SecurityMiddleware: RouterMiddleware {
         _ request: Request, context: Context, next: (Request, Context) async throws -> Response
     ) async throws -> Response {
         let authority = request.head.authority ?? ""
-        guard hosts.allows(authority) else {
-            let name = HostRule.host(in: authority)
+        let name = HostRule.host(in: authority)
+        guard hosts.allows(authority) || name.lowercased() == context.publicURL?.host else {
             throw SiteError(
                 .misdirectedRequest,
                 "Unknown host name \"\(name)\". Use the address that the server printed, or start it with --name \(name)."
@@ -26,12 +26,10 @@ struct SecurityMiddleware: RouterMiddleware {
         if hosts.access == .owner, isProxied(request) {
             throw SiteError(
                 .forbidden,
-                "This server was started for a single user and cannot be used through a proxy. Start it with --name and its public host name."
+                "This server was started for a single user and cannot be used through a proxy. Start it with --public-url, or with --name and its public host name."
             )
         }
-        guard !Self.isCrossSiteForm(request, authority: authority) else {
-            throw SiteError(.forbidden, "This form was sent from another site. Open the lab here and try again.")
-        }
+        if !request.isReadOnly { try Self.checkOrigin(of: request, publicURL: context.publicURL) }
         return try await next(request, context)
     }
 
@@ -45,10 +43,20 @@ struct SecurityMiddleware: RouterMiddleware {
         return !hosts.allows(String(authority))
     }
 
-    /// Older browsers only send `Origin`, and other programs send neither header.
-    private static func isCrossSiteForm(_ request: Request, authority: String) -> Bool {
-        guard request.method != .get, request.method != .head else { return false }
-        if let site = request.headers[fetchSite] { return site != "same-origin" && site != "none" }
-        return request.headers[.origin].map { $0 != "http://\(authority)" && $0 != "https://\(authority)" } ?? false
+    /// Browsers only send `Sec-Fetch-Site` over HTTPS and to loopback. Other programs send no `Origin` either.
+    private static func checkOrigin(of request: Request, publicURL: SiteURL?) throws {
+        let refusal = "This form was sent from another site. Open the lab here and try again."
+        if let site = request.headers[fetchSite] {
+            guard site == "same-origin" || site == "none" else { throw SiteError(.forbidden, refusal) }
+            return
+        }
+        let authority = request.head.authority ?? ""
+        let allowed: [String?] = ["http://\(authority)", "https://\(authority)", publicURL?.origin]
+        guard let origin = request.headers[.origin], !allowed.contains(origin) else { return }
+        let advice =
+            publicURL == nil
+            ? "If this server is behind a proxy, the proxy must pass on the Host header, or the server needs --public-url."
+            : "The server's public URL is \(publicURL?.description ?? "")."
+        throw SiteError(.forbidden, "\(refusal) \(advice)")
     }
 }

@@ -12,7 +12,7 @@ struct SiteError: Error {
     let cause: String?
 
     static let notSignedIn = SiteError(
-        .unauthorized, "You are not signed in. Enter your name on the home page, or open your personal link.")
+        .unauthorized, "You are not signed in. Open your personal link, or join on the home page.")
 
     init(_ status: HTTPResponse.Status, _ message: String, cause: String? = nil) {
         self.status = status
@@ -67,7 +67,7 @@ struct SiteError: Error {
         default:
             self.init(
                 .serviceUnavailable,
-                "The server cannot access its database, so nothing was saved. Try again, or tell your instructor.",
+                "The server cannot access its database, so nothing was saved; please tell your instructor.",
                 cause: error.description)
         }
     }

@@ -16,14 +16,13 @@ struct FinishRoutes: Sendable {
 
     private func show(_ request: Request, _ context: SiteContext) async throws -> Response {
         let visitor = try context.visitor
-        let (learner, name) = (visitor.person.learner, visitor.person.name)
         let address = try LabAddress(request, context)
         guard !address.isSandbox else { return .seeOther(address.path()) }
         let live = try await host.attempt(address.key(visitor)).view().live
-        let page = try await host.pages.run(for: learner) { () throws(HostingError) -> String in
-            let overview = try labs.map { labs throws(HostingError) in try CatalogueOverview(labs, learner: learner) }
+        let page = try await host.pages.run(for: visitor.person.learner) { () throws -> String in
+            let overview = try labs.map { try CatalogueOverview($0, visitor: visitor) }
             return FinishPage(
-                live: live, address: address, learner: name, overview: overview, enrolment: visitor.enrolment
+                live: live, address: address, visitor: visitor, overview: overview, enrolment: visitor.enrolment
             ).markup()
         }
         return .page(page)

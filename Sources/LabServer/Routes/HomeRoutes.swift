@@ -5,61 +5,51 @@ import LabFormat
 import LabHosting
 import Progress
 
-/// The catalogue, its courses, joining, and personal links.
+/// The catalogue and its courses, and the ways in and out.
 struct HomeRoutes: Sendable {
     let host: LabHost
     let labs: LabProvider
     let authenticator: Authenticator
-    let forms: FormReader
 
     func add(to router: Router<SiteContext>) {
-        router.get("/") { _, context in try await catalogue(context) }
-        router.get("/courses/:id") { _, context in try await course(context.courseID, context.visitor.person) }
-        router.post("/name") { request, _ in try await join(request) }
-        router.get("/me/:token") { request, context in
-            let token = context.parameters.get("token") ?? ""
-            let (person, cookie) = try await authenticator.signIn(withLink: token, request: request)
-            let memberships = try await authenticator.services.query { try $0.memberships(of: person) }
-            let taught = memberships.first { $0.role > .learner }
-            return Response.seeOther(taught.map { ClassAddress($0.labClass).path() } ?? "/", setting: cookie)
+        router.get("/") { try await catalogue($0, $1) }
+        router.get("/courses/:id") { _, context in try await course(context) }
+        router.get("/health") { _, _ -> Response in
+            _ = try await authenticator.services.query { try $0.progress.serverAddress() }
+            return .text("ok\n")
+        }
+        JoinRoutes(authenticator).add(to: router)
+        AccountRoutes(authenticator: authenticator).add(to: router)
+    }
+
+    private func catalogue(_ request: Request, _ context: SiteContext) async throws -> Response {
+        guard let visitor = context.knownVisitor else {
+            return try await JoinRoutes(authenticator).welcome(returningTo: ReturnPath(in: request.query))
+        }
+        let (memberships, ownLink) = (try context.account.memberships, context.personalLink)
+        return try await respond(to: context) { overview in
+            let link = overview.isNewcomer ? ownLink : nil
+            let page = CataloguePage(overview: overview, visitor: visitor, memberships: memberships, personalLink: link)
+            return link == nil ? .page(page.markup()) : .secretPage(page.markup())
         }
     }
 
-    private func catalogue(_ context: SiteContext) async throws -> Response {
-        guard let person = context.knownVisitor?.person else { return .page(await joinPage()) }
-        let page = try await host.pages.run(for: person.learner) { () throws(HostingError) in
-            let overview = try CatalogueOverview(labs, learner: person.learner)
-            return CataloguePage(overview: overview, learner: person.name).markup()
-        }
-        return .page(page)
-    }
-
-    private func course(_ id: String, _ person: Person) async throws -> Response {
-        let page = try await host.pages.run(for: person.learner) { () throws(HostingError) -> String? in
-            let overview = try CatalogueOverview(labs, learner: person.learner)
+    private func course(_ context: SiteContext) async throws -> Response {
+        let (id, visitor) = (context.courseID, try context.visitor)
+        return try await respond(to: context) { overview in
             guard let section = overview.sections.first(where: { $0.course?.id == id }), let course = section.course
-            else { return nil }
-            return CoursePage(course: course, section: section, overview: overview, learner: person.name).markup()
-        }
-        guard let page else { throw SiteError.unknownCourse(id) }
-        return .page(page)
-    }
-
-    private func join(_ request: Request) async throws -> Response {
-        let name = try await forms.fields(of: request)["name"] ?? ""
-        do {
-            return .seeOther("/", setting: try await authenticator.join(name, request: request))
-        } catch let error as SiteError {
-            return .page(await joinPage(name: name, problem: error.message), status: error.status)
+            else { throw SiteError.unknownCourse(id) }
+            return .page(CoursePage(course: course, section: section, overview: overview, visitor: visitor).markup())
         }
     }
 
-    private func joinPage(name: String = "", problem: String? = nil) async -> String {
-        await host.pages.run(for: "") {
-            let catalogue = labs.catalogue()
-            let ids = catalogue.courses.flatMap { $0.labs.map(\.lab.name) } + catalogue.otherLabs
-            let first = ids.first { catalogue.labs[$0] != nil }
-            return JoinPage(isOwner: authenticator.isSingleUser, firstLab: first, name: name, problem: problem).markup()
+    private func respond(
+        to context: SiteContext, _ render: @escaping @Sendable (CatalogueOverview) throws -> Response
+    ) async throws -> Response {
+        let account = try context.account
+        let classes = try await authenticator.classes(account.memberships)
+        return try await host.pages.run(for: account.person.learner) {
+            try render(CatalogueOverview(labs, person: account.person, classes: classes))
         }
     }
 }

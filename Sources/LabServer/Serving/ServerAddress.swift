@@ -1,20 +1,21 @@
 import Classroom
 package import Progress
 
-/// Where a server listens, and the names that it is known by. These decide who may use it.
+/// Where a server listens, and the addresses that it is known by. These decide who may use it.
 package struct ServerAddress: Sendable {
     package static let loopback = "127.0.0.1"
 
     package let host: String
+    package let publicURL: SiteURL?
     /// A server that has another name is reached by others, even if it only listens on loopback.
     package let access: LabSite.Access
-    private let names: [String]
+    private let names: [HostName]
 
     /// - Parameter host: nil to listen on loopback.
-    package init(host: String?, names: [String]) {
-        self.host = host ?? Self.loopback
-        self.names = names.map { $0.lowercased() }
-        access = host == nil && names.isEmpty ? .owner : .personalLinks(hostNames: Set(self.names + MachineNames.all))
+    package init(host: String?, names: [HostName], publicURL: SiteURL?) {
+        (self.host, self.names, self.publicURL) = (host ?? Self.loopback, names, publicURL)
+        let known: [String] = names.map(\.host) + MachineNames.all + [self.host.lowercased()]
+        access = host == nil && names.isEmpty && publicURL == nil ? .owner : .personalLinks(hostNames: Set(known))
     }
 
     /// A learner's personal link to the server at a URL.
@@ -22,24 +23,61 @@ package struct ServerAddress: Sendable {
         "\(url.hasSuffix("/") ? String(url.dropLast()) : url)/me/\(token)"
     }
 
-    /// What to print once the server is listening.
+    /// What to print once the server is listening. For a class, this stores the address and adds the printed links.
     package func greeting(port: Int, store: ProgressStore) -> [String] {
-        let hosts = host == "0.0.0.0" || host == "::" ? MachineNames.addresses : [host]
-        let urls = hosts.map { "http://\($0.contains(":") ? "[\($0)]" : $0):\(port)/" }
-        guard access != .owner else { return ["ShardLab is running at \(urls[0])", "Press Ctrl-C to stop."] }
-        var lines = ["Learners can join at \(urls.joined(separator: " or "))"]
-        if !names.isEmpty { lines.append("Other host names: \(names.joined(separator: ", "))") }
+        let own = ownURLs(port: port)
+        guard access != .owner else { return ["ShardLab is running at \(own[0])", "Press Ctrl-C to stop."] }
+        let proxy = publicURL ?? assumedProxy
+        let urls: [SiteURL] = proxy.map { [$0] } ?? namedURLs(port: port) + own
+        var lines: [String] = proxy == nil ? [] : ["Listening on \(own[0])"]
+        lines.append("Learners can join at \(urls.map(\.description).joined(separator: " or "))")
+        do {
+            lines += try personalLinks(at: urls[0], store: store)
+        } catch {
+            lines.append("Cannot create the instructor's link. \(error)")
+        }
+        if publicURL == nil, proxy != nil { lines.append("If your proxy has another address, set --public-url.") }
+        let warning = urls[0].isSecure ? "" : "Connections to this server are not encrypted. "
+        return lines + [warning + "Press Ctrl-C to stop."]
+    }
+
+    private func personalLinks(at url: SiteURL, store: ProgressStore) throws -> [String] {
         let clock = PersistedSession.now()
-        if let person = try? ClassStore(store).setUp(clock: clock),
-            let token = try? store.addLink(for: person.id, clock: clock)
-        {
-            lines.append("Instructor: \(Self.personalLink(token: token, at: urls[0]))")
+        func link(_ person: Person) throws -> String {
+            Self.personalLink(token: try store.addLink(for: person.id, clock: clock), at: url.description)
         }
-        if let learner = try? store.rememberedName(),
-            let token = try? store.addLink(for: store.addedPerson(learner: learner, clock: clock).id, clock: clock)
-        {
-            lines.append("Personal link for \(learner): \(Self.personalLink(token: token, at: urls[0]))")
-        }
-        return lines + ["Connections to this server are not encrypted. Press Ctrl-C to stop."]
+        try store.setServerAddress(url.description)
+        let instructor = "Instructor: \(try link(ClassStore(store).setUp(clock: clock)))"
+        guard let learner = try store.rememberedName() else { return [instructor] }
+        let person = try store.addedPerson(learner: learner, clock: clock)
+        return [instructor, "Personal link for \(person.name): \(try link(person))"]
+    }
+
+    private func ownURLs(port: Int) -> [SiteURL] {
+        let hosts = host == "0.0.0.0" || host == "::" ? MachineNames.addresses : [host]
+        return hosts.map { SiteURL(isSecure: false, authority: "\($0.contains(":") ? "[\($0)]" : $0):\(port)") }
+    }
+
+    private func namedURLs(port: Int) -> [SiteURL] {
+        names.map { SiteURL(isSecure: false, authority: "\($0.host):\($0.port ?? port)") }
+    }
+
+    /// Others can only reach a server on loopback through a proxy, and that is usually there for TLS.
+    private var assumedProxy: SiteURL? {
+        guard HostRule.isLoopback(host), let name = names.first, !HostRule.isLoopback(name.host) else { return nil }
+        return SiteURL((name.port == 80 ? "http://" : "https://") + name.host + (name.port.map { ":\($0)" } ?? ""))
+    }
+}
+
+/// A host name with an optional port, such as `labs.example.org:8443`.
+package struct HostName: Sendable {
+    let host: String
+    let port: Int?
+
+    package init?(_ text: String) {
+        let text = text.contains(":") && HostRule.isAddress("[\(text)]") ? "[\(text)]" : text.lowercased()
+        guard !text.contains("/"), SiteURL("http://\(text)") != nil else { return nil }
+        host = HostRule.host(in: text)
+        port = Int(text.dropFirst(host.count + 1))
     }
 }

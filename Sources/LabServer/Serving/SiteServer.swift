@@ -27,7 +27,7 @@ package struct SiteServer: Sendable {
         }
     }
 
-    private let responder: RouterResponder<SiteContext>
+    private let responder: SiteResponder
     private let address: String
 
     static let logLevel = Logger.Level.error
@@ -38,8 +38,8 @@ package struct SiteServer: Sendable {
     /// File descriptors for everything but connections.
     private static let reservedFiles = 64
 
-    package init(router: Router<SiteContext>, address: String) {
-        responder = router.buildResponder()
+    package init(router: Router<SiteContext>, address: String, publicURL: SiteURL? = nil) {
+        responder = SiteResponder(router, publicURL: publicURL)
         self.address = address
     }
 

@@ -8,6 +8,7 @@ package struct SiteURL: Sendable, Hashable, CustomStringConvertible {
     /// Empty, or a path that starts with a slash and does not end with one.
     var prefix = ""
 
+    var host: String { HostRule.host(in: authority) }
     var origin: String { (isSecure ? "https://" : "http://") + authority }
     package var description: String { absolute("/") }
 

@@ -12,7 +12,8 @@ struct Serve: ParsableCommand {
         abstract: "Open the labs in a browser.",
         discussion: """
             The browser and shardlab run share the same work. By default the server is for one user on this machine. \
-            With --host or --name, each learner joins with a name and gets a personal link.
+            With --host, --name or --public-url it runs a class: it prints the address where learners join, and a \
+            link that opens the instructor's dashboard.
             """)
 
     @OptionGroup var port: PortOption
@@ -23,25 +24,42 @@ struct Serve: ParsableCommand {
     @Option(name: .customLong("name"), help: "A host name of the server or its proxy, such as labs.example.org.")
     var names: [String] = []
 
+    @Option(
+        name: .customLong("public-url"),
+        help: ArgumentHelp(
+            "The address of the proxy in front of the server, such as https://example.org/labs/.", valueName: "url"))
+    var publicURL: String?
+
     @OptionGroup var data: DataFolder
 
     func validate() throws {
         if host == "" { throw ValidationError("--host needs an address.") }
+        if let name = names.first(where: { HostName($0) == nil }) {
+            throw ValidationError(
+                "\"\(name)\" is not a host name such as labs.example.org. For a full address, use --public-url.")
+        }
+        if let publicURL, SiteURL(publicURL) == nil {
+            throw ValidationError(
+                "--public-url needs an address such as https://example.org/labs/, in ASCII and without a query.")
+        }
     }
 
     func run() throws {
         let store = try data.store()
         try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
-        let address = ServerAddress(host: host, names: names)
+        let address = ServerAddress(
+            host: host, names: names.compactMap(HostName.init), publicURL: publicURL.flatMap(SiteURL.init))
         if address.access != .owner {
             try Problem.wrapping { () throws(ProgressError) in
                 _ = try ClassStore(store).setUp(clock: PersistedSession.now())
             }
         }
         let site = LabSite(labs: LabProvider(.current, store: store), access: address.access)
-        try port.run(SiteServer(router: site.router(), address: address.host)) {
+        try port.run(SiteServer(router: site.router(), address: address.host, publicURL: address.publicURL)) {
             address.greeting(port: $0, store: store)
         }
         try Console.print("Server stopped.")
+        // The exit code tells a service manager that the data folder has gone.
+        try Problem.wrapping { () throws(ProgressError) in _ = try store.serverAddress() }
     }
 }

@@ -1,0 +1,115 @@
+import Classroom
+import LabViews
+import Progress
+
+/// A person's name, classes and personal link, and the questions before signing out or replacing the link.
+struct AccountPage {
+    private let visitor: Visitor
+    private let memberships: [Membership]
+    private let link: PersonalLink?
+
+    init(_ context: SiteContext) throws {
+        (visitor, memberships, link) = (try context.visitor, try context.account.memberships, context.personalLink)
+    }
+
+    func markup(notice: Notice?) -> String {
+        SiteFrame.page(
+            "Your account", visitor: visitor, style: "settings",
+            """
+            <div class="title-row">
+              <h1>Your account</h1><a class="button" href="/">All labs</a>
+              <a class="button" href="\(AccountRoutes.signOutPath)">Sign out</a>
+            </div>
+            \(notice?.markup)\(personalLink)\(name)\(classes)
+            """)
+    }
+
+    private var personalLink: Markup {
+        let create: Markup = """
+            <p class="note">Links that you saved earlier still work, but cannot be shown again.</p>
+            """
+        return """
+            <section class="panel card" id="personal-link">
+              <h2>Personal link</h2>
+              <p>Your link signs you in on any device. Save it, and keep it private: there is no password.</p>
+              \(link.map { "<p class=\"own\">\($0.markup)</p>" } ?? create)
+              <form class="buttons" method="post" action="\(AccountRoutes.path)">
+                \(if: link == nil, Self.button("Create a personal link", .link, style: "main"))
+                \(Self.button("Replace all links", .replaceLinks))
+              </form>
+            </section>
+            """
+    }
+
+    private var name: Markup {
+        """
+        <section class="panel card">
+          <h2><label for="name">Name</label></h2>
+          <form class="join" method="post" action="\(AccountRoutes.path)">
+            <input id="name" name="name" value="\(visitor.person.name)" autocomplete="name" required
+              maxlength="\(LearnerName.maxLength)" aria-describedby="why">
+            \(Self.button("Change name", .rename))
+          </form>
+          <p class="note" id="why">It appears on the dashboard and in the grades. Your work stays with you.</p>
+        </section>
+        """
+    }
+
+    private var classes: Markup {
+        let rows = memberships.map { membership -> Markup in
+            let (labClass, role) = (membership.labClass, membership.role)
+            let link: Markup = "<a href=\"\(ClassAddress(labClass).path())\">\(labClass.name)</a>"
+            return "<li>\(role == .learner ? .text(labClass.name) : link)<span class=\"tag\">\(role.rawValue)</span></li>"
+        }
+        let list: Markup = "<ul class=\"memberships\" role=\"list\">\(rows)</ul>"
+        return """
+            <section class="panel card">
+              <h2>Classes</h2>
+              \(rows.isEmpty ? "<p>You are not in a class.</p>" : list)
+              \(if: !visitor.person.isAdministrator, "<a class=\"button\" href=\"\(JoinRoutes.path)\">Join a class</a>")
+            </section>
+            """
+    }
+
+    /// It does not show the link, because often it is the next user of the computer who opens it.
+    func signOut(next: ReturnPath?) -> String {
+        question(
+            "Sign out?",
+            """
+            <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>. All work is saved. To come
+              back you need your personal link, so <a href="\(AccountRoutes.path)#personal-link">save it first</a>.</p>
+            <form class="buttons" method="post" action="\(AccountRoutes.signOutPath)">
+              \(next.hiddenField)
+              <button class="main">Sign out</button>
+              <a class="button" href="/">Cancel</a>
+            </form>
+            <form class="alternatives" method="post" action="\(AccountRoutes.path)">
+              <span>Still signed in on another computer?</span>
+              \(Self.button("Sign out everywhere", .signOutEverywhere, style: "small"))
+            </form>
+            """)
+    }
+
+    func askToReplaceLinks() -> String {
+        question(
+            "Replace all links?",
+            """
+            <p class="lead">Your earlier links will stop working, and all other browsers will be signed out. You will
+              get a new link and keep your work.</p>
+            <form class="buttons" method="post" action="\(AccountRoutes.path)">
+              \(Markup.hidden(Confirmation.field, "1"))
+              \(Self.button("Replace all links", .replaceLinks, style: "main"))
+              <a class="button" href="\(AccountRoutes.path)">Cancel</a>
+            </form>
+            """)
+    }
+
+    private func question(_ title: String, _ content: Markup) -> String {
+        SiteFrame.page(
+            title, visitor: nil, style: "single", "<div class=\"dialog card\"><h1>\(title)</h1>\(content)</div>")
+    }
+
+    private static func button(_ label: String, _ action: AccountRoutes.Action, style: String = "") -> Markup {
+        "<button\(class: style) name=\"do\" value=\"\(action.rawValue)\">\(label)</button>"
+    }
+}

@@ -1,0 +1,117 @@
+import Classroom
+import Hummingbird
+import LabViews
+import Progress
+
+/// Signing in with a personal link, signing out, and a person's own settings.
+struct AccountRoutes: Sendable {
+    enum Outcome: String, FormOutcome {
+        case renamed, replaced
+
+        var text: String {
+            switch self {
+            case .renamed: "Your name has been changed."
+            case .replaced: "Your earlier links no longer work. Save the new one below."
+            }
+        }
+    }
+
+    /// The values of the form field `do`.
+    enum Action: String {
+        case rename, link
+        case replaceLinks = "replace-links"
+        case signOutEverywhere = "sign-out-everywhere"
+    }
+
+    let authenticator: Authenticator
+    private var services: SiteServices { authenticator.services }
+
+    static let path = "/account"
+    static let signOutPath = "/sign-out"
+
+    func add(to router: Router<SiteContext>) {
+        router.get("\(PersonalLink.route)") { try await signIn($0, $1) }
+        guard !authenticator.isSingleUser else { return }
+        router.get("\(Self.path)") { request, context in
+            Response.secretPage(try AccountPage(context).markup(notice: Notice(Outcome.self, in: request)))
+        }
+        router.post("\(Self.path)") { try await change($0, $1) }
+        router.get("\(Self.signOutPath)") { request, context -> Response in
+            let next = ReturnPath(in: request.query)
+            guard context.knownVisitor != nil else { return .seeOther(next.pathOrHome) }
+            return .page(try AccountPage(context).signOut(next: next))
+        }
+        router.post("\(Self.signOutPath)") { try await signOut($0, $1) }
+    }
+
+    private func signIn(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let link = context.parameters.get("token") ?? ""
+        let found = try await services.query { classes -> Person? in
+            // In version 0.2.0 the link and the cookie had the same token, so programs use either for both.
+            try classes.progress.person(withLink: link)
+                ?? classes.progress.person(withCookie: link, clock: PersistedSession.now())
+        }
+        guard let person = found, !authenticator.isSingleUser else {
+            throw SiteError(.notFound, "This link is not valid. Copy the full link, or ask your instructor for it.")
+        }
+        // People use their link as a bookmark.
+        let current = context.knownAccount?.person.id == person.id ? SessionCookie.token(in: request) : nil
+        let (token, taught) = try await services.query { classes -> (String, [Membership]) in
+            let token = try current ?? classes.progress.startSession(for: person.id, clock: PersistedSession.now())
+            return (token, try classes.memberships(of: person).filter { $0.role > .learner })
+        }
+        let start = taught.last.map { ClassAddress($0.labClass).path() }
+        return .seeOther(
+            start ?? (person.isAdministrator ? ClassAddress.list : "/"),
+            setting: SessionCookie.holding(token, request, context))
+    }
+
+    private func signOut(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let next = ReturnPath(in: try await services.forms.fields(of: request))
+        if context.knownAccount != nil, let token = SessionCookie.token(in: request) {
+            try await authenticator.change { try $0.progress.endSession(token) }
+        }
+        return .seeOther(next.pathOrHome, setting: SessionCookie.holding(nil, request, context))
+    }
+
+    private func change(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let (fields, person) = (try await services.forms.fields(of: request), try context.account.person.id)
+        switch fields["do"].flatMap(Action.init) {
+        case .rename: return try await rename(person, to: fields["name"] ?? "", context)
+        case .link:
+            let token = SessionCookie.token(in: request) ?? ""
+            try await authenticator.change { try $0.progress.addLink(toSession: token, clock: PersistedSession.now()) }
+            return .seeOther(Self.path + "#personal-link")
+        case .replaceLinks:
+            guard fields.isConfirmed else { return .page(try AccountPage(context).askToReplaceLinks()) }
+            let token = try await authenticator.change { classes -> String in
+                try classes.progress.revokeAccess(of: person)
+                return try classes.progress.startSessionWithLink(for: person)
+            }
+            var response = Response.seeOther(Self.path, notice: Outcome.replaced)
+            response.setCookie(SessionCookie.holding(token, request, context))
+            return response
+        case .signOutEverywhere:
+            try await authenticator.change { try $0.progress.endSessions(of: person) }
+            return .seeOther("/", setting: SessionCookie.holding(nil, request, context))
+        case nil: throw SiteError(.badRequest, "Unknown action.")
+        }
+    }
+
+    private func rename(_ person: Int64, to name: String, _ context: SiteContext) async throws -> Response {
+        do {
+            try await authenticator.change { try $0.progress.rename(person: person, to: name) }
+            return .seeOther(Self.path, notice: Outcome.renamed)
+        } catch ProgressError.rejected {
+            // The store's message is meant for the staff.
+            let isValid = LearnerName.normalized(name) != nil
+            let problem =
+                isValid
+                ? "That name is already taken. Add your last name or an initial."
+                : "Enter a name of 1 to \(LearnerName.maxLength) characters."
+            var response = Response.secretPage(try AccountPage(context).markup(notice: Notice(problem: problem)))
+            response.status = isValid ? .conflict : .badRequest
+            return response
+        }
+    }
+}

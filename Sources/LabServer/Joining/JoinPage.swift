@@ -1,0 +1,188 @@
+import Classroom
+import LabFormat
+import LabHosting
+import LabViews
+import Progress
+
+/// The steps of joining: the code, the name, and who that is on the roster.
+struct JoinPage: Sendable {
+    enum Step: Sendable {
+        /// The only user of the server enters a name.
+        case owner
+        case name(openClasses: [LabClass])
+        /// The classes are offered instead of a code.
+        case code(openClasses: [LabClass])
+        /// The code was right.
+        case invitation(LabClass)
+        case roster(LabClass, [Applicant.Candidate])
+        /// The visitor has joined before.
+        case member(LabClass)
+    }
+
+    var step: Step
+    let next: ReturnPath?
+    /// The name or code that was entered before.
+    var text = ""
+    var visitor: Visitor?
+    /// Why the form was refused.
+    var problem: String?
+    /// Whether this page is shown instead of the one that was asked for.
+    var isInterruption = false
+
+    func markup(_ catalogue: Catalogue) -> String {
+        let wanted = next?.lab.flatMap { catalogue.labs[$0]?.id }
+        let ids = catalogue.courses.flatMap { $0.labs.map(\.lab.name) } + catalogue.otherLabs
+        let picture: Markup? = (wanted ?? ids.first { catalogue.labs[$0] != nil }).map {
+            "<img src=\"\(LabAddress(lab: $0).path(Thumbnails.fileName))\" alt=\"\">"
+        }
+        return SiteFrame.page(
+            title, visitor: visitor, style: "single",
+            """
+            <div class="dialog card">
+              \(picture)
+              <h1>\(title)</h1>
+              <p class="lead">\(lead(lab: wanted.map(catalogue.title)))</p>
+              \(problem.map { "<p class=\"notice\" role=\"alert\">\($0)</p>" })
+              \(content)
+            </div>
+            """)
+    }
+
+    private var title: String {
+        switch step {
+        case .code where visitor != nil: "Join a class"
+        case .owner, .name, .code: "Welcome to ShardLab"
+        case .invitation(let labClass): "Join \(labClass.name)"
+        case .member(let labClass): labClass.name
+        case .roster(_, let candidates): candidates.isEmpty ? "Check your name" : "Is this you?"
+        }
+    }
+
+    private func lead(lab: String?) -> String {
+        if isInterruption {
+            return "You are not signed in. " + (lab.map { "Join to open \u{201C}\($0)\u{201D}." } ?? "Join to continue.")
+        }
+        switch step {
+        case .roster(_, let candidates):
+            let advice = candidates.isEmpty ? "Enter it as it appears" : "Choose who you are, or enter your name as it is"
+            return "We could not find \u{201C}\(text)\u{201D} on the roster. \(advice) in your learning platform."
+        case .member: return "You have already joined this class."
+        case .code where visitor != nil, .invitation where visitor != nil:
+            return "You keep your work and your personal link."
+        case .owner, .name, .code, .invitation:
+            return "Learn how databases and services scale. Each lab gives you a cluster of your own: "
+                + "grow it, break it, and watch what happens."
+        }
+    }
+
+    private var content: Markup {
+        switch step {
+        case .owner:
+            "\(nameForm("/name", button: "Start"))\(Self.hint("Your name appears on the work that you submit."))"
+        case .name(let classes):
+            """
+            \(nameForm("/name", button: "Join", Self.classField(classes)))
+            \(Self.hint("Your instructor will see this name. You will get a personal link for returning to your work."))
+            \(alternatives("<a href=\"\(JoinRoutes.path + next.query)\">Enter a join code</a>"))
+            """
+        case .code(let classes): "\(codeForm)\(alternatives(instead(classes)))"
+        case .invitation(let labClass): invitation(to: labClass)
+        case .roster(let labClass, let candidates): roster(of: labClass, candidates)
+        case .member(let labClass):
+            """
+            <p class="buttons"><a class="button main" href="\(next.pathOrHome)">Continue as \(visitor?.person.name ?? "")</a>
+              \(somebodyElse(joining: labClass))</p>
+            """
+        }
+    }
+
+    private static func path(of labClass: LabClass) -> String { "\(JoinRoutes.path)/\(labClass.code)" }
+
+    private static func hint(_ text: String) -> Markup { "<p class=\"note\" id=\"why\">\(text)</p>" }
+
+    private func nameForm(_ action: String, button: String, _ fields: Markup? = nil) -> Markup {
+        """
+        <form class="join" method="post" action="\(action)">
+          \(next.hiddenField)\(fields)
+          <label for="name">Name</label>
+          <input id="name" name="name" value="\(text)" autocomplete="name" required
+            maxlength="\(LearnerName.maxLength)" aria-describedby="why">
+          <button class="main">\(button)</button>
+        </form>
+        """
+    }
+
+    private static func classField(_ classes: [LabClass]) -> Markup {
+        if classes.count == 1 { return .hidden("class", String(classes[0].id)) }
+        let options: [Markup] = classes.map { "<option value=\"\($0.id)\">\($0.name)</option>" }
+        return """
+            <label for="class">Class</label>
+            <select id="class" name="class" required><option value="">Choose your class</option>\(options)</select>
+            """
+    }
+
+    private var codeForm: Markup {
+        """
+        <form class="join" action="\(JoinRoutes.path)">
+          \(next.hiddenField)
+          <label for="code">Join code</label>
+          <input id="code" name="code" value="\(String(text.prefix(20)))" class="code" required maxlength="20"
+            autocomplete="off" autocapitalize="characters" spellcheck="false" aria-describedby="why">
+          <button class="main">Continue</button>
+        </form>
+        \(Self.hint("Your instructor has the code. It has six letters and digits."))
+        """
+    }
+
+    /// The ways to join without a code.
+    private func instead(_ classes: [LabClass]) -> Markup? {
+        guard !classes.isEmpty else { return nil }
+        guard visitor != nil else { return "<a href=\"/\(next.query)\">Join without a code</a>" }
+        let buttons: [Markup] = classes.map { "<button name=\"class\" value=\"\($0.id)\">Join \($0.name)</button>" }
+        return "<form class=\"buttons\" method=\"post\" action=\"\(JoinRoutes.path)\">\(buttons)</form>"
+    }
+
+    private func alternatives(_ other: Markup?) -> Markup? {
+        guard visitor == nil || other != nil else { return nil }
+        return """
+            <div class="alternatives">
+              \(if: visitor == nil, "<span>Been here before? Open your personal link.</span>")\(other)
+            </div>
+            """
+    }
+
+    private func invitation(to labClass: LabClass) -> Markup {
+        guard let name = visitor?.person.name else {
+            return """
+                \(nameForm(Self.path(of: labClass), button: "Join"))
+                \(Self.hint("Enter your full name. You will get a personal link for returning to your work."))
+                <div class="alternatives"><span>In another class here? Open your personal link first.</span></div>
+                """
+        }
+        return """
+            <form class="buttons" method="post" action="\(Self.path(of: labClass))">
+              \(next.hiddenField)<button class="main">Join as \(name)</button>\(somebodyElse(joining: labClass))
+            </form>
+            """
+    }
+
+    private func somebodyElse(joining labClass: LabClass) -> Markup {
+        let path = AccountRoutes.signOutPath + ReturnPath(Self.path(of: labClass)).query
+        return "<a class=\"button\" href=\"\(path)\">Join as somebody else</a>"
+    }
+
+    private func roster(of labClass: LabClass, _ candidates: [Applicant.Candidate]) -> Markup {
+        let (action, field) = (Self.path(of: labClass), Applicant.Choice.field)
+        let buttons: [Markup] = candidates.map {
+            "<button class=\"main\" name=\"\(field)\" value=\"\($0.position)\">I am \($0.label)</button>"
+        }
+        return """
+            <form class="choices" method="post" action="\(action)">
+              \(next.hiddenField)\(Markup.hidden("name", text))\(buttons)
+              <button name="\(field)" value="\(Applicant.Choice.notListedValue)">Join as \(text) anyway</button>
+            </form>
+            \(if: visitor == nil, nameForm(action, button: "Try again"))
+            \(Self.hint("If you are not on the roster, your instructor can match you later."))
+            """
+    }
+}

@@ -1,0 +1,48 @@
+import HTTPTypes
+import Hummingbird
+
+/// Tells each request the site's address, and takes the path prefix off before it is routed.
+struct SiteResponder: HTTPResponder {
+    typealias Context = SiteContext
+
+    private let router: RouterResponder<SiteContext>
+    private let publicURL: SiteURL?
+    /// The first parts of all routes, such as `labs`.
+    private let roots: Set<Substring>
+
+    private static let forwardedScheme = HTTPField.Name("X-Forwarded-Proto")!
+
+    init(_ router: Router<SiteContext>, publicURL: SiteURL?) {
+        roots = Set(router.routes.compactMap { $0.path.description.split(separator: "/").first })
+        self.router = router.buildResponder()
+        self.publicURL = publicURL
+    }
+
+    func respond(to request: Request, context: SiteContext) async throws -> Response {
+        var context = context
+        context.publicURL = publicURL
+        context.siteURL =
+            publicURL
+            ?? SiteURL(
+                isSecure: request.headers[Self.forwardedScheme]?.lowercased().hasPrefix("https") ?? false,
+                authority: request.head.authority ?? "")
+        guard let prefix = publicURL?.prefix, !prefix.isEmpty, let rest = path(of: request, below: prefix) else {
+            return try await router.respond(to: request, context: context)
+        }
+        // Cookies are only sent to addresses with the final slash.
+        guard rest.hasPrefix("/") else { return Response(status: .seeOther, headers: [.location: "\(prefix)/\(rest)"]) }
+        var head = request.head
+        head.path = rest
+        return try await router.respond(to: Request(head: head, body: request.body), context: context)
+    }
+
+    /// Nil if the proxy has already removed the prefix. With the prefix `/labs`, only the part after it tells
+    /// `/labs/account` from a lab's own path.
+    private func path(of request: Request, below prefix: String) -> String? {
+        guard let path = request.head.path, path.hasPrefix(prefix) else { return nil }
+        let rest = path.dropFirst(prefix.count)
+        guard rest.isEmpty || rest.first == "/" || rest.first == "?" else { return nil }
+        let root = rest.prefix { $0 != "?" }.split(separator: "/").first
+        return root.map(roots.contains) ?? true ? String(rest) : nil
+    }
+}
