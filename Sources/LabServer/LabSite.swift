@@ -13,6 +13,7 @@ package struct LabSite: Sendable {
     }
 
     let host: LabHost
+    let authenticator: Authenticator
     private let labs: LabProvider
     private let access: Access
     private let forms: FormReader
@@ -23,11 +24,11 @@ package struct LabSite: Sendable {
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)
         forms = FormReader(timeoutSeconds: uploadSeconds)
+        authenticator = Authenticator(access, services: SiteServices(host: host, forms: forms))
     }
 
     package func router() -> Router<SiteContext> {
-        let services = SiteServices(host: host, forms: forms)
-        let authenticator = Authenticator(access, services: services)
+        let services = authenticator.services
         let router = Router.site(access, authenticator)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
         if access != .owner { ClassRoutes(services: services, labs: labs).add(to: router) }

@@ -58,10 +58,12 @@ struct CompressionTests {
         let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
         defer { site.remove() }
         let cookie = try await site.join("Ann")
-        let token = try site.link(of: "Ann")
         let headers = cookie.merging(Self.gzip) { $1 }
         let catalogue = try await site.get("/", headers: headers)
-        #expect(catalogue.body.contains(token) && catalogue.headers[.cacheControl] == "no-store, no-transform")
+        let token = try #require(catalogue.personalLink)
+        for page in [catalogue, try await site.get("/account", headers: headers)] {
+            #expect(page.body.contains(token) && page.headers[.cacheControl] == "no-store, no-transform")
+        }
         for path in [Self.shop + "?line=guess", Self.shop + "/finish", "/courses/shops", "/sandbox"] {
             #expect(try !gunzip(await site.get(path, headers: headers), on: site).contains(token), "\(path)")
         }

@@ -64,6 +64,12 @@ extension Site {
 }
 
 extension Site.Answer {
+    /// The headers with which a browser returns the cookie that this answer has set.
+    var cookie: [String: String] { ["Cookie": String((headers[.setCookie] ?? "").prefix { $0 != ";" })] }
+
+    /// The path of the personal link that the page shows.
+    var personalLink: String? { body.firstMatch(of: /href="([^"]*)" id="own-link"/).map { String($0.1) } }
+
     /// The target of the first link with this text.
     func link(_ text: String) -> String? {
         body.matches(of: /<a [^>]*?href="([^"]*)"[^>]*>([^<]*)/).first { $0.2 == text }

@@ -19,7 +19,7 @@ struct Site {
     var host: LabHost { site.host }
     let log = CollectedLog()
     let site: LabSite
-    private let responder: RouterResponder<SiteContext>
+    private let responder: SiteResponder
 
     struct Answer: Sendable {
         let status: Int
@@ -37,7 +37,7 @@ struct Site {
     ///   - files: more labs and courses, by their paths in the folder `labs`.
     init(
         learner: String? = "Ann", access: LabSite.Access = .owner, uploadSeconds: Double = 30,
-        text: String = Site.lab, files: [String: String] = [:]
+        text: String = Site.lab, files: [String: String] = [:], publicURL: String? = nil
     ) throws {
         folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
         let store = try ProgressStore(folder: folder)
@@ -51,7 +51,7 @@ struct Site {
         }
         let labs = LabProvider(LabSearchPath(from: folder), store: store)
         site = LabSite(labs: labs, access: access, uploadSeconds: uploadSeconds)
-        responder = site.router().buildResponder()
+        responder = SiteResponder(site.router(), publicURL: publicURL.flatMap(SiteURL.init))
     }
 
     /// The page of a lab, loaded after some lines were typed into it.
@@ -69,6 +69,9 @@ struct Site {
     func link(of learner: String) throws -> String {
         try host.store.addLink(for: host.store.addedPerson(learner: learner, clock: 0).id, clock: 0)
     }
+
+    /// Makes the next request see a change that a test has made directly in the store.
+    func forgetVisitors() { site.authenticator.clearCache() }
 
     func remove() {
         try? FileManager.default.removeItem(at: folder)

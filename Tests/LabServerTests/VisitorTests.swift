@@ -32,7 +32,7 @@ struct VisitorTests {
         let token = try site.link(of: "Ann")
         let back = try await site.get("/me/\(token)")
         #expect(back.status == 303)
-        #expect(back.headers[.setCookie]?.hasPrefix(ann) == true)
+        #expect(try await site.get(Self.shop, headers: back.cookie).version == "1")
     }
 
     @Test(

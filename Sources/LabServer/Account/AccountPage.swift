@@ -59,7 +59,8 @@ struct AccountPage {
         let rows = memberships.map { membership -> Markup in
             let (labClass, role) = (membership.labClass, membership.role)
             let link: Markup = "<a href=\"\(ClassAddress(labClass).path())\">\(labClass.name)</a>"
-            return "<li>\(role == .learner ? .text(labClass.name) : link)<span class=\"tag\">\(role.rawValue)</span></li>"
+            return
+                "<li>\(role == .learner ? .text(labClass.name) : link)<span class=\"tag\">\(role.rawValue)</span></li>"
         }
         let list: Markup = "<ul class=\"memberships\" role=\"list\">\(rows)</ul>"
         return """

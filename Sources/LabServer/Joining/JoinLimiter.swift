@@ -77,7 +77,8 @@ final class JoinLimiter: Sendable {
             if let rightCode, isWithinLimits || expiries.times[.inUse(rightCode, address: address)] ?? now > now {
                 return true
             }
-            let keys: [Key] = [.browser(browser), .flood(address)] + (isWithinLimits ? [.address(address), .total] : [])
+            let keys: [Key] =
+                [.browser(browser), .flood(address)] + (isWithinLimits ? [.address(address), .total] : [])
             for key in keys { expiries.count(key, at: now) }
             return isWithinLimits
         }

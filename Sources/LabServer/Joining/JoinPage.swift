@@ -60,11 +60,13 @@ struct JoinPage: Sendable {
 
     private func lead(lab: String?) -> String {
         if isInterruption {
-            return "You are not signed in. " + (lab.map { "Join to open \u{201C}\($0)\u{201D}." } ?? "Join to continue.")
+            return "You are not signed in. "
+                + (lab.map { "Join to open \u{201C}\($0)\u{201D}." } ?? "Join to continue.")
         }
         switch step {
         case .roster(_, let candidates):
-            let advice = candidates.isEmpty ? "Enter it as it appears" : "Choose who you are, or enter your name as it is"
+            let advice =
+                candidates.isEmpty ? "Enter it as it appears" : "Choose who you are, or enter your name as it is"
             return "We could not find \u{201C}\(text)\u{201D} on the roster. \(advice) in your learning platform."
         case .member: return "You have already joined this class."
         case .code where visitor != nil, .invitation where visitor != nil:
