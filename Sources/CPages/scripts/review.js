@@ -77,8 +77,8 @@ document.addEventListener('click', (event) => {
   else go(link.href)
 })
 
-// What the learner can change: the inputs and the help request.
-const state = (page) => `${page.getElementById('inputs')?.dataset.count} ${page.querySelector('.help-panel .message')?.textContent}`
+// What others can change: the inputs and the help request.
+const state = (page) => `${page.getElementById('inputs')?.dataset.count} ${page.getElementById('help')?.textContent}`
 
 async function follow() {
   const { source } = inputs.dataset

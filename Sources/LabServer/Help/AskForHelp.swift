@@ -30,7 +30,7 @@ struct AskForHelp {
               <textarea id="question" name="text" rows="3" maxlength="\(HelpRequest.maxLength)" required dir="auto"
                 aria-describedby="question-note" data-keep>\(openQuestion ?? "")</textarea>
               <div class="send">
-                <span id="question-note" class="dim">Your instructor can see your work.</span>
+                <span id="question-note" class="dim">Sent with your last inputs.</span>
                 <button name="do" value="\(HelpRoutes.Action.ask.rawValue)" class="main">Send</button>
               </div>
               <input type="hidden" name="step" value="\(page.live.session.stepNumber)">

@@ -1,7 +1,7 @@
 import Classroom
 import LabViews
 
-/// An open help request as the staff see it, with the form for a reply.
+/// A help request as the staff see it, with the form for a reply while it is open.
 struct HelpPanel {
     let request: HelpRequest
     /// Nil while names are hidden.
@@ -25,7 +25,7 @@ struct HelpPanel {
                 class="dim">\(place)</span></h2>
               <p class="message" dir="auto"><q>\(request.text)</q></p>
               \(if: !isOnLearnersPage && !request.inputs.isEmpty, inputs)
-              \(form)
+              \(request.reply.map(outcome) ?? form)
             </section>
             """
     }
@@ -33,6 +33,13 @@ struct HelpPanel {
     private var inputs: Markup {
         let rows: [Markup] = request.inputs.map { "<li>\(Markup.typed($0))</li>" }
         return "<ol class=\"last-inputs\" role=\"list\" aria-label=\"Last inputs\" translate=\"no\">\(rows)</ol>"
+    }
+
+    private func outcome(_ reply: String) -> Markup {
+        guard !reply.isEmpty else {
+            return "<p class=\"outcome\"><span class=\"tag\">Closed without a reply</span></p>"
+        }
+        return "<p class=\"outcome message\"><span class=\"tag good\">Replied</span> <bdi>\(reply)</bdi></p>"
     }
 
     private var form: Markup {
@@ -48,7 +55,7 @@ struct HelpPanel {
                 <button name="do" value="reply" class="small main">Reply</button>
                 \(if: !isOnLearnersPage, link)
                 <button name="do" value="close" class="small quiet" formnovalidate aria-label="Close without a reply"
-                  title="Close without a reply">Close</button>
+                  title="Close without a reply">\(isOnLearnersPage ? "Close without a reply" : "Close")</button>
               </p>
             </form>
             """

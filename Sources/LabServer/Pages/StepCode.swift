@@ -38,7 +38,7 @@ struct StepCode {
             """
             <code translate="no">\(pieces)</code>
             <span class="buttons">
-              <button name="do" value="play" class="small\(if: isNext, " next")"
+              <button name="do" value="play" class="small\(if: isNext && !page.isReadOnly, " next")"
                 aria-label="Run line \(number)"\(if: hasRun, " title=\"This line has run. Press to run it again.\"")>
                 \(if: hasRun, .tick)Run</button>
               \(if: !page.isReadOnly, edit)

@@ -16,7 +16,8 @@ struct ReviewedWork: Sendable {
     let attempts: [AttemptSummary]
     /// Nil if the learner has not opened the lab.
     let attempt: SavedAttempt?
-    let openRequest: HelpRequest?
+    /// As on the learner's page: open, or with a reply that has not been dismissed.
+    let helpRequest: HelpRequest?
 
     /// - Throws: a `SiteError` unless the learner, the lab and the attempt belong to the class.
     init(query: FormFields, context: SiteContext, classes: ClassStore) throws {
@@ -36,7 +37,7 @@ struct ReviewedWork: Sendable {
             classAddress: ClassAddress(labClass), person: id, attempt: attempt?.id, input: query.number("input"),
             hidesName: query["names"] == "hidden")
         name = address.hidesName ? nil : member.person.name
-        openRequest = try classes.helpRequest(of: id, lab: lab, in: labClass.id).flatMap { $0.isOpen ? $0 : nil }
+        helpRequest = try classes.helpRequest(of: id, lab: lab, in: labClass.id)
     }
 
     /// By default the one with the latest input.
@@ -63,9 +64,8 @@ struct ReviewedWork: Sendable {
         return labAddress
     }
 
-    /// The open request with the form for a reply.
     var helpPanel: Markup? {
-        openRequest.map { request in
+        helpRequest.map { request in
             HelpPanel(
                 request: request, name: name, address: address.classAddress, returnPath: labAddress.path(),
                 isOnLearnersPage: true

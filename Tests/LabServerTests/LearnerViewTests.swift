@@ -1,0 +1,34 @@
+import Classroom
+import HTTPTypes
+import Progress
+import Testing
+
+@testable import LabServer
+
+@Suite("A lab's pages in a class")
+struct LearnerViewTests {
+    private let lab = SmallClass.lab
+
+    @Test("The header has the learner's deadline, and says when it has passed")
+    func deadline() async throws {
+        let group = try await SmallClass(deadlines: ["sample/shop": 1_000_000_000])
+        defer { group.site.remove() }
+        let site = group.site
+        try group.classes.setExtension(4_102_444_800, of: "sample/shop", for: group.second.id, in: group.labClass.id)
+        #expect(try await site.get(lab, headers: group.first.headers).body.contains("further points do not count"))
+        #expect(try await site.get(lab, headers: group.second.headers).body.contains(">Due Fri 1 Jan 2100, 01:00<"))
+        #expect(try await !site.get(lab + "?seed=1", headers: group.first.headers).body.contains("id=\"deadline\""))
+        let results = try await site.get(lab + "/finish", headers: group.first.headers).body
+        #expect(results.contains("Only the points that you had on Sun 9 Sep 2001, 03:46 count."))
+    }
+
+    @Test("A finished lab is already handed in, and its main button is the next lab")
+    func finished() async throws {
+        let group = try await SmallClass()
+        defer { group.site.remove() }
+        try await group.site.finish("shop", headers: group.first.headers)
+        let page = try await group.site.get(lab + "/finish", headers: group.first.headers)
+        #expect(page.body.contains("already handed in") && page.link("Download submission") != nil)
+        #expect(page.body.matches(of: /class="button main"[^>]*>([^<]*)/).map(\.1) == ["Next lab"])
+    }
+}
