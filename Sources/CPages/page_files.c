@@ -27,6 +27,7 @@ static const struct page_file files[] = {
     0}},
     {"class.css", CSS, (text){
         #embed "styles/class.css" suffix(,)
+        #embed "styles/gradebook.css" suffix(,)
     0}},
     {"preview.css", CSS, (text){
         #embed "styles/preview.css" suffix(, 0)
@@ -81,6 +82,9 @@ static const struct page_file files[] = {
     }},
     {"review.js", JS, (text){
         #embed "scripts/review.js" suffix(, 0)
+    }},
+    {"replays.js", JS, (text){
+        #embed "scripts/replays.js" suffix(, 0)
     }},
     {"shortcuts.js", JS, (text){
         #embed "scripts/shortcuts.js" suffix(, 0)

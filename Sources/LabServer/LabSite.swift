@@ -1,3 +1,4 @@
+import Grading
 package import Hummingbird
 package import LabHosting
 
@@ -14,6 +15,8 @@ package struct LabSite: Sendable {
 
     let host: LabHost
     let authenticator: Authenticator
+    /// Replays uploads, and the attempts of a class that is verified.
+    var grader = Grader.workers(WorkerCommand(labs: nil, isBackground: true))
     private let labs: LabProvider
     private let access: Access
     private let forms: FormReader
@@ -31,7 +34,7 @@ package struct LabSite: Sendable {
         let services = authenticator.services
         let router = Router.site(access, authenticator)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
-        if access != .owner { ClassRoutes(services: services, labs: labs).add(to: router) }
+        if access != .owner { ClassRoutes(services: services, labs: labs, grader: grader).add(to: router) }
         SandboxRoutes(services: services, labs: labs).add(to: router)
         return router
     }

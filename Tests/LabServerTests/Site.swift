@@ -1,5 +1,6 @@
 import Classroom
 import Foundation
+import Grading
 import HTTPTypes
 import Hummingbird
 import LabEngine
@@ -18,7 +19,7 @@ struct Site {
     let folder: URL
     var host: LabHost { site.host }
     let log = CollectedLog()
-    let site: LabSite
+    private(set) var site: LabSite
     private let responder: SiteResponder
 
     struct Answer: Sendable {
@@ -51,6 +52,7 @@ struct Site {
         }
         let labs = LabProvider(LabSearchPath(from: folder), store: store)
         site = LabSite(labs: labs, access: access, uploadSeconds: uploadSeconds)
+        site.grader = .inProcess(GradingEditions(library: labs.library))
         responder = SiteResponder(site.router(), publicURL: publicURL.flatMap(SiteURL.init))
     }
 

@@ -18,6 +18,8 @@ package struct AttemptCheck: Sendable, Hashable {
 package struct ReplayProgress: Sendable, Hashable {
     package let done: Int
     package let total: Int
+    /// How many of the remaining replays are uploads.
+    package let pendingUploads: Int
     /// When the whole class was last queued for verification, in seconds since 1970.
     package let verified: Int64?
 
@@ -81,7 +83,8 @@ extension ClassStore {
             let pending = try Self.pendingReplays(in: classID, db)
             let total = max(try run?.decode(Int.self, forColumn: "total") ?? 0, pending)
             return ReplayProgress(
-                done: total - pending, total: total, verified: try run?.decode(Int64?.self, forColumn: "verified"))
+                done: total - pending, total: total, pendingUploads: try Self.pending("upload", in: classID, db),
+                verified: try run?.decode(Int64?.self, forColumn: "verified"))
         }
     }
 
@@ -106,12 +109,11 @@ extension ClassStore {
     }
 
     private static func pendingReplays(in classID: Int64, _ db: Database) throws -> Int {
+        try pending("attempt_check", in: classID, db) + pending("upload", in: classID, db)
+    }
+
+    private static func pending(_ table: String, in classID: Int64, _ db: Database) throws -> Int {
         try Int.fetchOne(
-            db,
-            sql: """
-                SELECT (SELECT COUNT(*) FROM attempt_check WHERE class = :id AND is_pending = 1)
-                    + (SELECT COUNT(*) FROM upload WHERE class = :id AND is_pending = 1)
-                """,
-            arguments: ["id": classID]) ?? 0
+            db, sql: "SELECT COUNT(*) FROM \(table) WHERE class = ? AND is_pending = 1", arguments: [classID]) ?? 0
     }
 }

@@ -94,8 +94,9 @@ extension ClassStore {
     }
 
     package func delete(_ uploads: [Upload]) throws(ProgressError) {
-        try progress.write { db in
+        try progress.erase { db in
             for upload in uploads { try db.execute(sql: "DELETE FROM upload WHERE id = ?", arguments: [upload.id]) }
+            return []
         }
     }
 }

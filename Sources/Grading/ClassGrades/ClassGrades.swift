@@ -30,8 +30,26 @@ package struct ClassGrades: Sendable {
     /// The learners, sorted by name.
     package let rows: [Row]
     package let schedule: Schedule
+    /// Also those that do not count.
+    package let uploads: [Upload]
+    /// How many stored attempts did not replay when the class was verified, whether or not they are the best ones.
+    package let differingAttempts: Int
 
     package var maxTotal: Int { labs.reduce(0) { $0 + $1.maxPoints } }
+
+    /// The ids of its rows are those of the people.
+    package var gradebook: Gradebook {
+        Gradebook(
+            labs: labs.map { Gradebook.Lab(id: $0.id, title: $0.title, maxPoints: $0.maxPoints) },
+            rows: rows.map { row in
+                let scores = row.grades.compactMapValues { grade in
+                    grade.work.map { Gradebook.Score(points: $0.points, of: $0.maxPoints) }
+                }
+                let member = row.member
+                return Gradebook.Row(
+                    id: String(member.person.id), name: member.person.name, rosterKey: member.rosterKey, scores: scores)
+            })
+    }
 
     /// - Parameters:
     ///   - library: The labs in the order of the columns. Other labs follow, sorted by id.
@@ -41,48 +59,23 @@ package struct ClassGrades: Sendable {
         deadline: (String, Member, Int64?) -> Int64? = { $2 }
     ) throws(ProgressError) {
         let schedule = try classes.schedule(of: labClass)
-        var (candidates, played) = try Self.storedWork(of: labClass, schedule, in: classes, rules: rules)
-        for upload in try classes.uploads(in: labClass.id) {
+        var work = try StoredWork(of: labClass, schedule, in: classes, rules: rules)
+        (uploads, differingAttempts) = (try classes.uploads(in: labClass.id), work.differingAttempts)
+        for upload in uploads {
             guard let person = upload.person, let lab = upload.result?.lab, schedule.contains(lab) else { continue }
-            candidates[person, default: [:]][lab, default: GradeCandidates()].add(upload, in: labClass)
+            work.candidates[person, default: [:]][lab, default: GradeCandidates()].add(upload, in: labClass)
         }
         rows = try classes.members(of: labClass.id).filter { $0.role == .learner }.map { member in
             var grades: [String: LabGrade] = [:]
-            for (lab, found) in candidates[member.person.id] ?? [:] {
+            for (lab, found) in work.candidates[member.person.id] ?? [:] {
                 let due = deadline(lab, member, schedule.deadline(of: lab, for: member.person.id))
                 grades[lab] = found.grade(deadline: due)
             }
             return Row(member: member, grades: grades)
         }
-        for lab in library { played[lab.id] = lab }
+        for lab in library { work.labs[lab.id] = lab }
         self.schedule = schedule
-        labs = Self.columns(for: rows, schedule, labs: played, order: library.map(\.id))
-    }
-
-    /// The attempts by person and lab, and an edition of each lab in which they were played.
-    private static func storedWork(
-        of labClass: LabClass, _ schedule: Schedule, in classes: ClassStore, rules: CourseRules
-    ) throws(ProgressError) -> ([Int64: [String: GradeCandidates]], [String: Lab]) {
-        let checks = try classes.checks(in: labClass.id)
-        var candidates: [Int64: [String: GradeCandidates]] = [:]
-        var played: [String: Lab] = [:]
-        for stored in try classes.attempts(in: labClass.id) where schedule.contains(stored.attempt.header.lab) {
-            let header = stored.attempt.header
-            var found = candidates[stored.person]?[header.lab] ?? GradeCandidates()
-            found.addHelp(of: stored)
-            if stored.isGradedWork {
-                let state = VerificationState(stored.status, check: checks[stored.attempt.id])
-                let lab = try rules.playedLab(header)
-                if try rules.isKnownEdition(header) || state == .verified {
-                    found.add(stored, maxPoints: lab?.points(in: header.mode) ?? 0, state: state)
-                    played[header.lab] = lab
-                } else {
-                    found.omit(.modifiedCopy(attempt: stored.attempt.id))
-                }
-            }
-            candidates[stored.person, default: [:]][header.lab] = found
-        }
-        return (candidates, played)
+        labs = Self.columns(for: rows, schedule, labs: work.labs, order: library.map(\.id))
     }
 
     private static func columns(for rows: [Row], _ schedule: Schedule, labs: [String: Lab], order: [String]) -> [Column]
@@ -102,6 +95,38 @@ package struct ClassGrades: Sendable {
                 id: id, title: lab.map { $0.withoutValues($0.title) } ?? id,
                 maxPoints: maxima[id] ?? lab?.points(in: Mode.lab.rawValue) ?? 0, deadline: schedule.deadlines[id],
                 hasWork: maxima[id] != nil)
+        }
+    }
+}
+
+/// The stored attempts of a class on its labs.
+private struct StoredWork {
+    /// By person and lab.
+    var candidates: [Int64: [String: GradeCandidates]] = [:]
+    /// For each lab, an edition in which it was played.
+    var labs: [String: Lab] = [:]
+    var differingAttempts = 0
+
+    init(of labClass: LabClass, _ schedule: Schedule, in classes: ClassStore, rules: CourseRules) throws(ProgressError)
+    {
+        let checks = try classes.checks(in: labClass.id)
+        for stored in try classes.attempts(in: labClass.id) where schedule.contains(stored.attempt.header.lab) {
+            let header = stored.attempt.header
+            var found = candidates[stored.person]?.removeValue(forKey: header.lab) ?? GradeCandidates()
+            found.addHelp(of: stored)
+            if stored.isGradedWork {
+                let state = VerificationState(stored.status, check: checks[stored.attempt.id])
+                if case .differs = state { differingAttempts += 1 }
+                // Only a replay can show that the changes in a copy of the lab do not matter.
+                if try rules.isKnownEdition(header) || state == .verified {
+                    let lab = try rules.playedLab(header)
+                    found.add(stored, maxPoints: lab?.points(in: header.mode) ?? 0, state: state)
+                    labs[header.lab] = lab
+                } else {
+                    found.omit(.modifiedCopy(attempt: stored.attempt.id))
+                }
+            }
+            candidates[stored.person, default: [:]][header.lab] = found
         }
     }
 }

@@ -83,7 +83,10 @@ extension SubmittedFile {
 /// Archives.
 extension SubmittedFile {
     /// Archives within an archive: learners hand in zip files, and a course's download is one.
-    private static let maxDepth = 2
+    static let maxDepth = 2
+
+    /// Whether an archive with this entry is an office document.
+    static func marksDocument(_ entry: String) -> Bool { entry == "[Content_Types].xml" || entry == "mimetype" }
 
     /// The files in it if it is an archive; otherwise, and if it is an office document, the file itself.
     private static func entries(of file: SubmittedFile) -> [SubmittedFile] {
@@ -102,7 +105,7 @@ extension SubmittedFile {
             var number = 0
             while let entry = try archive.next() {
                 defer { number += 1 }
-                if entry.name == "[Content_Types].xml" || entry.name == "mimetype" { return [file] }
+                if marksDocument(entry.name) { return [file] }
                 guard entry.isFile, !isHidden(entry.name) else { continue }
                 // A single compressed file has no entry of its own name.
                 let entryName = entry.name.hasPrefix("./") ? String(entry.name.dropFirst(2)) : entry.name

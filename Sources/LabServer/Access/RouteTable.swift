@@ -79,11 +79,27 @@ enum RouteTable {
             GET /classes/:class/people/:person/labs/:topic/:name
             GET /classes/:class/people/:person/labs/:topic/:name/film
             GET /classes/:class/people/:person/labs/:topic/:name/output
+            GET /classes/:class/gradebook
+            GET /classes/:class/uploads
+            GET /classes/:class/uploads/progress
+            GET /classes/:class/uploads/:upload
+            GET /classes/:class/verify
+            GET /classes/:class/verify/progress
             """
         ),
         (
             .member(.instructor),
             """
+            GET /classes/:class/grades
+            POST /classes/:class/grades
+            GET /classes/:class/grades.csv
+            GET /classes/:class/grades/people/:person
+            POST /classes/:class/grades/roster
+            POST /classes/:class/uploads
+            POST /classes/:class/uploads/refused
+            POST /classes/:class/uploads/:upload
+            GET /classes/:class/uploads/:upload/file
+            POST /classes/:class/verify
             """
         ),
         (

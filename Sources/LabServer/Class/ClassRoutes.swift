@@ -1,3 +1,4 @@
+import Grading
 import Hummingbird
 import LabHosting
 import LabViews
@@ -6,8 +7,10 @@ import LabViews
 struct ClassRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
+    let grader: Grader
 
     func add(to router: Router<SiteContext>) {
+        GradebookRoutes(services: services, labs: labs, grader: grader).add(to: router)
         HelpRoutes(services: services, labs: labs).add(to: router)
         router.get("\(ClassAddress.route)") { _, context in
             Response.page(ClassFrame(membership: try context.membership, tab: .live).page("Live", "<h1>Live</h1>"))

@@ -1,0 +1,65 @@
+package import Classroom
+import Foundation
+import Synchronization
+
+/// Works through the queued replays of classes in the background, on one thread for each class that has any.
+package final class ClassReplayer: Sendable {
+    private let classes: ClassStore
+    private let grader: Grader
+    private let report: @Sendable (any Error) -> Void
+    /// For each class that has a thread: whether more was queued after it read the queue.
+    private let threads = Mutex<[Int64: Bool]>([:])
+
+    /// As much as a main thread has, which `Grader.inProcess` needs.
+    private static let stackBytes = 8 << 20
+
+    /// - Parameter report: Gets storage errors. The replays stay queued until `resume` is called.
+    package init(classes: ClassStore, grader: Grader, report: @escaping @Sendable (any Error) -> Void) {
+        (self.classes, self.grader, self.report) = (classes, grader, report)
+    }
+
+    /// Continues what a restart has interrupted.
+    package func resumeAll() {
+        do {
+            for labClass in try classes.classes() where try classes.replayProgress(in: labClass.id).isRunning {
+                resume(labClass.id)
+            }
+        } catch {
+            report(error)
+        }
+    }
+
+    /// Starts a thread for the class unless it has one. With `rereading`, that one starts over with the queue as it is now.
+    package func resume(_ classID: Int64, rereading: Bool = false) {
+        let isNew = threads.withLock { threads in
+            let known = threads[classID]
+            threads[classID] = known != false || rereading
+            return known == nil
+        }
+        guard isNew else { return }
+        let thread = Thread { [self] in work(on: classID) }
+        thread.stackSize = Self.stackBytes
+        thread.start()
+    }
+
+    private func work(on classID: Int64) {
+        while takeTurn(classID) {
+            do {
+                try QueuedReplays(of: classID, in: classes)?.run(with: grader) {
+                    threads.withLock { $0[classID] == true }
+                }
+            } catch {
+                report(error)
+            }
+        }
+    }
+
+    /// False if there is nothing new, and the thread must end.
+    private func takeTurn(_ classID: Int64) -> Bool {
+        threads.withLock { threads in
+            let hasMore = threads[classID] == true
+            threads[classID] = hasMore ? false : nil
+            return hasMore
+        }
+    }
+}

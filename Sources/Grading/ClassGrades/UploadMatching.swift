@@ -1,0 +1,53 @@
+import Classroom
+import LabEngine
+import Progress
+
+/// Finds the learner whose work an upload is, in constant time for each file.
+struct UploadMatching: Sendable {
+    private let labClass: LabClass
+    private let members: RosterMatcher
+    /// Nil if the class has none, or it cannot be read.
+    private let roster: RosterMatcher?
+    /// By the name in their journals.
+    private let recorded: [String: Int64]
+    /// By former names, and by the names in their earlier uploads.
+    private let aliases: [String: Set<Int64>]
+    /// By the key of their entry on the roster.
+    private let enrolled: [String: Set<Int64>]
+
+    init(of labClass: LabClass, in classes: ClassStore) throws {
+        let learners = try classes.members(of: labClass.id).filter { $0.role == .learner }
+        let roster = try classes.roster(of: labClass.id).flatMap { try? Roster($0) }
+        self.labClass = labClass
+        self.roster = roster.map(RosterMatcher.init)
+        members = RosterMatcher(Roster(members: learners))
+        recorded = Dictionary(uniqueKeysWithValues: learners.map { ($0.person.learner, $0.person.id) })
+
+        var names = try classes.progress.formerNames()
+        for upload in try classes.uploads(in: labClass.id) {
+            if let person = upload.person, let name = upload.result?.learner { names[person, default: []].append(name) }
+        }
+        var (aliases, enrolled) = ([String: Set<Int64>](), [String: Set<Int64>]())
+        for person in learners.map(\.person.id) {
+            for name in Set(names[person] ?? []) { aliases[LearnerName.key(name), default: []].insert(person) }
+        }
+        for (member, match) in zip(learners, roster.map { RosterMatching($0, members: learners).matches } ?? []) {
+            if let entry = match.entry { enrolled[entry.key, default: []].insert(member.person.id) }
+        }
+        (self.aliases, self.enrolled) = (aliases, enrolled)
+    }
+
+    /// Nil unless exactly one learner fits. The name in the file wins over the uploader in the file's name.
+    func person(of work: Verification, fileName: String) -> Int64? {
+        if work.wasBegun(in: labClass), let person = recorded[work.recordedLearner] { return person }
+        let name = work.learner.flatMap { LearnerName.isReserved($0) ? nil : LearnerName.normalized($0) } ?? ""
+        let unique = { (people: Set<Int64>?) -> Int64? in people?.count == 1 ? people?.first : nil }
+        let submitter = RosterMatching.Person(name: name, uploader: Uploader(path: fileName))
+        let member = members.match(submitter)
+        if case .exact(let entry) = member { return Int64(entry.key) }
+        if let person = unique(aliases[LearnerName.key(name)]) { return person }
+        // The roster may have somebody with this name who has not joined.
+        if let entry = roster?.match(submitter).entry { return unique(enrolled[entry.key]) }
+        return member.entry.flatMap { Int64($0.key) }
+    }
+}

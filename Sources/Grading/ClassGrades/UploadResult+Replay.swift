@@ -1,0 +1,42 @@
+import Classroom
+import LabEngine
+
+extension UploadResult {
+    init(_ file: VerifiedFile, in labClass: LabClass) {
+        let best = file.verification
+        self.init(refusal: best.cause, learner: best.learner.map(Self.shortened), lab: best.lab.map(Self.shortened))
+        guard best.accepted, let activity = best.activity else { return }
+        let accepted = [best] + (file.otherAttempts ?? []).filter(\.accepted)
+        attempts = accepted.map { attempt in
+            Attempt(
+                maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
+                history: attempt.activity?.history ?? [],
+                isFromHome: !attempt.wasBegun(in: labClass))
+        }
+        help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
+            .filter { !$0.isEmpty }
+        hasUnreliableClock = file.clockAhead == true || accepted.contains { $0.activity?.clockWentBack == true }
+    }
+
+    /// A file can hold megabytes in any of its fields.
+    fileprivate static func shortened(_ text: String) -> String {
+        String(String.UnicodeScalarView(text.unicodeScalars.prefix(500)))
+    }
+}
+
+extension Verification {
+    /// The name in the journal, on which the seed depends.
+    var recordedLearner: String { recordedAs ?? learner ?? "" }
+
+    func wasBegun(in labClass: LabClass) -> Bool { salt == labClass.salt(learner: recordedLearner, lab: lab ?? "") }
+
+    /// The reason for a refusal, without the advice that is meant for a learner or for the command line.
+    var cause: String? {
+        guard !accepted else { return nil }
+        var text = UploadResult.shortened(reason ?? "")
+        for advice in [" Hand in ", " If you distributed ", " Run verify "] {
+            if let found = text.firstRange(of: advice) { text.removeSubrange(found.lowerBound...) }
+        }
+        return text
+    }
+}

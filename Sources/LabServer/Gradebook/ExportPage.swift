@@ -1,0 +1,104 @@
+import Classroom
+import Grading
+import LabViews
+import Wording
+
+/// Shows the grades as they will be downloaded, and what an import into the platform would change.
+struct ExportPage {
+    let membership: Membership
+    let export: GradeExport
+    /// Identifies the file that is shown; nil while there is none.
+    let digest: String?
+
+    private var address: ClassAddress { ClassAddress(membership.labClass) }
+    private var hasWork: Bool { export.grades.labs.contains(where: \.hasWork) }
+
+    func html(notice: Notice?) -> String {
+        let empty: Markup = """
+            <div class="card empty"><h2>No grades yet</h2><p>They appear here as soon as a learner begins a lab.</p></div>
+            """
+        return ClassFrame(membership: membership, tab: .gradebook).page(
+            "Download grades", notice: notice,
+            """
+            \(address.backLink())
+            <div class="page-head"><h1>Download grades</h1>\(forms)\(if: hasWork, "<p class=\"buttons\">\(button)</p>")</div>
+            \(GradeWarnings(grades: export.grades, labClass: membership.labClass).markup)
+            <div class="columns">
+              <div class="stack">\(hasWork ? "\(export.platform.map(corrections))\(export.table.map(file))" : empty)</div>
+              \(rosterCard)
+            </div>
+            """)
+    }
+
+    private var forms: Markup? {
+        guard let roster = export.roster else { return nil }
+        let isPlain = export.platform == nil
+        return """
+            <nav class="tabs" aria-label="Format">
+              <a href="\(address.path("grades"))"\(if: !isPlain, " aria-current=\"true\"")>For \(roster.platform.name)</a>
+              <a href="\(address.path("grades", GradeExport.plainQuery))"\(if: isPlain, " aria-current=\"true\"")>Plain table</a>
+            </nav>
+            """
+    }
+
+    /// It sends the form of the columns, so that a choice that was not saved is not silently ignored.
+    private var button: Markup {
+        guard export.platform == nil else {
+            return """
+                <button class="main" form="columns" name="download" value="\(digest ?? "")"\(if: digest == nil, " disabled")>Download CSV</button>
+                """
+        }
+        let target = address.path("grades.csv", GradeExport.plainQuery + [("preview", digest ?? "")])
+        return "<a class=\"button main\" href=\"\(target)\">Download CSV</a>"
+    }
+
+    private func corrections(_ platform: ClassImport) -> Markup {
+        """
+        \(ColumnForm(platform: platform, address: address).markup)
+        \(MatchList(platform: platform, address: address).markup)
+        \(ConflictList(platform: platform, address: address).markup)
+        """
+    }
+
+    private func file(_ table: GradebookTable) -> Markup {
+        let titles: [Markup] = (table.rows.first ?? []).map { "<th scope=\"col\">\($0)</th>" }
+        let rows: [Markup] = table.rows.dropFirst().map { row in
+            let cells: [Markup] = row.map { "<td>\($0)</td>" }
+            return "<tr>\(cells)</tr>"
+        }
+        return """
+            <section class="card listing">
+              <header><h2 id="file">The file</h2></header>
+              <div class="sheet csv" tabindex="0" role="region" aria-labelledby="file">
+                <table><thead><tr>\(titles)</tr></thead><tbody>\(rows)</tbody></table></div>
+            </section>
+            """
+    }
+
+    private var rosterCard: Markup {
+        let limit = UploadLimit(bytes: Roster.maxBytes)
+        return """
+            <form class="card box" method="post" action="\(address.path("grades/roster"))" enctype="multipart/form-data">
+              \(rosterText)
+              <label class="field"><span>\(export.roster == nil ? "Gradebook export" : "Newer export") (CSV, up to \(limit.description))</span>
+                <input type="file" name="roster" required\(limit.attributes)></label>
+              <button>Upload export</button>
+            </form>
+            """
+    }
+
+    private var rosterText: Markup {
+        guard let roster = export.roster, let file = export.rosterFile else {
+            return """
+                <h2>For Canvas or Moodle</h2>
+                <p class="dim">Upload an export of your course's gradebook to get a file that the platform can import.</p>
+                """
+        }
+        let uploaded = ClassDate(timeZone: membership.labClass.timeZone).text(file.uploaded)
+        return """
+            <h2>Export from \(roster.platform.name)</h2>
+            <p>\(file.name)<br><span class="dim">\(counted(roster.entries.count, "person", plural: "people")), uploaded \(uploaded)</span></p>
+            <p class="dim">If you have changed grades in \(roster.platform.name) since, upload a newer export so that they are kept.</p>
+            """
+    }
+}

@@ -1,0 +1,127 @@
+import Classroom
+import Grading
+import HTTPTypes
+import Hummingbird
+import LabHosting
+import LabViews
+import Progress
+
+/// The preview of the grades, the corrections to it, and the download.
+struct ExportRoutes: Sendable {
+    let services: SiteServices
+    let labs: LabProvider
+    private let previews = PreviewedFiles()
+
+    private enum Outcome: String, FormOutcome {
+        case saved, review, roster
+
+        var text: String {
+            switch self {
+            case .saved: "Saved."
+            case .review: "Your changes are saved. Check the preview, then download."
+            case .roster: "The export is now the class's roster."
+            }
+        }
+    }
+
+    init(services: SiteServices, labs: LabProvider) { (self.services, self.labs) = (services, labs) }
+
+    func add(to router: Router<SiteContext>) {
+        let route = "\(ClassAddress.route)/grades"
+        router.get("\(route)") { request, context in
+            try await preview(context.membership, isPlain: Self.isPlain(request), Notice(Outcome.self, in: request))
+        }
+        router.post("\(route)") { request, context in try await correct(request, context.membership) }
+        router.get("\(route).csv") { request, context in try await download(request, context.membership) }
+        router.post("\(route)/roster") { request, context in try await replaceRoster(request, context.membership) }
+        router.get("\(route)/people/:person") { _, context in try await matchPage(context) }
+    }
+
+    private static func isPlain(_ request: Request) -> Bool { request.query["form"] == "plain" }
+
+    private func preview(
+        _ membership: Membership, isPlain: Bool = false, _ notice: Notice?, status: HTTPResponse.Status = .ok
+    ) async throws -> Response {
+        let html: String = try await services.query(for: membership.queue) { classes in
+            let labClass = membership.labClass
+            let export = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes)
+            let digest = export.table.map { previews.add($0.spreadsheetCSV, of: labClass.id) }
+            return ExportPage(membership: membership, export: export, digest: digest).html(notice: notice)
+        }
+        return .page(html, status: status)
+    }
+
+    /// Without `preview`, the grades as they are now.
+    private func download(_ request: Request, _ membership: Membership) async throws -> Response {
+        let (labClass, digest, isPlain) = (membership.labClass, request.query["preview"], Self.isPlain(request))
+        let text: String? = try await services.query(for: membership.queue) { classes in
+            if let digest, let shown = previews.text(digest, of: labClass.id) { return shown }
+            let text = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes).table?.spreadsheetCSV
+            return digest == nil || digest == text.map(PreviewedFiles.digest) ? text : nil
+        }
+        guard let text else {
+            let problem =
+                digest == nil
+                ? "Choose a column for every lab first."
+                : "The grades have changed since your preview. Check this one, then download."
+            return try await preview(membership, isPlain: isPlain, Notice(problem: problem), status: .conflict)
+        }
+        return .download(Array(text.utf8), named: "\(labClass.name) grades.csv", type: "text/csv; charset=utf-8")
+    }
+
+    private func correct(_ request: Request, _ membership: Membership) async throws -> Response {
+        let fields = try await services.forms.fields(of: request)
+        let (labClass, address) = (membership.labClass, ClassAddress(membership.labClass))
+        let result: ExportCorrection.Result = try await services.query(for: membership.queue) { classes in
+            guard let platform = try GradeExport(of: labClass, isPlain: false, labs: labs, classes).platform else {
+                return .refused("Upload an export of your platform's gradebook first.")
+            }
+            return try ExportCorrection(platform: platform, classID: labClass.id, classes: classes).apply(fields)
+        }
+        switch (result, fields["download"]) {
+        case (.refused(let problem), _):
+            return try await preview(membership, Notice(problem: problem), status: .badRequest)
+        case (.unchanged, let digest?): return .seeOther(address.path("grades.csv", [("preview", digest)]))
+        case (.changed, _?): return .seeOther(address.path("grades"), notice: Outcome.review)
+        case (.changed(let section?), nil): return .seeOther(address.path("grades") + "#\(section)")
+        case (.changed, nil), (.unchanged, nil): return .seeOther(address.path("grades"), notice: Outcome.saved)
+        }
+    }
+
+    private func replaceRoster(_ request: Request, _ membership: Membership) async throws -> Response {
+        let upload = try await services.forms.upload(of: request, maxBytes: Roster.maxBytes).files.first
+        var problem = "Choose a file."
+        do {
+            if let upload {
+                let file = RosterFile(name: upload.name, bytes: upload.bytes, uploaded: PersistedSession.now())
+                try await services.query(for: membership.queue) { classes in
+                    _ = try Roster(file)
+                    try classes.setRoster(file, of: membership.labClass.id)
+                }
+                return .seeOther(ClassAddress(membership.labClass).path("grades"), notice: Outcome.roster)
+            }
+        } catch let error as GradingError {
+            problem = error.message
+        }
+        return try await preview(membership, Notice(problem: problem), status: .badRequest)
+    }
+
+    private func matchPage(_ context: SiteContext) async throws -> Response {
+        let (membership, id) = (try context.membership, context.parameters.get("person", as: Int64.self))
+        let html: String? = try await services.query(for: membership.queue) { classes in
+            let learners = try classes.members(of: membership.labClass.id).filter { $0.role == .learner }
+            guard let index = learners.firstIndex(where: { $0.person.id == id }) else {
+                throw SiteError(.notFound, "Learner not found.")
+            }
+            guard let file = try classes.roster(of: membership.labClass.id), let roster = try? Roster(file) else {
+                return nil
+            }
+            let matching = RosterMatching(roster, members: learners)
+            return MatchPage(
+                membership: membership, person: learners[index].person, match: matching.matches[index], roster: roster,
+                absent: matching.absent
+            ).html
+        }
+        return html.map { .page($0) } ?? .seeOther(ClassAddress(membership.labClass).path("grades"))
+    }
+}

@@ -1,0 +1,32 @@
+import Classroom
+import Grading
+import LabViews
+import Wording
+
+/// What may make the grades wrong or incomplete, with links to where it is put right.
+struct GradeWarnings {
+    let grades: ClassGrades
+    let labClass: LabClass
+
+    var markup: Markup {
+        let address = ClassAddress(labClass)
+        let states = grades.uploads.map { UploadState($0, in: labClass, schedule: grades.schedule) }
+        let uploadCounts: [String] = [
+            (UploadState.waiting, "is being replayed", "are being replayed"),
+            (.unmatched, "has no learner", "have no learner"),
+            (.fromHome, "is work from home and does not count", "are work from home and do not count"),
+        ].compactMap { (state: UploadState, one: String, many: String) in
+            let count = states.count { $0 == state }
+            return count == 0 ? nil : counted(count, "upload \(one)", plural: "uploads \(many)")
+        }
+        let differing = counted(
+            grades.differingAttempts, "attempt differs from its replay", plural: "attempts differ from their replays")
+        let replays: Markup = """
+            <p class="notice bad">\(differing). <a href="\(address.path("verify"))">See why</a></p>
+            """
+        let files: Markup = """
+            <p class="notice">\(listed(uploadCounts)). <a href="\(address.path("uploads"))">Review uploads</a></p>
+            """
+        return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)"
+    }
+}

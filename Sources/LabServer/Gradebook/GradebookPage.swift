@@ -1,0 +1,102 @@
+import Classroom
+import Grading
+import LabViews
+import Progress
+import Wording
+
+/// Learners by labs.
+struct GradebookPage {
+    let membership: Membership
+    let grades: ClassGrades
+    let progress: ReplayProgress
+
+    private var address: ClassAddress { ClassAddress(membership.labClass) }
+
+    var html: String {
+        let download: Markup = "<a class=\"button main\" href=\"\(address.path("grades"))\">Download grades</a>"
+        return ClassFrame(membership: membership, tab: .gradebook).page(
+            "Gradebook",
+            """
+            <div class="page-head">
+              <h1>Gradebook</h1>
+              <p class="dim">\(summary)</p>
+              <p class="buttons">
+                <a class="button" href="\(address.path("uploads"))">Uploads</a>
+                <a class="button" href="\(address.path("verify"))">\(progress.isRunning ? "Verifying…" : "Verify")</a>
+                \(if: membership.canGrade && grades.labs.contains(where: \.hasWork), download)
+              </p>
+            </div>
+            \(GradeWarnings(grades: grades, labClass: membership.labClass).markup)
+            \(grades.rows.isEmpty || grades.labs.isEmpty ? empty : table)
+            """)
+    }
+
+    private var summary: String {
+        guard !grades.rows.isEmpty else { return "" }
+        let work = grades.rows.flatMap { $0.grades.values.compactMap(\.work) }
+        let verified = work.count { $0.state == .verified }
+        let learners = counted(grades.rows.count, "learner")
+        return verified == 0 ? learners : "\(learners), \(verified) of \(counted(work.count, "grade")) verified"
+    }
+
+    private var empty: Markup {
+        let text: Markup =
+            grades.rows.isEmpty
+            ? "Nobody has joined yet. <a href=\"\(address.path("projector"))\">Show the join code</a>"
+            : "Nobody has begun a lab yet. Points appear here as learners work, with nothing to submit."
+        return "<div class=\"card empty\"><h2>No grades yet</h2><p>\(text)</p></div>"
+    }
+
+    private var table: Markup {
+        """
+        <div class="card sheet gradebook" tabindex="0" role="region" aria-label="Points by learner and lab">
+          <table>
+            <thead><tr>
+              <th scope="col">Learner</th>
+              \(grades.labs.map(heading))
+              <th scope="col" class="number">Total<small>\(counted(grades.maxTotal, "point"))</small></th>
+            </tr></thead>
+            <tbody>\(grades.rows.map(row))</tbody>
+            <tfoot><tr><th scope="row">Average</th>\(grades.labs.map(average))<td></td></tr></tfoot>
+          </table>
+        </div>
+        <p class="dim legend">A grade is the best attempt at the learner's deadline.
+          <span aria-hidden="true"><b class="done">✓</b> Verified by a replay.</span></p>
+        """
+    }
+
+    private func heading(_ lab: ClassGrades.Column) -> Markup {
+        let dates = ClassDate(timeZone: membership.labClass.timeZone)
+        let due: Markup? = lab.deadline.map { "<small>due \(dates.text($0))</small>" }
+        return "<th scope=\"col\">\(lab.title)<small>\(counted(lab.maxPoints, "point"))</small>\(due)</th>"
+    }
+
+    private func row(_ row: ClassGrades.Row) -> Markup {
+        let person = row.member.person
+        let cells: [Markup] = grades.labs.map { lab in
+            let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) != lab.deadline
+            return GradeCell(
+                grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension, address: address
+            ).markup
+        }
+        let name: Markup =
+            membership.canGrade ? "<a href=\"\(address.person(person.id))\">\(person.name)</a>" : .text(person.name)
+        return "<tr><th scope=\"row\">\(name)</th>\(cells)<td class=\"number total\">\(row.total)</td></tr>"
+    }
+
+    private func average(_ lab: ClassGrades.Column) -> Markup {
+        let points: [Int] = grades.rows.compactMap { $0.grades[lab.id]?.work?.points }
+        guard !points.isEmpty else { return "<td></td>" }
+        let mean = (points.reduce(0.0) { $0 + Double($1) } / Double(points.count) * 10).rounded() / 10
+        return "<td><b>\(Points.text(mean))</b> <small>\(counted(points.count, "learner"))</small></td>"
+    }
+}
+
+extension ClassAddress {
+    func upload(_ id: Int64) -> String { path("uploads/\(id)") }
+
+    /// The link back from the pages below the gradebook.
+    func backLink(to part: String = "gradebook", _ title: String = "Gradebook") -> Markup {
+        "<a class=\"up\" href=\"\(path(part))\"><span aria-hidden=\"true\">← </span>\(title)</a>"
+    }
+}

@@ -1,0 +1,102 @@
+import Classroom
+import Grading
+import Hummingbird
+import LabFormat
+import LabHosting
+import LabViews
+import Logging
+import Progress
+
+/// The gradebook and its verification. It also adds the routes for uploads and for downloading grades.
+struct GradebookRoutes: Sendable {
+    private let services: SiteServices
+    private let labs: LabProvider
+    private let replayer: ClassReplayer
+
+    init(services: SiteServices, labs: LabProvider, grader: Grader) {
+        (self.services, self.labs) = (services, labs)
+        let logger = Logger(label: "shardlab") { StreamLogHandler.standardError(label: $0) }
+        replayer = ClassReplayer(classes: ClassStore(labs.store), grader: grader) { logger.error("\($0)") }
+    }
+
+    func add(to router: Router<SiteContext>) {
+        router.get("\(ClassAddress.route)/gradebook") { _, context in try await gradebook(context.membership) }
+        router.get("\(ClassAddress.route)/verify") { _, context in try await verification(context.membership) }
+        router.post("\(ClassAddress.route)/verify") { _, context in try await verify(context.membership.labClass) }
+        router.get("\(ClassAddress.route)/verify/progress") { _, context in
+            try await progress(context.membership.labClass, of: .all)
+        }
+        router.get("\(ClassAddress.route)/uploads/progress") { _, context in
+            try await progress(context.membership.labClass, of: .uploads)
+        }
+        UploadRoutes(services: services, labs: labs, replayer: replayer).add(to: router)
+        ExportRoutes(services: services, labs: labs).add(to: router)
+        replayer.resumeAll()
+    }
+
+    private func gradebook(_ membership: Membership) async throws -> Response {
+        let html: String = try await services.query(for: membership.queue) { classes in
+            let labClass = membership.labClass
+            return GradebookPage(
+                membership: membership, grades: try labs.grades(of: labClass),
+                progress: try classes.replayProgress(in: labClass.id)
+            ).html
+        }
+        return .page(html)
+    }
+
+    private func verification(_ membership: Membership) async throws -> Response {
+        let html: String = try await services.query(for: membership.queue) { classes in
+            let labClass = membership.labClass
+            let progress = try replayer.progress(in: labClass, classes)
+            let items = progress.isRunning ? [] : try ReplayItem.all(of: labClass, in: classes)
+            return VerifyPage(
+                membership: membership, progress: progress, items: items, checks: try classes.checks(in: labClass.id),
+                catalogue: labs.catalogue()
+            ).html
+        }
+        return .page(html)
+    }
+
+    private func verify(_ labClass: LabClass) async throws -> Response {
+        try await services.query { classes in
+            let attempts: [Int64] = try ReplayItem.all(of: labClass, in: classes).compactMap { item in
+                if case .attempt(let stored, _) = item { stored.attempt.id } else { nil }
+            }
+            try classes.queueVerification(of: attempts, in: labClass.id, clock: PersistedSession.now())
+        }
+        replayer.resume(labClass.id, rereading: true)
+        return .seeOther(ClassAddress(labClass).path("verify"))
+    }
+
+    private func progress(_ labClass: LabClass, of scope: ReplayMeter.Scope) async throws -> Response {
+        let progress = try await services.query { try replayer.progress(in: labClass, $0) }
+        return .page(ReplayMeter(progress, of: scope, in: labClass)?.meter.source ?? "")
+    }
+}
+
+extension ClassReplayer {
+    /// Also continues a run that a storage error has stopped, or that another server has left.
+    func progress(in labClass: LabClass, _ classes: ClassStore) throws -> ReplayProgress {
+        let progress = try classes.replayProgress(in: labClass.id)
+        if progress.isRunning { resume(labClass.id) }
+        return progress
+    }
+}
+
+extension LabProvider {
+    /// With the labs in the order of the catalogue.
+    func grades(of labClass: LabClass) throws -> ClassGrades {
+        let catalogue = catalogue()
+        let ids: [String] = catalogue.courses.flatMap { $0.labs.map(\.lab.name) } + catalogue.otherLabs
+        return try ClassGrades(
+            of: labClass, in: ClassStore(store), rules: courseRules, library: ids.compactMap { catalogue.labs[$0] })
+    }
+}
+
+extension Membership {
+    /// Pages that read a whole class take turns with the jobs of learners under this name.
+    var queue: String { "\ngradebook \(labClass.id)" }
+
+    var canGrade: Bool { role >= .instructor }
+}

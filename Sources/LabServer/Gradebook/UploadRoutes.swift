@@ -1,0 +1,155 @@
+import Classroom
+import Foundation
+import Grading
+import Hummingbird
+import LabHosting
+import LabViews
+import Progress
+import Wording
+
+/// Submissions that were made elsewhere.
+struct UploadRoutes: Sendable {
+    let services: SiteServices
+    let labs: LabProvider
+    let replayer: ClassReplayer
+
+    private enum Outcome: String, FormOutcome {
+        case uploaded, known, saved, deleted
+
+        var text: String {
+            switch self {
+            case .uploaded: "Uploaded."
+            case .known: "These files were uploaded before."
+            case .saved: "Saved."
+            case .deleted: "Deleted."
+            }
+        }
+    }
+
+    /// Learners' inputs wait while a transaction is open, so large uploads are stored in several.
+    private static let bytesPerTransaction = 2 << 20
+
+    func add(to router: Router<SiteContext>) {
+        let route = "\(ClassAddress.route)/uploads"
+        router.get("\(route)") { request, context in
+            .page(try await list(context.membership, notice: Notice(Outcome.self, in: request))) as Response
+        }
+        router.post("\(route)") { request, context in try await receive(request, context.membership) }
+        router.post("\(route)/refused") { request, context in try await deleteRefused(request, context.membership) }
+        router.get("\(route)/:upload") { request, context in
+            .page(try await page(upload(context), context.membership, notice: Notice(Outcome.self, in: request)))
+                as Response
+        }
+        router.post("\(route)/:upload") { request, context in try await change(request, context) }
+        router.get("\(route)/:upload/file") { _, context in try await download(upload(context)) }
+    }
+
+    private func list(_ membership: Membership, notice: Notice?) async throws -> String {
+        try await services.query(for: membership.queue) { classes in
+            let labClass = membership.labClass
+            // The progress is read first: if the last replay ends in between, the page still reloads.
+            let progress = try replayer.progress(in: labClass, classes)
+            let names: [(Int64, String)] = try classes.members(of: labClass.id).map { ($0.person.id, $0.person.name) }
+            return UploadsPage(
+                membership: membership, uploads: try classes.uploads(in: labClass.id),
+                names: Dictionary(uniqueKeysWithValues: names), schedule: try classes.schedule(of: labClass),
+                progress: progress, catalogue: labs.catalogue()
+            ).html(notice: notice)
+        }
+    }
+
+    private func page(_ upload: Upload, _ membership: Membership, notice: Notice?) async throws -> String {
+        try await services.query { classes in
+            let labClass = membership.labClass
+            return UploadPage(
+                membership: membership, upload: upload,
+                learners: try classes.members(of: labClass.id).filter { $0.role == .learner }.map(\.person),
+                schedule: try classes.schedule(of: labClass), catalogue: labs.catalogue()
+            ).html(notice: notice)
+        }
+    }
+
+    private func upload(_ context: SiteContext) async throws -> Upload {
+        let (id, classID) = (context.parameters.get("upload", as: Int64.self) ?? 0, try context.membership.labClass.id)
+        guard let upload = try await services.query({ try $0.upload(id, in: classID) }) else { throw Self.unknown }
+        return upload
+    }
+
+    private static let unknown = SiteError(.notFound, "Upload not found.")
+
+    private func download(_ upload: Upload) async throws -> Response {
+        guard let content = try await services.query({ try $0.content(of: upload) }) else { throw Self.unknown }
+        let name = upload.fileName.split(separator: "/").last.map(String.init) ?? "upload"
+        return .download(Array(content), named: name, type: "application/octet-stream")
+    }
+
+    private func receive(_ request: Request, _ membership: Membership) async throws -> Response {
+        let files = try await services.forms.upload(of: request, maxBytes: UploadUnpacker.maxUploadBytes).files
+        let classID = membership.labClass.id
+        defer { replayer.resume(classID, rereading: true) }
+        let problem: String
+        do {
+            let added = try await services.query(for: membership.queue) { try Self.store(files, in: classID, $0) }
+            if let added {
+                let outcome: Outcome = added == 0 ? .known : .uploaded
+                return .seeOther(ClassAddress(id: classID).path("uploads"), notice: outcome)
+            }
+            problem = files.isEmpty ? "Choose at least one file." : "The archive has no files."
+        } catch let error as GradingError {
+            problem = error.message + " Nothing was stored."
+        }
+        return .page(try await list(membership, notice: Notice(problem: problem)), status: .badRequest)
+    }
+
+    /// How many of the files are new; nil if there are no files.
+    private static func store(_ files: [UploadedFile], in classID: Int64, _ classes: ClassStore) throws -> Int? {
+        var unpacker = UploadUnpacker()
+        for file in files { try unpacker.add(file.bytes, named: file.name) }
+        var (batch, bytes, added) = ([NewUpload](), 0, 0)
+        for (index, file) in unpacker.files.enumerated() {
+            batch.append(file)
+            bytes += file.content.count
+            guard bytes >= bytesPerTransaction || index == unpacker.files.count - 1 else { continue }
+            added += try classes.add(batch, to: classID, clock: PersistedSession.now())
+            (batch, bytes) = ([], 0)
+        }
+        return unpacker.files.isEmpty ? nil : added
+    }
+
+    private func change(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let (membership, upload) = (try context.membership, try await upload(context))
+        let fields = try await services.forms.fields(of: request)
+        let address = ClassAddress(membership.labClass)
+        if fields["do"] == "delete" {
+            let question = Confirmation(
+                title: "Delete this upload?", details: "<p>\(upload.fileName) and its points will be removed.</p>",
+                button: "Delete", action: address.upload(upload.id), fields: [("do", "delete")])
+            return try await delete([upload], after: question, fields, membership)
+        }
+        let problem: String? = try await services.query { classes in
+            try UploadChange(upload: upload, classID: membership.labClass.id, classes: classes).apply(fields)
+        }
+        guard let problem else { return .seeOther(address.path("uploads"), notice: Outcome.saved) }
+        return .page(try await page(upload, membership, notice: Notice(problem: problem)), status: .badRequest)
+    }
+
+    private func deleteRefused(_ request: Request, _ membership: Membership) async throws -> Response {
+        let fields = try await services.forms.fields(of: request)
+        let refused: [Upload] = try await services.query { classes in
+            try classes.uploads(in: membership.labClass.id).filter { $0.result?.refusal != nil }
+        }
+        let address = ClassAddress(membership.labClass)
+        let question = Confirmation(
+            title: "Delete \(counted(refused.count, "refused file"))?", details: "<p>No grade will change.</p>",
+            button: "Delete", action: address.path("uploads/refused"), back: address.path("uploads"))
+        return try await delete(refused, after: question, fields, membership)
+    }
+
+    private func delete(
+        _ uploads: [Upload], after question: Confirmation, _ fields: FormFields, _ membership: Membership
+    ) async throws -> Response {
+        guard fields.isConfirmed else { return ClassFrame(membership: membership, tab: .gradebook).ask(question) }
+        try await services.query { try $0.delete(uploads) }
+        return .seeOther(ClassAddress(membership.labClass).path("uploads"), notice: Outcome.deleted)
+    }
+}

@@ -1,0 +1,104 @@
+import Classroom
+import Grading
+import LabEngine
+import LabHosting
+import LabViews
+import Progress
+import Wording
+
+/// Starts the verification of a class, and shows its progress and what it has found.
+struct VerifyPage {
+    private let membership: Membership
+    private let progress: ReplayProgress
+    private var (verified, waiting, refusedUploads) = (0, 0, 0)
+    private var differences: [Markup] = []
+
+    private var address: ClassAddress { ClassAddress(membership.labClass) }
+    private var hasWork: Bool { verified + waiting + differences.count + refusedUploads > 0 }
+
+    init(
+        membership: Membership, progress: ReplayProgress, items: [ReplayItem], checks: [Int64: AttemptCheck],
+        catalogue: Catalogue
+    ) {
+        (self.membership, self.progress) = (membership, progress)
+        for item in items {
+            switch item {
+            case .upload(let upload): if upload.result?.refusal == nil { verified += 1 } else { refusedUploads += 1 }
+            case .attempt(let stored, let name):
+                switch VerificationState(stored.status, check: checks[stored.attempt.id]) {
+                case .verified: verified += 1
+                case .unverified, .changed: waiting += 1
+                case .differs(let reason): differences.append(row(stored, name, reason: reason, catalogue))
+                }
+            }
+        }
+    }
+
+    var html: String {
+        let meter = ReplayMeter(progress, of: .all, in: membership.labClass)
+        let dates = ClassDate(timeZone: membership.labClass.timeZone)
+        let last: Markup? = progress.verified.map { "<p class=\"dim\">last started \(dates.text($0))</p>" }
+        let start: Markup = """
+            <form class="buttons" method="post" action="\(address.path("verify"))">
+              <button class="main">\(progress.verified == nil ? "Verify now" : "Verify again")</button>
+            </form>
+            """
+        return ClassFrame(membership: membership, tab: .gradebook).page(
+            "Verify", script: meter == nil ? nil : ReplayMeter.script,
+            """
+            \(address.backLink())
+            <div class="page-head"><h1>Verify</h1>\(last)\(if: membership.canGrade && hasWork, start)</div>
+            <p class="lede">Replays every attempt and upload from its first input, to confirm that it earns its points.</p>
+            \(meter?.card ?? results)
+            """)
+    }
+
+    private var results: Markup {
+        guard hasWork else {
+            return "<div class=\"card empty\"><h2>Nothing to verify</h2><p>Nobody has begun a lab yet.</p></div>"
+        }
+        let refused: Markup = """
+            <p class="notice">\(counted(refusedUploads, "upload was", plural: "uploads were")) refused.
+              <a href="\(address.path("uploads"))">Review uploads</a></p>
+            """
+        return """
+            <ul class="tallies" role="list">
+              \(Markup.tally(verified, "verified", style: "done"))
+              \(Markup.tally(waiting, progress.verified == nil ? "not verified yet" : "new or changed since"))
+              \(Markup.tally(differences.count, inflected("differs", for: differences.count, plural: "differ"), style: "error"))
+            </ul>
+            \(if: refusedUploads > 0, refused)
+            \(if: !differences.isEmpty, table)
+            """
+    }
+
+    private var table: Markup {
+        """
+        <section class="card listing">
+          <header><h2 id="differences">Attempts that differ</h2>
+            <p class="dim">Either the stored work was altered, or the lab has changed since.</p></header>
+          <div class="sheet" tabindex="0" role="region" aria-labelledby="differences"><table>
+            <thead><tr><th scope="col">Learner</th><th scope="col">Lab</th>
+              <th scope="col" class="number">Recorded points</th><th scope="col">Why</th></tr></thead>
+            <tbody>\(differences)</tbody>
+          </table></div>
+        </section>
+        """
+    }
+
+    private func row(_ stored: MemberAttempt, _ name: String, reason: String, _ catalogue: Catalogue) -> Markup {
+        let lab = stored.attempt.header.lab
+        return """
+            <tr><th scope="row">\(name)</th>
+              <td><a href="\(address.work(of: stored.person, lab: lab, attempt: stored.attempt.id))">\(catalogue.title(ofLab: lab))</a></td>
+              <td class="number">\(stored.status.points)</td><td class="prose">\(reason)</td></tr>
+            """
+    }
+}
+
+extension Markup {
+    /// A number on a card. Zero is never coloured.
+    static func tally(_ count: Int, _ label: String, style: String = "") -> Markup {
+        "<li class=\"card\"><b\(class: count > 0 ? style : "")>\(count)</b> \(label)</li>"
+    }
+}
