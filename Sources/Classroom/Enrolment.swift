@@ -22,9 +22,12 @@ package struct ScheduledClass: Sendable {
 }
 
 extension Enrolment {
-    /// In the last of the classes that has the lab; nil if there is none.
+    /// In the last of the classes that has the lab, preferably one that they do not teach; nil if there is none.
     package init?(of person: Person, lab: String, in classes: [ScheduledClass]) {
-        guard let found = classes.last(where: { $0.schedule.contains(lab) }) else { return nil }
+        let candidates = classes.filter { $0.schedule.contains(lab) }
+        guard let found = candidates.last(where: { $0.membership.role == .learner }) ?? candidates.last else {
+            return nil
+        }
         let labClass = found.membership.labClass
         self.init(
             classID: labClass.id, className: labClass.name, role: found.membership.role, timeZone: labClass.timeZone,

@@ -30,5 +30,38 @@ struct LearnerViewTests {
         let page = try await group.site.get(lab + "/finish", headers: group.first.headers)
         #expect(page.body.contains("already handed in") && page.link("Download submission") != nil)
         #expect(page.body.matches(of: /class="button main"[^>]*>([^<]*)/).map(\.1) == ["Next lab"])
+        #expect(
+            try await group.site.type(":submit", at: lab, headers: group.first.headers).body.contains(
+                "already handed in"))
+    }
+
+    @Test("The staff see the class that they choose as its learners do, and their work stays out of it")
+    func viewing() async throws {
+        let group = try await SmallClass(deadlines: ["sample/shop": 4_102_444_800])
+        defer { group.site.remove() }
+        let site = group.site
+        let attended = try group.classes.addClass(named: "Seminar", clock: 0)
+        try group.classes.set(.learner, of: group.assistant.id, in: attended.id, clock: 0)
+        site.forgetVisitors()
+        let own = group.assistant.headers
+        #expect(try await !site.get(lab, headers: own).body.contains("Learner view"))
+
+        let entry = try #require(await site.get(group.path, headers: own).link("View as a learner"))
+        let cookie = try #require(await site.get(entry, headers: own).headers[.setCookie]).prefix { $0 != ";" }
+        let viewing = own.mapValues { "\($0); \(cookie)" }
+        try await site.finish("shop", headers: viewing)
+        for path in ["/", lab, lab + "/finish", "/courses/shops"] {
+            let page = try await site.get(path, headers: viewing)
+            #expect(page.link("Back to the dashboard") != nil && !page.body.contains("Seminar"), "\(path)")
+        }
+        let page = try await site.get(lab, headers: viewing)
+        #expect(page.body.contains("Due Fri 1 Jan 2100") && !page.body.contains("/help\""))
+        #expect(try group.classes.attempts(in: group.labClass.id).isEmpty)
+
+        let left = try await site.get(try #require(page.link("Back to the dashboard")), headers: viewing)
+        #expect(left.headers[.location] == group.path && left.headers[.setCookie]?.contains("Max-Age=0") == true)
+        // The cookie gives a learner nothing.
+        let forged = group.first.headers.mapValues { "\($0); \(cookie)" }
+        #expect(try await !site.get("/", headers: forged).body.contains("Learner view"))
     }
 }

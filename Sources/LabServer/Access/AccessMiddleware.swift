@@ -19,7 +19,9 @@ struct AccessMiddleware: RouterMiddleware {
         var context = context
         context.knownAccount = try await authenticator.account(of: request)
         context.knownVisitor = context.knownAccount.map {
-            Visitor(person: $0.person, isOwner: authenticator.isSingleUser)
+            Visitor(
+                person: $0.person, isOwner: authenticator.isSingleUser,
+                learnerView: LearnerView(request, memberships: $0.memberships))
         }
         switch audience {
         case .anyone, .anonymous: break
@@ -39,7 +41,7 @@ struct AccessMiddleware: RouterMiddleware {
     private func enrolled(_ context: Context) async throws -> Visitor {
         var visitor = try context.visitor
         guard let lab = context.labID else { return visitor }
-        let classes = try await authenticator.classes(context.account.memberships)
+        let classes = try await authenticator.classes(context.account.memberships.filter(visitor.follows))
         visitor.enrolment = Enrolment(of: visitor.person, lab: lab, in: classes)
         return visitor
     }

@@ -75,6 +75,7 @@ enum RouteTable {
             .member(.assistant),
             """
             GET /classes/:class
+            GET /classes/:class/view
             POST /classes/:class/help/:request
             GET /classes/:class/people/:person/labs/:topic/:name
             GET /classes/:class/people/:person/labs/:topic/:name/film

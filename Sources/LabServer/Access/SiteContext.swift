@@ -13,6 +13,8 @@ struct Visitor: Sendable, Codable {
     var enrolment: Enrolment?
     /// Only when a learner loads a lab's page as a whole.
     var help: HelpRequest?
+    /// Only for the staff.
+    var learnerView: LearnerView?
 }
 
 /// What the middleware has found out about a request.

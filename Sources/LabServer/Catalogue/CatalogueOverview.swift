@@ -30,7 +30,7 @@ struct CatalogueOverview {
 
     init(_ labs: LabProvider, visitor: Visitor) throws {
         let classes = visitor.isOwner ? [] : try ClassStore(labs.store).scheduledClasses(of: visitor.person)
-        try self.init(labs, person: visitor.person, classes: classes)
+        try self.init(labs, person: visitor.person, classes: classes.filter { visitor.follows($0.membership) })
     }
 
     init(_ labs: LabProvider, person: Person, classes: [ScheduledClass]) throws {

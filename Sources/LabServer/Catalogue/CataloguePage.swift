@@ -14,7 +14,7 @@ struct CataloguePage {
 
     func markup() -> String {
         SiteFrame.page(
-            "Labs", visitor: visitor,
+            "Labs", visitor: visitor, banner: visitor.learnerView?.banner,
             """
             \(heading)
             \(personalLink?.card)

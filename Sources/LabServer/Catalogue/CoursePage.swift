@@ -11,7 +11,7 @@ struct CoursePage {
 
     func markup() -> String {
         SiteFrame.page(
-            course.title, visitor: visitor,
+            course.title, visitor: visitor, banner: visitor.learnerView?.banner,
             """
             \(summary)
             <section class="course">

@@ -4,10 +4,13 @@ import Progress
 /// What the pages outside a lab have in common.
 enum SiteFrame {
     /// - Parameter visitor: Nil for a header with nothing but the logo.
-    static func page(_ title: String, visitor: Visitor?, style: String = "", _ content: Markup) -> String {
+    static func page(_ title: String, visitor: Visitor?, style: String = "", banner: Markup? = nil, _ content: Markup)
+        -> String
+    {
         PageFrame.page(
             title,
             """
+            \(banner)
             <header class="bar">
               \(Logo.markup(showsName: true))
               \(visitor.map(links))

@@ -33,6 +33,7 @@ struct ClassFrame {
             <a class="class-name" href="\(ClassAddress.list)" title="All classes">\(labClass.name)</a>
             <nav class="tabs" aria-label="Class">\(Tab.allCases.filter(isAllowed).map(link))</nav>
             \(joining)
+            <a class="button small" href="\(address.path(LearnerView.part))">View as a learner</a>
             """
         return Self.page("\(title) - \(labClass.name)", bar: bar, script: script, notice: notice, content)
     }

@@ -17,18 +17,17 @@ struct FinishPage {
     let visitor: Visitor
     /// Nil in a preview, which stores no work and has no other labs.
     let overview: CatalogueOverview?
-    /// Nil outside a class.
-    var enrolment: Enrolment?
 
     private var session: Session { live.session }
     private var plan: LabPlan { live.session.plan }
+    private var enrolment: Enrolment? { visitor.enrolment }
     private var canSubmit: Bool { overview != nil && session.journal.header.isGraded }
 
     func markup() -> String {
         let title = plan.replaced(plan.lab.title)
         let section = overview?.section(of: address.lab, course: address.course)
         return SiteFrame.page(
-            title, visitor: overview == nil ? nil : visitor,
+            title, visitor: overview == nil ? nil : visitor, banner: visitor.learnerView?.banner,
             """
             \(summary(title, in: section))
             <div class="panels">\(scene)\(steps)</div>

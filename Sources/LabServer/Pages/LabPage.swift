@@ -78,7 +78,7 @@ final class LabPage {
     }
 
     private func header(_ title: String) -> Markup {
-        guard let review else { return LabHeader(page: self).markup(title: title) }
+        guard let review else { return "\(visitor.learnerView?.banner)\(LabHeader(page: self).markup(title: title))" }
         return ReviewHeader(page: self, review: review).markup(title: title)
     }
 

@@ -25,8 +25,15 @@ struct ViewOutput: Sendable {
 struct ViewCommands: Sendable {
     let library: LabSearchPath
     let isPreview: Bool
+    var isInClass = false
 
     private static let surface = Surface(width: 76)
+
+    private var handingIn: String {
+        isInClass
+            ? "Your work is already handed in, so this file is only a copy."
+            : "To hand in your work, give this file to your instructor."
+    }
 
     func output(_ word: String, _ argument: String, in session: Session) -> ViewOutput {
         switch word {
@@ -36,7 +43,7 @@ struct ViewCommands: Sendable {
             ViewOutput(lines: SessionHelp(session: session, surface: Self.surface).browserLines())
         case "submit" where !isPreview && session.journal.header.isGraded:
             ViewOutput(
-                lines: ["To hand in your work, give this file to your instructor. It holds your best attempt."],
+                lines: ["\(handingIn) It holds your best attempt."],
                 link: ("Download submission", SubmissionRoutes.labPart))
         case "clear": ViewOutput(lines: ["The shell is cleared when the next step starts."])
         case "text" where argument.isEmpty: ViewOutput(lines: ["The step's text is on this page."])

@@ -21,9 +21,7 @@ struct FinishRoutes: Sendable {
         let live = try await host.attempt(address.key(visitor)).view().live
         let page = try await host.pages.run(for: visitor.person.learner) { () throws -> String in
             let overview = try labs.map { try CatalogueOverview($0, visitor: visitor) }
-            return FinishPage(
-                live: live, address: address, visitor: visitor, overview: overview, enrolment: visitor.enrolment
-            ).markup()
+            return FinishPage(live: live, address: address, visitor: visitor, overview: overview).markup()
         }
         return .page(page)
     }

@@ -26,7 +26,9 @@ struct HomeRoutes: Sendable {
         guard let visitor = context.knownVisitor else {
             return try await JoinRoutes(authenticator).welcome(returningTo: ReturnPath(in: request.query))
         }
-        let (memberships, ownLink) = (try context.account.memberships, context.personalLink)
+        let memberships = try context.account.memberships.filter(visitor.follows)
+        // The staff often show this page on a projector.
+        let ownLink = visitor.learnerView == nil ? context.personalLink : nil
         return try await respond(to: context) { overview in
             let link = overview.isNewcomer ? ownLink : nil
             let page = CataloguePage(overview: overview, visitor: visitor, memberships: memberships, personalLink: link)
@@ -47,7 +49,7 @@ struct HomeRoutes: Sendable {
         to context: SiteContext, _ render: @escaping @Sendable (CatalogueOverview) throws -> Response
     ) async throws -> Response {
         let account = try context.account
-        let classes = try await authenticator.classes(account.memberships)
+        let classes = try await authenticator.classes(account.memberships.filter(context.visitor.follows))
         return try await host.pages.run(for: account.person.learner) {
             try render(CatalogueOverview(labs, person: account.person, classes: classes))
         }

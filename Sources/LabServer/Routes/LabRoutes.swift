@@ -60,6 +60,8 @@ struct LabRoutes: Sendable {
     }
 
     private func act(_ visit: Visit, _ request: Request, _ context: SiteContext) async throws -> Response {
+        var views = views
+        views.isInClass = visit.visitor.enrolment != nil
         let action = LabAction(fields: try await forms.fields(of: request), attempt: visit.attempt, views: views)
         do throws(HostingError) {
             let outcome = try await action.perform()

@@ -1,0 +1,47 @@
+import Classroom
+import Hummingbird
+import LabViews
+
+/// The class whose catalogue and labs a member of its staff sees, as its learners do.
+struct LearnerView: Sendable, Codable {
+    let classID: Int64
+    let className: String
+
+    static let part = "view"
+    private static let cookieName = "learner-view"
+
+    /// The class that was chosen in this browser. Somebody who only teaches gets their newest class by default.
+    init?(_ request: Request, memberships: [Membership]) {
+        let taught = memberships.filter { $0.role > .learner }
+        guard !taught.isEmpty else { return nil }
+        let chosen = request.cookies[Self.cookieName].flatMap { Int64($0.value) }
+        let fallback = taught.count == memberships.count ? taught.last : nil
+        guard let membership = taught.first(where: { $0.labClass.id == chosen }) ?? fallback else { return nil }
+        (classID, className) = (membership.labClass.id, membership.labClass.name)
+    }
+
+    var banner: Markup {
+        """
+        <aside class="banner" aria-label="Learner view">
+          <span><b>Learner view</b> of <bdi>\(className)</bdi>. Your work here is not part of its grades.</span>
+          <a href="\(ClassAddress(id: classID).path(Self.part, [("do", "leave")]))">Back to the dashboard</a>
+        </aside>
+        """
+    }
+
+    /// Enters or leaves the view. It only changes what this browser shows, so a link may do it.
+    static func addRoute(to router: Router<SiteContext>) {
+        router.get("\(ClassAddress.route)/\(part)") { request, context -> Response in
+            let address = ClassAddress(try context.membership.labClass)
+            guard request.query["do"] == "leave" else {
+                return .seeOther("/", setting: context.siteURL.cookie(cookieName, value: String(address.id)))
+            }
+            return .seeOther(address.path(), setting: context.siteURL.cookie(cookieName, value: "", maxAge: 0))
+        }
+    }
+}
+
+extension Visitor {
+    /// Whether the catalogue and the labs follow one of the visitor's classes.
+    func follows(_ membership: Membership) -> Bool { learnerView.map { $0.classID == membership.labClass.id } ?? true }
+}
