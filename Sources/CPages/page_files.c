@@ -28,6 +28,7 @@ static const struct page_file files[] = {
     {"class.css", CSS, (text){
         #embed "styles/class.css" suffix(,)
         #embed "styles/gradebook.css" suffix(,)
+        #embed "styles/managing.css" suffix(,)
     0}},
     {"preview.css", CSS, (text){
         #embed "styles/preview.css" suffix(, 0)
@@ -52,6 +53,9 @@ static const struct page_file files[] = {
     }},
     {"lab.js", JS, (text){
         #embed "scripts/lab.js" suffix(, 0)
+    }},
+    {"managing.js", JS, (text){
+        #embed "scripts/managing.js" suffix(, 0)
     }},
     {"menu.js", JS, (text){
         #embed "scripts/menu.js" suffix(, 0)

@@ -2,7 +2,7 @@ import Foundation
 
 /// Dates as the pages of a class show them, in its time zone.
 package struct ClassDate {
-    private var calendar = Calendar(identifier: .gregorian)
+    private(set) var calendar = Calendar(identifier: .gregorian)
 
     private static let weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"]
     private static let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]

@@ -93,7 +93,7 @@ extension ClassStore {
         try progress.write { db in try Self.set(role, of: person, in: classID, clock: clock, db) }
     }
 
-    private static func set(_ role: Role, of person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
+    static func set(_ role: Role, of person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
                 INSERT INTO member (class, person, role, joined) VALUES (?, ?, ?, ?)

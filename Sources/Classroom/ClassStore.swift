@@ -32,17 +32,45 @@ package struct ClassStore: Sendable {
     }
 
     package func update(_ labClass: LabClass) throws(ProgressError) {
+        try progress.write { db in try Self.update(labClass, db) }
+    }
+
+    /// Changes some settings, and keeps the others as they are stored.
+    ///
+    /// - Throws: `ProgressError.rejected` if two classes would be open: a name alone must say which one to join.
+    package func changeClass(_ id: Int64, _ change: (inout LabClass) -> Void) throws(ProgressError) {
         try progress.write { db in
-            try db.execute(
-                sql: """
-                    UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?
-                    WHERE id = ?
-                    """,
-                arguments: [
-                    labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
-                    labClass.countsHomeWork, labClass.timeZone, labClass.id,
-                ])
+            guard var labClass = try Self.labClass(id: id, db) else { return }
+            change(&labClass)
+            let open = try Int64.fetchAll(
+                db, sql: "SELECT id FROM class WHERE admission = ?", arguments: [LabClass.Admission.open.rawValue])
+            if labClass.admission == .open, !open.isEmpty, !open.contains(id) {
+                throw ProgressError.rejected(
+                    "Only one class can be joined without a code, and another class already is.")
+            }
+            try Self.update(labClass, db)
         }
+    }
+
+    package func replaceCode(of id: Int64) throws(ProgressError) {
+        try progress.write { db in
+            let taken = try String.fetchSet(db, sql: "SELECT code FROM class")
+            var code = JoinCode.random()
+            while taken.contains(code.characters) { code = .random() }
+            try db.execute(sql: "UPDATE class SET code = ? WHERE id = ?", arguments: [code.characters, id])
+        }
+    }
+
+    private static func update(_ labClass: LabClass, _ db: Database) throws {
+        try db.execute(
+            sql: """
+                UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?
+                WHERE id = ?
+                """,
+            arguments: [
+                labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
+                labClass.countsHomeWork, labClass.timeZone, labClass.id,
+            ])
     }
 
     static func labClass(id: Int64, _ db: Database) throws -> LabClass? {

@@ -37,6 +37,15 @@ extension ClassStore {
         }
     }
 
+    /// Also forgets the members' rows, whose keys are logins or e-mail addresses.
+    package func eraseRoster(of classID: Int64) throws(ProgressError) {
+        try progress.erase { db in
+            try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
+            try db.execute(sql: "UPDATE member SET roster_key = NULL WHERE class = ?", arguments: [classID])
+            return []
+        }
+    }
+
     /// Says which row of the roster a member is; nil leaves it to their name.
     package func setRosterKey(_ key: String?, of person: Int64, in classID: Int64) throws(ProgressError) {
         try progress.write { db in

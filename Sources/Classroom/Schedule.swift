@@ -38,8 +38,13 @@ extension ClassStore {
     }
 
     /// Replaces the class's labs and their deadlines.
-    package func setAssignments(_ deadlines: [String: Int64?], of classID: Int64) throws(ProgressError) {
+    package func setAssignments(_ deadlines: [String: Int64?], of classID: Int64, hasAllLabs: Bool? = nil)
+        throws(ProgressError)
+    {
         try progress.write { db in
+            if let hasAllLabs {
+                try db.execute(sql: "UPDATE class SET has_all_labs = ? WHERE id = ?", arguments: [hasAllLabs, classID])
+            }
             try db.execute(sql: "DELETE FROM assignment WHERE class = ?", arguments: [classID])
             for (lab, due) in deadlines {
                 try db.execute(
@@ -52,14 +57,27 @@ extension ClassStore {
     package func setExtension(
         _ due: Int64?, of lab: String, for person: Int64, in classID: Int64
     ) throws(ProgressError) {
+        if let due { return try setExtensions([lab: due], for: [person], in: classID) }
         try progress.write { db in
             try db.execute(
                 sql: "DELETE FROM extension WHERE class = ? AND person = ? AND lab = ?",
                 arguments: [classID, person, lab])
-            guard let due else { return }
-            try db.execute(
-                sql: "INSERT INTO extension (class, person, lab, due) VALUES (?, ?, ?, ?)",
-                arguments: [classID, person, lab, due])
+        }
+    }
+
+    /// Gives several people the same deadlines, by lab. These replace their extensions for the same labs.
+    package func setExtensions(
+        _ deadlines: [String: Int64], for people: [Int64], in classID: Int64
+    ) throws(ProgressError) {
+        try progress.write { db in
+            let insert = try db.makeStatement(
+                sql: """
+                    INSERT INTO extension (class, person, lab, due) VALUES (?, ?, ?, ?)
+                    ON CONFLICT (class, person, lab) DO UPDATE SET due = excluded.due
+                    """)
+            for person in people {
+                for (lab, due) in deadlines { try insert.execute(arguments: [classID, person, lab, due]) }
+            }
         }
     }
 }

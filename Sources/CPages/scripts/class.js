@@ -14,3 +14,15 @@ document.addEventListener('change', ({ target: input }) => {
   input.setCustomValidity(bytes > Number(input.dataset.maxBytes) ? input.dataset.refusal : '')
   input.reportValidity()
 })
+
+for (const field of document.querySelectorAll('.copyable input')) {
+  const button = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Copy' })
+  button.addEventListener('click', () => {
+    field.select()
+    // The Clipboard API needs HTTPS.
+    document.execCommand('copy')
+    button.textContent = 'Copied'
+    button.focus()
+  })
+  field.after(button)
+}

@@ -2,7 +2,7 @@ import Foundation
 
 /// Writes a zip archive in memory, with libarchive.
 package final class ZipWriter {
-    package enum Failure: Error {
+    package enum Failure: Error, Equatable {
         case libraryMissing
         case failed(reason: String)
     }

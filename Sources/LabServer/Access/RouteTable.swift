@@ -52,6 +52,7 @@ enum RouteTable {
             GET /account
             POST /account
             POST /join
+            GET /classes
             GET /courses/:id
             GET /courses/:id/submissions
             GET /labs/:topic/:name
@@ -77,6 +78,8 @@ enum RouteTable {
             GET /classes/:class
             GET /classes/:class/view
             POST /classes/:class/help/:request
+            GET /classes/:class/people
+            GET /classes/:class/people/:person
             GET /classes/:class/people/:person/labs/:topic/:name
             GET /classes/:class/people/:person/labs/:topic/:name/film
             GET /classes/:class/people/:person/labs/:topic/:name/output
@@ -101,11 +104,23 @@ enum RouteTable {
             POST /classes/:class/uploads/:upload
             GET /classes/:class/uploads/:upload/file
             POST /classes/:class/verify
+            GET /classes/:class/export
+            GET /classes/:class/extensions
+            POST /classes/:class/extensions
+            GET /classes/:class/labs
+            POST /classes/:class/labs
+            POST /classes/:class/people
+            POST /classes/:class/people/:person
+            GET /classes/:class/people/:person/export
+            POST /classes/:class/roster
+            GET /classes/:class/settings
+            POST /classes/:class/settings
             """
         ),
         (
             .administrator,
             """
+            POST /classes
             """
         ),
     ]

@@ -12,6 +12,7 @@ struct ClassRoutes: Sendable {
     func add(to router: Router<SiteContext>) {
         GradebookRoutes(services: services, labs: labs, grader: grader).add(to: router)
         LearnerView.addRoute(to: router)
+        ManagingRoutes(services: services, labs: labs).add(to: router)
         HelpRoutes(services: services, labs: labs).add(to: router)
         router.get("\(ClassAddress.route)") { _, context in
             Response.page(ClassFrame(membership: try context.membership, tab: .live).page("Live", "<h1>Live</h1>"))

@@ -16,7 +16,7 @@ struct Confirmation {
 
     static let field = "confirmed"
 
-    fileprivate var markup: Markup {
+    var markup: Markup {
         let hidden: [Markup] = (fields + [(Self.field, "1")]).map { .hidden($0.name, $0.value) }
         return """
             <form class="confirmation card" method="post" action="\(action)">

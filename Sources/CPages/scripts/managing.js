@@ -1,0 +1,62 @@
+// Conveniences for a class's labs, extensions and settings. The forms also work without them.
+const all = (selector, root = document) => [...root.querySelectorAll(selector)]
+const create = (name, properties) => Object.assign(document.createElement(name), properties)
+
+function offerTimeZone() {
+  const canonical = (timeZone) => new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone
+  const zone = canonical()
+  for (const field of all('[data-browser-zone]')) field.value = zone
+  const offer = document.querySelector('.zone-offer')
+  if (!offer) return
+  offer.querySelector('b').textContent = zone
+  offer.hidden = canonical(offer.dataset.classZone) === zone
+}
+
+function addNameFilter(picker) {
+  const folded = (text) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
+  const filter = create('input', { type: 'search', placeholder: 'Filter by name', ariaLabel: 'Filter by name' })
+  filter.addEventListener('input', () => {
+    // Those who are chosen stay in sight.
+    for (const label of picker.children) {
+      label.hidden = !label.control.checked && !folded(label.textContent).includes(folded(filter.value))
+    }
+  })
+  filter.addEventListener('keydown', (event) => { if (event.key === 'Enter') event.preventDefault() })
+  picker.before(filter)
+}
+
+// Gives a course a checkbox for all of its labs, and copies its deadline to them as it is typed.
+function connectCourse(form, group) {
+  const labs = all('[data-lab]', group).map(({ dataset }) => ({
+    box: all('[name=lab]', form).find((box) => box.value === dataset.lab),
+    due: form.elements[`due-${dataset.lab}`],
+  }))
+  const heading = group.querySelector('h2')
+  const allBox = create('input', { type: 'checkbox', ariaLabel: `All labs of ${heading.textContent}` })
+  heading.before(allBox)
+  allBox.addEventListener('change', () => { for (const { box } of labs) box.checked = allBox.checked })
+
+  const common = group.querySelector('.due input')
+  const copyDeadline = () => {
+    if (!common.value) return
+    const selected = labs.filter(({ box }) => box.checked)
+    for (const { box, due } of selected.length ? selected : labs) [box.checked, due.value] = [true, common.value]
+  }
+  // The labs' own fields are sent instead, so that one of them can still be changed.
+  common.removeAttribute('name')
+  common.addEventListener('change', copyDeadline)
+  copyDeadline()
+
+  const update = () => {
+    allBox.checked = labs.every(({ box }) => box.checked)
+    allBox.indeterminate = !allBox.checked && labs.some(({ box }) => box.checked)
+    for (const { box, due } of labs) due.disabled = !box.checked
+  }
+  form.addEventListener('change', update)
+  update()
+}
+
+const labsForm = document.getElementById('labs')
+for (const group of all('.lab-group')) connectCourse(labsForm, group)
+for (const picker of all('.picker')) addNameFilter(picker)
+offerTimeZone()

@@ -1,0 +1,114 @@
+import GRDB
+import LabEngine
+package import Progress
+
+/// Administrators, and who may act for whom.
+extension ClassStore {
+    /// Sorted by name.
+    package func administrators() throws(ProgressError) -> [Person] { try people(where: "administrator") }
+
+    /// Those who were removed from their last class, or only worked at a terminal. Sorted by name.
+    package func peopleWithoutClass() throws(ProgressError) -> [Person] {
+        try people(
+            where: "NOT administrator AND id <> ? AND person NOT IN (SELECT person FROM member)",
+            [SessionIdentity.unnamed])
+    }
+
+    /// The assistants and instructors of other classes who are not in this one. Sorted by name.
+    package func staff(outside classID: Int64) throws(ProgressError) -> [Person] {
+        try people(
+            where: """
+                person IN (SELECT person FROM member WHERE role <> ?)
+                AND person NOT IN (SELECT person FROM member WHERE class = ?)
+                """, [Role.learner.rawValue, classID])
+    }
+
+    package func addAdministrator(named name: String, clock: Int64) throws(ProgressError) -> Person {
+        try progress.write { db in
+            var person = try ProgressStore.addPerson(named: name, clock: clock, db)
+            try Self.setAdministrator(true, person.id, db)
+            person.isAdministrator = true
+            return person
+        }
+    }
+
+    /// - Throws: `ProgressError.rejected` for the last administrator.
+    package func removeAdministrator(_ person: Int64) throws(ProgressError) {
+        try progress.write { db in try Self.setAdministrator(false, person, db) }
+    }
+
+    /// Gives a person a role in a class, and adds them to it if necessary. Any other role ends that of administrator.
+    ///
+    /// - Throws: `ProgressError.rejected` for the last administrator, or if somebody in the class has the same name.
+    package func appoint(_ person: Person, as role: Role, in classID: Int64, clock: Int64) throws(ProgressError) {
+        try progress.write { db in
+            let members = try Row.fetchAll(
+                db, sql: "SELECT learner.* FROM member JOIN learner USING (person) WHERE class = ?",
+                arguments: [classID]
+            ).map(Person.init)
+            let key = LearnerName.key(person.name)
+            if !members.contains(where: { $0.id == person.id }) {
+                guard !members.contains(where: { LearnerName.key($0.name) == key }) else {
+                    throw ProgressError.rejected("Somebody in this class is already called \(person.name).")
+                }
+            }
+            try Self.set(role, of: person.id, in: classID, clock: clock, db)
+            try Self.setAdministrator(role == .administrator, person.id, db)
+        }
+    }
+
+    /// The classes that a person was added to, also for an administrator.
+    package func roles(of person: Int64) throws(ProgressError) -> [Int64: Role] {
+        try progress.read { db in
+            var roles: [Int64: Role] = [:]
+            for row in try Row.fetchAll(db, sql: "SELECT class, role FROM member WHERE person = ?", arguments: [person])
+            {
+                let id: Int64 = try row.decode(forColumn: "class")
+                roles[id] = Role(rawValue: try row.decode(forColumn: "role")) ?? .learner
+            }
+            return roles
+        }
+    }
+
+    /// Whether `manager` may rename and merge `person`, and create or revoke their links.
+    ///
+    /// These hold in all of the person's classes, so an instructor has to outrank the person in each of them.
+    package func mayManage(_ person: Person, as manager: Person) throws(ProgressError) -> Bool {
+        if manager.isAdministrator { return true }
+        let (theirs, own) = (try roles(of: person.id), try roles(of: manager.id))
+        return !person.isAdministrator && !theirs.isEmpty
+            && theirs.allSatisfy { $0.value < .instructor && own[$0.key] == .instructor }
+    }
+
+    /// Whether an instructor could have kept one of the person's links, and would gain access if the person got a role
+    /// in this class. Nil stands for the role of administrator.
+    package func linksWouldEscalate(of person: Int64, in classID: Int64?) throws(ProgressError) -> Bool {
+        let others = try people(
+            where: """
+                NOT administrator AND person <> :person
+                AND person IN (SELECT person FROM member WHERE role = :role
+                    AND class IN (SELECT class FROM member WHERE person = :person))
+                AND person NOT IN (SELECT person FROM member WHERE role = :role AND class = :class)
+                """, ["person": person, "role": Role.instructor.rawValue, "class": classID])
+        return !others.isEmpty
+    }
+
+    private static func setAdministrator(_ isAdministrator: Bool, _ person: Int64, _ db: Database) throws {
+        let all = try Int64.fetchAll(db, sql: "SELECT person FROM learner WHERE administrator")
+        guard isAdministrator || all != [person] else {
+            throw ProgressError.rejected("The server needs an administrator. Appoint another one first.")
+        }
+        try db.execute(
+            sql: "UPDATE learner SET administrator = ? WHERE person = ?", arguments: [isAdministrator, person])
+    }
+
+    private func people(
+        where condition: String, _ arguments: StatementArguments = []
+    ) throws(ProgressError) -> [Person] {
+        try progress.read { db in
+            try Row.fetchAll(
+                db, sql: "SELECT * FROM learner WHERE \(condition) ORDER BY lower(name), person", arguments: arguments
+            ).map(Person.init)
+        }
+    }
+}

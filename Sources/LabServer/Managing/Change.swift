@@ -1,0 +1,30 @@
+/// What the forms that manage classes report.
+enum Change: String, FormOutcome {
+    case created, classDeleted, settings, code, timeZone
+    case labs, extended, extensionRemoved
+    case added, renamed, role, merged, revoked, removed, deleted
+    case roster, rosterRemoved, matched
+
+    var text: String {
+        switch self {
+        case .created: "Class created. Learners can join with the code at the top."
+        case .classDeleted: "Class deleted."
+        case .settings: "Settings saved."
+        case .code: "The class has a new join code."
+        case .timeZone: "Time zone changed."
+        case .labs: "Labs and deadlines saved."
+        case .extended: "Extension saved."
+        case .extensionRemoved: "Extension removed."
+        case .added: "Added to the class."
+        case .renamed: "Name changed."
+        case .role: "Role changed."
+        case .merged: "Merged. All work is now under this name."
+        case .revoked: "All links and sessions are revoked."
+        case .removed: "Removed from the class."
+        case .deleted: "The person and their data are deleted."
+        case .roster: "Roster uploaded."
+        case .rosterRemoved: "Roster removed."
+        case .matched: "Roster entry saved."
+        }
+    }
+}

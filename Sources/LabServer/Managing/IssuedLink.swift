@@ -1,0 +1,36 @@
+import Classroom
+import Hummingbird
+import LabViews
+import Progress
+
+/// Shows a new personal link for handing over. It answers a form directly, because the token is not stored.
+struct IssuedLink {
+    let person: Person
+    private let url: String
+
+    /// Creates an additional link.
+    init(for person: Person, _ request: StaffRequest) throws {
+        let token = try request.classes.progress.addLink(for: person.id, clock: request.now)
+        self.person = person
+        url = request.context.absoluteURL("/me/\(token)")
+    }
+
+    var title: String { "Personal link for \(person.name)" }
+
+    /// The link is not clickable: opening it would sign the visitor in as that person.
+    func markup(back: String) -> Markup {
+        """
+        <section class="confirmation card">
+          <h1>\(title)</h1>
+          <p>Send it privately. Anyone who opens it is signed in as this person.</p>
+          \(Markup.copyable(url, label: "Personal link"))
+          <p class="dim">The link is only shown now. You can create another one at any time.</p>
+          <p class="buttons"><a class="button main" href="\(back)">Done</a></p>
+        </section>
+        """
+    }
+
+    func response(to request: ClassRequest, back: String) -> Response {
+        .secretPage(request.frame(.people).page(title, markup(back: back)))
+    }
+}

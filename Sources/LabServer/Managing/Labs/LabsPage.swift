@@ -1,0 +1,83 @@
+import Classroom
+import LabFormat
+import LabHosting
+import LabViews
+import Progress
+import Wording
+
+/// The labs of the server by course, to choose from and give deadlines.
+struct LabsPage {
+    private let request: ClassRequest
+    private let schedule: Schedule
+    private let groups: [LabGroup]
+    /// The form that was refused, which is shown again.
+    private let sent: FormFields?
+
+    init(_ request: ClassRequest) throws {
+        self.request = request
+        schedule = try request.classes.schedule(of: request.labClass)
+        groups = LabGroup.all(in: request.catalogue)
+        sent = request.fields["do"] == LabsForm.Action.save.rawValue ? request.fields : nil
+    }
+
+    func html(notice: Notice?) -> String {
+        let labs = LabGroup.labs(in: request.catalogue)
+        let extensions: Int = schedule.extensions.values.reduce(0) { $0 + $1.count }
+        let selection: String =
+            schedule.hasAllLabs
+            ? "All labs, including those added later" : "\(labs.count(where: schedule.contains)) of \(labs.count) labs"
+        let form: Markup = """
+            <form class="stack" id="labs" method="post" action="\(request.address.path("labs"))">
+              \(groups.map(table))
+              <div class="save-bar card">
+                <p class="dim">Times are in \(request.labClass.timeZone). Points reached after a deadline do not count.</p>
+                \(Markup.submit(LabsForm.Action.save, "Save", style: "main"))
+              </div>
+            </form>
+            """
+        return request.frame(.labs).page(
+            "Labs and deadlines", script: "managing.js", notice: notice,
+            """
+            <div class="page-head"><h1>Labs and deadlines</h1><p class="dim">\(selection)</p>
+              <p class="buttons"><a class="button" href="\(request.address.path("extensions"))">
+                Extensions\(if: extensions > 0, " (\(extensions))")</a></p>
+            </div>
+            \(TimeZoneChoice.offer(for: request.labClass, on: .labs))
+            \(labs.isEmpty ? "<p class=\"card empty\">This server has no labs.</p>" : form)
+            """)
+    }
+
+    private func table(_ group: LabGroup) -> Markup {
+        let field = DeadlineField.markup(
+            name: group.field, value: sent?[group.field] ?? "", label: "One deadline for all of \(group.title)")
+        return """
+            <section class="card lab-group">
+              <div class="group-head"><h2>\(group.title)</h2>
+                <label class="due"><span class="dim">One deadline for all</span>\(field)</label>
+              </div>
+              <ul role="list">\(group.labs.map { row($0, in: group) })</ul>
+            </section>
+            """
+    }
+
+    /// A lab of several courses has its controls in the first.
+    private func row(_ id: String, in group: LabGroup) -> Markup {
+        let title = request.catalogue.title(ofLab: id)
+        if let first = groups.first(where: { $0.labs.contains(id) }), first.field != group.field {
+            return """
+                <li data-lab="\(id)"><span class="repeated">\(title)</span><span class="dim">Set under \(first.title)</span></li>
+                """
+        }
+        let facts: String = request.catalogue.labs[id].map { "\($0.minutes) min, \(counted($0.points, "point"))" } ?? ""
+        let name = LabGroup.field(ofLab: id)
+        let isTicked: Bool = sent?.all("lab").contains(id) ?? schedule.contains(id)
+        let value: String = sent?[name] ?? schedule.deadlines[id].map(request.dates.fieldValue) ?? ""
+        return """
+            <li data-lab="\(id)">
+              <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
+              <span class="dim">\(facts)</span>
+              \(DeadlineField.markup(name: name, value: value, label: "Deadline of \(title)"))
+            </li>
+            """
+    }
+}

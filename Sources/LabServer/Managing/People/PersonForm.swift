@@ -1,0 +1,135 @@
+import Classroom
+import Grading
+import HTTPTypes
+import Hummingbird
+import LabViews
+import Progress
+
+/// The forms of one person's page.
+struct PersonForm {
+    enum Action: String, CaseIterable {
+        case rename, role, match, link, revoke, merge, remove, delete
+    }
+
+    private let request: ClassRequest
+    private let member: Member
+
+    init(_ request: ClassRequest) throws {
+        self.request = request
+        member = try request.memberInPath()
+    }
+
+    private var classes: ClassStore { request.classes }
+    private var classID: Int64 { request.labClass.id }
+    private var person: Person { member.person }
+    private var path: String { request.address.person(person.id) }
+
+    func perform() throws -> Response {
+        let action = try request.staff.action(Action.self)
+        try checkRank()
+        if [.rename, .link, .revoke, .merge].contains(action) { try checkAuthority(over: person) }
+        switch action {
+        case .rename:
+            try classes.progress.rename(person: person.id, to: request.staff.name())
+            return .seeOther(path, notice: Change.renamed)
+        case .role:
+            let role = try request.grantedRole()
+            return try Appointment(request: request, person: person, former: member.shownRole, role: role, path: path)
+                .perform(action, notice: .role)
+        case .match: return try match()
+        case .link: return try IssuedLink(for: person, request.staff).response(to: request, back: path)
+        case .revoke: return try revoke()
+        case .merge: return try merge()
+        case .remove: return try remove()
+        case .delete: return try delete()
+        }
+    }
+
+    func export() throws -> Response {
+        try checkRank()
+        return .export(try classes.export(person: person.id, in: request.labClass), of: person.name)
+    }
+
+    private func checkRank() throws {
+        guard request.grantableRoles.contains(member.shownRole) else {
+            throw SiteError(.forbidden, "Only an administrator can do this for an \(member.shownRole.rawValue).")
+        }
+    }
+
+    private func checkAuthority(over person: Person) throws {
+        guard try classes.mayManage(person, as: request.visitor) else { throw SiteError.sharedPerson }
+    }
+
+    private func match() throws -> Response {
+        let key: String = request.fields["entry"] ?? ""
+        if !key.isEmpty && key != Roster.nobody { _ = try request.rosterEntry() }
+        try classes.setRosterKey(key.isEmpty ? nil : key, of: person.id, in: classID)
+        return .seeOther(path, notice: Change.matched)
+    }
+
+    private func revoke() throws -> Response {
+        // The last administrator would be locked out.
+        guard person.id != request.visitor.id else {
+            throw SiteError(.conflict, "Replace your own links on the Account page.")
+        }
+        guard request.fields.isConfirmed else {
+            let details: Markup =
+                "<p>They are signed out everywhere, and need a new link to get back to their work.</p>"
+            return ask("Revoke all links of \(person.name)?", details, button: "Revoke", .revoke)
+        }
+        try classes.progress.revokeAccess(of: person.id)
+        return .seeOther(path, notice: Change.revoked)
+    }
+
+    private func merge() throws -> Response {
+        let target = try request.member(request.staff.id("into"))
+        guard target.person.id != person.id else { throw SiteError(.badRequest, "Choose another person.") }
+        try checkAuthority(over: target.person)
+        guard request.fields.isConfirmed else {
+            return ask(
+                "Merge \(person.name) into \(target.person.name)?",
+                try MergePreview(request, from: person, into: target.person).markup, button: "Merge", .merge,
+                fields: [("into", String(target.person.id))])
+        }
+        try classes.progress.merge(person: person.id, into: target.person.id)
+        return .seeOther(request.address.person(target.person.id), notice: Change.merged)
+    }
+
+    private func remove() throws -> Response {
+        guard request.fields.isConfirmed else {
+            let details: Markup = """
+                <p>They leave the dashboard and the grades. Their extensions, help requests and uploaded submissions in
+                  this class are deleted.</p>
+                <p>Their attempts stay on the server, and count again if they rejoin.</p>
+                """
+            return ask("Remove \(person.name) from the class?", details, button: "Remove", .remove)
+        }
+        try classes.removeMember(person.id, from: classID)
+        return .seeOther(request.address.path("people"), notice: Change.removed)
+    }
+
+    private func delete() throws -> Response {
+        guard try !person.isAdministrator && classes.roles(of: person.id).count == 1 else {
+            throw SiteError(.conflict, "This person has access to another class, so they can only be removed.")
+        }
+        guard request.fields.isConfirmed else {
+            let hasRoster = try classes.roster(of: classID) != nil
+            let details: Markup = """
+                <p>This permanently deletes their name, attempts, grades, help requests, uploaded submissions and links.
+                  You may want to <a href="\(path)/export">export their data</a> first.</p>
+                \(if: hasRoster, "<p>The roster file is not changed. Replace it if they are listed there.</p>")
+                """
+            return ask("Delete \(person.name)?", details, button: "Delete", .delete)
+        }
+        let isDeleted: Bool = try classes.deleteMember(person.id, of: classID)
+        return .seeOther(request.address.path("people"), notice: isDeleted ? Change.deleted : Change.removed)
+    }
+
+    private func ask(
+        _ title: String, _ details: Markup, button: String, _ action: Action, fields: [(String, String)] = []
+    ) -> Response {
+        let all: [(String, String)] = [("do", action.rawValue)] + fields
+        return request.frame(.people).ask(
+            Confirmation(title: title, details: details, button: button, action: path, fields: all))
+    }
+}

@@ -1,0 +1,104 @@
+import Classroom
+import HTTPTypes
+import Hummingbird
+import LabViews
+import Progress
+import Wording
+
+struct SettingsForm {
+    enum Action: String, CaseIterable {
+        case save, delete
+        case timeZone = "time-zone"
+        case newCode = "new-code"
+    }
+
+    let request: ClassRequest
+
+    private var classes: ClassStore { request.classes }
+    private var labClass: LabClass { request.labClass }
+    private var path: String { request.address.path("settings") }
+
+    func perform() throws -> Response {
+        switch try request.staff.action(Action.self) {
+        case .save: try save()
+        case .timeZone: try setTimeZone()
+        case .newCode: try replaceCode()
+        case .delete: try delete()
+        }
+    }
+
+    private func save() throws -> Response {
+        let (name, zone) = (try request.staff.name(), try timeZone())
+        guard let admission = request.fields["admission"].flatMap(LabClass.Admission.init(rawValue:)) else {
+            throw SiteError(.badRequest, "Choose who can join.")
+        }
+        try classes.changeClass(labClass.id) {
+            ($0.name, $0.timeZone, $0.admission) = (name, zone, admission)
+            $0.countsHomeWork = request.fields["home-work"] != nil
+        }
+        return .seeOther(path, notice: Change.settings)
+    }
+
+    private func setTimeZone() throws -> Response {
+        let zone = try timeZone()
+        try classes.changeClass(labClass.id) { $0.timeZone = zone }
+        let tab: ClassFrame.Tab = request.fields["tab"] == ClassFrame.Tab.labs.rawValue ? .labs : .settings
+        return .seeOther(request.address.path(tab.rawValue), notice: Change.timeZone)
+    }
+
+    private func timeZone() throws -> String {
+        guard let zone = request.fields["time-zone"], TimeZoneChoice.isValid(zone) else {
+            throw SiteError(.badRequest, "Choose a time zone from the list.")
+        }
+        return zone
+    }
+
+    private func replaceCode() throws -> Response {
+        guard request.fields.isConfirmed else {
+            let details: Markup = """
+                <p>\(labClass.code.description) and its join link stop working. Members keep their access.</p>
+                """
+            return request.frame(.settings).ask(confirmation("Replace the join code?", details, "Replace", .newCode))
+        }
+        try classes.replaceCode(of: labClass.id)
+        return .seeOther(path, notice: Change.code)
+    }
+
+    private func delete() throws -> Response {
+        guard request.fields.isConfirmed else { return .page(try deletionPage(notice: nil)) }
+        guard LearnerName.key(request.fields["name"] ?? "") == LearnerName.key(labClass.name) else {
+            let notice = Notice(problem: "That is not the name of the class. Nothing was deleted.")
+            return .page(try deletionPage(notice: notice), status: .badRequest)
+        }
+        let deleted: [Person] = try classes.deleteClass(labClass.id)
+        guard deleted.contains(where: { $0.id == request.visitor.id }) else {
+            return .seeOther(ClassAddress.list, notice: Change.classDeleted)
+        }
+        return .page(MessagePage.markup("It was your only class, so you are signed out.", title: "Class deleted"))
+    }
+
+    private func deletionPage(notice: Notice?) throws -> String {
+        let leaving: [Person] = try classes.people(onlyIn: labClass.id)
+        let staying = try classes.members(of: labClass.id).count - leaving.count
+        let includesVisitor = leaving.contains { $0.id == request.visitor.id }
+        let people = counted(leaving.count, "person", plural: "people") + (includesVisitor ? ", including you," : "")
+        let others = counted(staying, "person", plural: "people")
+        let details: Markup = """
+            <p>This deletes, permanently:</p>
+            <ul>
+              \(if: !leaving.isEmpty, "<li>\(people) with all of their work</li>")
+              <li>the roster, deadlines, extensions, help requests and uploaded submissions</li>
+            </ul>
+            \(if: staying > 0, "<p>Attempts are kept for \(others) with access to another class.</p>")
+            <p>You may want to <a href="\(request.address.path("grades"))">download the grades</a> and
+              <a href="\(request.address.path("export"))">export the class</a> first.</p>
+            \(Markup.nameField("Type the name of the class to confirm", value: ""))
+            """
+        let question = confirmation("Delete \(labClass.name)?", details, "Delete class", .delete)
+        return request.frame(.settings).page(question.title, notice: notice, question.markup)
+    }
+
+    private func confirmation(_ title: String, _ details: Markup, _ button: String, _ action: Action) -> Confirmation {
+        Confirmation(title: title, details: details, button: button, action: path, fields: [("do", action.rawValue)])
+    }
+}

@@ -1,0 +1,86 @@
+import Classroom
+import Foundation
+import HTTPTypes
+import Hummingbird
+import LabHosting
+import Progress
+
+/// A request to one of the pages that manage classes, with the store at hand. It is handled off the network threads.
+struct StaffRequest {
+    let context: SiteContext
+    let visitor: Person
+    /// The form of a POST; otherwise the query.
+    let fields: FormFields
+    let classes: ClassStore
+    let catalogue: Catalogue
+    let now = PersistedSession.now()
+
+    /// The button that was pressed.
+    func action<Action: RawRepresentable<String>>(_: Action.Type) throws -> Action {
+        guard let action = fields["do"].flatMap(Action.init(rawValue:)) else {
+            throw SiteError(.badRequest, "Unknown action.")
+        }
+        return action
+    }
+
+    /// The name of a person or a class in the field `name`.
+    func name() throws -> String {
+        guard let name = LearnerName.normalized(fields["name"] ?? "") else {
+            throw SiteError(.badRequest, "Enter a name of 1 to \(LearnerName.maxLength) characters.")
+        }
+        return name
+    }
+
+    func id(_ field: String) -> Int64? { fields[field].flatMap { Int64($0) } }
+}
+
+/// A request below `/classes/:class`.
+@dynamicMemberLookup
+struct ClassRequest {
+    let staff: StaffRequest
+    let membership: Membership
+
+    init(_ staff: StaffRequest) throws {
+        self.staff = staff
+        membership = try staff.context.membership
+    }
+
+    subscript<Value>(dynamicMember path: KeyPath<StaffRequest, Value>) -> Value { staff[keyPath: path] }
+
+    var labClass: LabClass { membership.labClass }
+    var address: ClassAddress { ClassAddress(labClass) }
+    var dates: ClassDate { ClassDate(timeZone: labClass.timeZone) }
+    var isInstructor: Bool { membership.role >= .instructor }
+
+    /// The roles that the visitor may give, and whose holders they may remove.
+    var grantableRoles: [Role] { Role.allCases.filter { $0 < membership.role || staff.visitor.isAdministrator } }
+
+    func frame(_ tab: ClassFrame.Tab) -> ClassFrame { ClassFrame(membership: membership, tab: tab) }
+
+    /// Whether somebody exists outside the class is not revealed.
+    func member(_ id: Int64?) throws -> Member {
+        guard let id, let member = try staff.classes.member(id, of: labClass.id) else {
+            throw SiteError(.notFound, "This person is not in the class.")
+        }
+        return member
+    }
+
+    /// The member in a path such as `/classes/1/people/7`.
+    func memberInPath() throws -> Member { try member(staff.context.parameters.get("person", as: Int64.self)) }
+
+    /// The role in the field `role`.
+    func grantedRole() throws -> Role {
+        guard let role = staff.fields["role"].flatMap(Role.init(rawValue:)) else {
+            throw SiteError(.badRequest, "Choose a role.")
+        }
+        guard grantableRoles.contains(role) else {
+            throw SiteError(.forbidden, "Only an administrator can appoint an \(role.rawValue).")
+        }
+        return role
+    }
+}
+
+extension Member {
+    /// Including that of administrator, which is not stored with the class.
+    var shownRole: Role { person.isAdministrator ? .administrator : role }
+}
