@@ -123,7 +123,7 @@ let package = Package(
         tests("LabScenesTests", ["LabScenes"]),
         tests("ProgressTests", ["Progress", grdb]),
         tests("LabLibraryTests", ["LabLibrary"]),
-        tests("ClassroomTests", ["Classroom"]),
+        tests("ClassroomTests", ["Classroom", grdb]),
         tests("AuthoringTests", ["Authoring"]),
         tests("LabTerminalTests", ["LabTerminal"]),
         tests("GradingTests", ["Grading"]),

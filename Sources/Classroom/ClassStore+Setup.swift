@@ -15,7 +15,7 @@ extension ClassStore {
                 let labClass = try Self.addClass(named: "My class", admission: .open, clock: clock, db)
                 try db.execute(
                     sql: """
-                        INSERT INTO member (class, person, role, joined) SELECT ?, person, ?, since FROM learner WHERE id <> ?
+                        INSERT INTO member (class, person, role, joined) SELECT ?, person, ?, since FROM learner WHERE name <> ?
                         """,
                     arguments: [labClass.id, Role.learner.rawValue, SessionIdentity.unnamed])
             }

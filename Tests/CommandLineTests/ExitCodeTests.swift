@@ -22,7 +22,7 @@ extension CommandLineTests {
                 ),
                 (
                     ["learners", "lits"],
-                    "shardlab: Unknown command \"learners lits\". Did you mean list? Available commands: list, link, export, forget.\n"
+                    "shardlab: Unknown command \"learners lits\". Did you mean list? Available commands: list, link, rename, merge, export, forget.\n"
                 ),
                 (
                     ["lint", "nofile"],

@@ -47,7 +47,7 @@ struct SameAttemptTests {
         let copy = try Data(contentsOf: file)
         try store.append(Samples.line(1), after: nil, to: ann)
         try copy.write(to: file, options: inPlace ? [] : .atomic)
-        #expect(throws: inPlace ? changed : .replaced(path: store.path)) {
+        #expect(throws: changed) {
             try store.append(Samples.line(2), after: Samples.line(1), to: ann)
         }
         #expect(try ProgressStore(folder: folder).lines(of: ann) == [])

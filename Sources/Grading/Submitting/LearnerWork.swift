@@ -17,7 +17,11 @@ package struct LearnerWork {
         case claim(clock: Int64)
     }
 
+    /// The display name.
     package let learner: String
+    /// What `--learner` needs in suggested commands.
+    let argument: String
+    private let owner: String
     let library: LabSearchPath
     let store: ProgressStore
     private let courseName: String
@@ -28,31 +32,40 @@ package struct LearnerWork {
     private let includesUnnamed: Bool
 
     /// - Parameters:
+    ///   - owner: The `Person.learner`, or the name of somebody who is not stored.
     ///   - course: Only attempts that meet this course's rules count.
     ///   - mode: Only attempts in this mode count.
     package init(
-        of learner: String, store: ProgressStore, library: LabSearchPath, course: String = "", mode: Mode? = nil,
+        of owner: String, store: ProgressStore, library: LabSearchPath, course: String = "", mode: Mode? = nil,
         unnamed: UnnamedWork = .ifClaimed
     ) throws(GradingError) {
-        (self.learner, self.store, self.library, courseName, self.mode) = (learner, store, library, course, mode)
+        (self.owner, self.store, self.library, courseName, self.mode) = (owner, store, library, course, mode)
+        (learner, argument) = try GradingError.wrapping {
+            (try store.displayName(of: owner), try store.argument(for: owner))
+        }
         self.course = try GradingError.wrapping { try library.course(named: course) }
         rules = CourseRules(store: store, library: library)
-        includesUnnamed = try GradingError.wrapping { try Self.owns(unnamed, learner, store) }
+        includesUnnamed = try GradingError.wrapping { try Self.owns(unnamed, owner, store) }
     }
 
     private static func owns(_ unnamed: UnnamedWork, _ learner: String, _ store: ProgressStore) throws -> Bool {
-        let learners = try store.learners().map(\.id)
-        guard learner != SessionIdentity.unnamed, learners.contains(SessionIdentity.unnamed) else { return false }
+        guard learner != SessionIdentity.unnamed, try hasUnnamedWork(store) else { return false }
         switch unnamed {
-        case .ifAlone where learners.count == 1: return true
+        case .ifAlone where try store.learners().count == 1: return true
         case .ifAlone, .ifClaimed: return try store.claimant() == learner
         case .claim(let clock):
             let claimant = try store.claimUnnamedWork(for: learner, clock: clock)
             guard claimant == learner else {
-                throw GradingError("The work without a name has already been claimed by \(claimant).")
+                throw GradingError(
+                    "The work without a name has already been claimed by \(try store.displayName(of: claimant)).")
             }
             return true
         }
+    }
+
+    /// A rename gives the work a name, and nobody else can claim it then.
+    private static func hasUnnamedWork(_ store: ProgressStore) throws -> Bool {
+        try store.person(learner: SessionIdentity.unnamed)?.name == SessionIdentity.unnamed
     }
 
     /// Whether the learner has an attempt on the lab with this id that counts.
@@ -77,7 +90,7 @@ package struct LearnerWork {
             let labs = try startedCourseLabs()
             guard labs.isEmpty else { return labs }
             let advice =
-                try claimAdvice(for: names) ?? "Start with: \(RunCall(learner: learner, course: courseName).text)"
+                try claimAdvice(for: names) ?? "Start with: \(RunCall(learner: argument, course: courseName).text)"
             throw GradingError("\(learner) has no work that counts for the course \(course.id). \(advice)")
         }
     }
@@ -101,7 +114,7 @@ package struct LearnerWork {
 
     /// Oldest first.
     private func summaries(on lab: String) throws -> [AttemptSummary] {
-        let owners = [learner] + (includesUnnamed ? [SessionIdentity.unnamed] : [])
+        let owners = [owner] + (includesUnnamed ? [SessionIdentity.unnamed] : [])
         return try owners.flatMap { try store.summaries(learner: $0, lab: lab) }.sorted {
             $0.attempt.id < $1.attempt.id
         }
@@ -114,7 +127,7 @@ package struct LearnerWork {
     }
 
     private func reasonForNone(_ lab: String, existing: [JournalHeader]) throws -> String {
-        let start = "Start with: \(RunCall(lab: lab, learner: learner, course: courseName).text)"
+        let start = "Start with: \(RunCall(lab: lab, learner: argument, course: courseName).text)"
         let graded = existing.filter(\.isGraded)
         if let mode, let other = graded.first, !graded.contains(where: { $0.mode == mode.rawValue }) {
             return
@@ -138,7 +151,8 @@ package struct LearnerWork {
 
     /// Nil unless there is unclaimed work without a name on one of the labs.
     private func claimAdvice(for labs: [String]) throws -> String? {
-        guard learner != SessionIdentity.unnamed, !includesUnnamed, try store.claimant() == nil,
+        guard owner != SessionIdentity.unnamed, !includesUnnamed, try Self.hasUnnamedWork(store),
+            try store.claimant() == nil,
             try store.summaries(learner: SessionIdentity.unnamed).contains(where: {
                 labs.contains($0.attempt.header.lab)
             })

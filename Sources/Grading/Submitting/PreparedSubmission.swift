@@ -7,14 +7,18 @@ import Wording
 
 /// A learner's work on a lab, replayed and ready to be written to a file.
 package struct PreparedSubmission {
-    /// The name that it is submitted under.
+    /// The name in the file. It is the recorded one even after a rename or merge, because the seed vouches for no other:
+    /// a file that could be given any name could be handed in by anybody.
     package let learner: String
+    private let displayName: String
+    /// What `--learner` needs to continue the best attempt.
+    private let argument: String
     /// The best attempt, as its journal left it.
     package let session: Session
     package let text: String
     /// No edition that `verify` knows leads to these results, so the session uses the one that the learner played.
     package let isOtherEdition: Bool
-    /// Attempts that belong in the file, but cannot be replayed or would make it too large.
+    /// Attempts that belong in the file, but have another name, cannot be replayed or would make it too large.
     private let omittedAttempts: Int
 
     /// `watch` sees the replay of the best attempt.
@@ -23,8 +27,11 @@ package struct PreparedSubmission {
     ) throws(GradingError) {
         let editions = GradingEditions(library: work.library)
         let best = try ReplayedAttempt(attempts.best, work.store, editions, watch: watch)
-        let name = { (attempt: RecordedAttempt) in attempt.header.learner == work.learner ? nil : work.learner }
-        var others = attempts.others.compactMap { attempt in
+        let recorded = attempts.best.header.learner
+        let learner = recorded == SessionIdentity.unnamed ? work.learner : recorded
+        let name = { (attempt: RecordedAttempt) in attempt.header.learner == learner ? nil : learner }
+        let eligible = attempts.others.filter { [learner, SessionIdentity.unnamed].contains($0.header.learner) }
+        var others = eligible.compactMap { attempt in
             try? Submission.text(of: ReplayedAttempt(attempt, work.store, editions).session, name: name(attempt))
         }
         text = try GradingError.wrapping {
@@ -35,7 +42,10 @@ package struct PreparedSubmission {
                 guard text.utf8.count > Submission.limitBytes, others.popLast() != nil else { return text }
             }
         }
-        (learner, session, isOtherEdition) = (work.learner, best.session, best.isOtherEdition)
+        (self.learner, displayName, session, isOtherEdition) = (
+            learner, work.learner, best.session, best.isOtherEdition
+        )
+        argument = attempts.best.saved.owner == SessionIdentity.unnamed ? SessionIdentity.unnamed : work.argument
         omittedAttempts = attempts.others.count - others.count
     }
 
@@ -43,7 +53,7 @@ package struct PreparedSubmission {
 
     /// Such as `ada-scale-out-overview.submission`. From 2, `number` tells files with the same name apart.
     package func fileName(number: Int = 1) -> String {
-        OutputFile.name(of: [learner, lab]) + (number > 1 ? "-\(number)" : "") + ".submission"
+        OutputFile.name(of: [displayName, lab]) + (number > 1 ? "-\(number)" : "") + ".submission"
     }
 
     /// Such as "scale-out/overview, 25 of 25 points, 3 of 3 steps passed."
@@ -58,9 +68,12 @@ package struct PreparedSubmission {
         if header.learner != learner {
             remarks.append("This work was recorded without a name, which is noted in the file.")
         }
+        if learner != displayName {
+            remarks.append("This work was recorded as \(learner), so verify shows that name.")
+        }
         if session.isDoneUnchecked {
             let run = RunCall(
-                lab: header.lab, learner: header.learner, course: header.course, mode: session.plan.mode,
+                lab: header.lab, learner: argument, course: header.course, mode: session.plan.mode,
                 dataPath: dataPath)
             remarks.append(
                 "Step \(session.stepNumber) is done but not checked, so it does not count. Type :check in the lab, then submit again: \(run.text)"

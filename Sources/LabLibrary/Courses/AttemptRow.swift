@@ -4,7 +4,10 @@ import Progress
 
 /// One attempt as `progress` shows it, with the points that were recorded on this machine.
 package struct AttemptRow: Encodable {
+    /// The owner's display name.
     package var learner: String
+    /// The name in the journal, if a rename or merge has made it differ.
+    package private(set) var recordedAs: String?
     package var lab: String
     package var course: String
     package var mode: String
@@ -33,9 +36,10 @@ package struct AttemptRow: Encodable {
     package var isDone: Bool { steps.map { passed >= $0 } ?? false }
 
     /// `played` is the edition of the lab that the attempt uses.
-    init(_ summary: AttemptSummary, lab played: Lab?) {
+    init(_ summary: AttemptSummary, of name: String, lab played: Lab?) {
         let header = summary.attempt.header
-        learner = header.learner
+        learner = name
+        recordedAs = header.learner == name ? nil : header.learner
         lab = header.lab
         course = header.course
         mode = header.mode

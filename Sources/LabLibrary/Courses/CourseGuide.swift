@@ -8,6 +8,8 @@ package struct CourseGuide {
     package let progress: CourseProgress
     /// The `--data-dir` to repeat in suggested commands.
     private let dataPath: String?
+    /// Likewise the `--learner`.
+    private let learnerArgument: String
     private let library: LabSearchPath
     private var course: Course { progress.course }
 
@@ -16,6 +18,8 @@ package struct CourseGuide {
     ) throws(LibraryError) {
         self.library = library
         self.dataPath = dataPath
+        learnerArgument =
+            try LibraryError.wrapping { () throws(ProgressError) in try store?.argument(for: learner) } ?? learner
         progress = try CourseProgress(course, learner: learner, store: store, library: library)
     }
 
@@ -76,6 +80,6 @@ package struct CourseGuide {
     }
 
     private func command(_ lab: String?) -> String {
-        RunCall(lab: lab, learner: progress.learner, course: course.id, dataPath: dataPath).text
+        RunCall(lab: lab, learner: learnerArgument, course: course.id, dataPath: dataPath).text
     }
 }

@@ -50,7 +50,7 @@ package final class CourseRules: Sendable {
             var rows: [(summary: AttemptSummary, row: AttemptRow)] = []
             for summary in attempts where summary.attempt.header.lab == lab {
                 guard try counts(summary, for: course) else { continue }
-                rows.append((summary, AttemptRow(summary, lab: try edition(summary.attempt.header).lab)))
+                rows.append((summary, AttemptRow(summary, of: learner, lab: try edition(summary.attempt.header).lab)))
             }
             let best = rows.best { AttemptScore($0.summary) }?.row
             labs.append(

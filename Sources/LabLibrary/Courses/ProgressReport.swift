@@ -6,6 +6,8 @@ package import Progress
 package struct ProgressReport {
     package let attempts: [AttemptRow]
     private let summaries: [AttemptSummary]
+    /// Display names by owner.
+    private let names: [String: String]
     private let rules: CourseRules
     private let library: LabSearchPath
 
@@ -14,17 +16,20 @@ package struct ProgressReport {
         let rules = CourseRules(store: store, library: library)
         self.rules = rules
         self.library = library
-        let summaries = try LibraryError.wrapping { () throws(ProgressError) in
-            try store.summaries(learner: learner.map(store.existing))
+        let (stored, learners) = try LibraryError.wrapping { () throws(ProgressError) in
+            (try store.summaries(learner: learner.map(store.existing)), try store.learners())
         }
-        self.summaries = summaries
+        let byOwner = Dictionary(grouping: stored, by: \.attempt.owner)
+        let summaries = learners.flatMap { byOwner[$0.id] ?? [] }
+        let names = Dictionary(learners.map { ($0.id, $0.name) }) { first, _ in first }
+        (self.summaries, self.names) = (summaries, names)
         var logics: [String: String] = [:]
         for lab in Set(summaries.map(\.attempt.header.lab)) {
             logics[lab] = try? PlayableLab.edition(library.texts(of: lab)).logic
         }
         attempts = summaries.map { summary in
             let played = try? rules.playedLab(summary.attempt.header)
-            var row = AttemptRow(summary, lab: played)
+            var row = AttemptRow(summary, of: names[summary.attempt.owner] ?? "", lab: played)
             row.openTasks = played.flatMap { LabOutline($0, mode: row.mode).openTasks(of: summary.status) }
             if let logic = logics[row.lab], let played, logic != LabEdition(lab: played, enhancements: []).logic {
                 row.otherEdition = true
@@ -35,14 +40,15 @@ package struct ProgressReport {
 
     /// Sorted by course and learner, without courses that the learner has not started.
     package func courses() throws(LibraryError) -> [CourseProgress] {
-        let byLearner = Dictionary(grouping: summaries, by: \.attempt.header.learner).sorted { $0.key < $1.key }
+        let byLearner = Dictionary(grouping: summaries, by: \.attempt.owner)
+            .sorted { (names[$0.key] ?? "", $0.key) < (names[$1.key] ?? "", $1.key) }
         var found: [CourseProgress] = []
         for name in Set(library.folders.flatMap { $0.courseNames() }).sorted() {
             guard let course = try? library.course(named: name) else { continue }
             for (learner, own) in byLearner {
                 found.append(
                     try LibraryError.wrapping { () throws(ProgressError) in
-                        try rules.progress(in: course, of: learner, attempts: own)
+                        try rules.progress(in: course, of: names[learner] ?? "", attempts: own)
                     })
             }
         }

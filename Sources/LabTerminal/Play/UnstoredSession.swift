@@ -13,7 +13,7 @@ package enum UnstoredSession {
     ) throws(ProgressError) -> SessionIdentity {
         var practice = identity
         practice.practiceSeed = identity.seed
-        let isKnown = try store.learners().contains { $0.id == identity.learner }
+        let isKnown = try store.person(learner: identity.learner) != nil
         if identity.isPractice { return try store.separatedFromGradedWork(identity) }
         return isNamed && !isKnown ? practice : identity.unrelatedPractice
     }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Classroom
 import Foundation
 import LabEngine
 import LabFormat
@@ -88,10 +89,10 @@ struct Run: ParsableCommand {
         let edition = try PlayableLab.edition(texts)
         try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try guide?.checkEdition(edition, path: texts.path)
-        let requested = SessionIdentity(course: course, lab: edition.lab.id, learner: learner, practiceSeed: seed)
-        let identity = try openedIdentity(requested, store)
+        let identity = try openedIdentity(requestedIdentity(of: learner, lab: edition.lab.id, store), store)
+        let argument = try Problem.wrapping { () throws(ProgressError) in try store.argument(for: learner) }
         let call = RunCall(
-            lab: lab, learner: learner, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
+            lab: lab, learner: argument, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
             dataPath: data.path)
         guard isStored else { return try playUnstored(edition, identity, player, call).check() }
         let opening = AttemptOpening(
@@ -131,13 +132,27 @@ struct Run: ParsableCommand {
         return try demo.run()
     }
 
+    /// In a server's folder, members of a class get the same values as in the browser.
+    private func requestedIdentity(of learner: String, lab: String, _ store: ProgressStore) throws -> SessionIdentity {
+        let salt = try Problem.wrapping { () throws(ProgressError) -> String? in
+            guard let person = try store.person(learner: learner) else { return nil }
+            return try ClassStore(store).enrolment(of: person, lab: lab)?.salt
+        }
+        return SessionIdentity(course: course, lab: lab, learner: learner, practiceSeed: seed, salt: salt)
+    }
+
     /// The attempt that this command continues or starts.
     private func openedIdentity(_ requested: SessionIdentity, _ store: ProgressStore) throws -> SessionIdentity {
         do {
             if step != nil { return try UnstoredSession.practice(requested, isNamed: learner.name != nil, in: store) }
             if let attempt {
                 let attempts = try store.attempts(like: store.separatedFromGradedWork(requested), mode: mode)
-                guard let chosen = attempts.last(where: { $0.attempt.header.number == attempt }) else {
+                let numbered = attempts.filter { $0.attempt.header.number == attempt }
+                // After a merge, two attempts can have the same number. The former name selects the merged one.
+                let name = LearnerName.key(learner.name ?? requested.learner)
+                let named = numbered.last { LearnerName.key($0.attempt.header.learner) == name }
+                let own = numbered.last { $0.attempt.header.learner == requested.learner }
+                guard let chosen = named ?? own ?? numbered.last else {
                     let numbers = listed(attempts.map { "\($0.attempt.header.number)" })
                     throw Problem("There is no attempt \(attempt) on \(requested.lab). Your attempts: \(numbers).")
                 }

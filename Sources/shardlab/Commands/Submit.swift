@@ -57,17 +57,18 @@ struct Submit: ParsableCommand {
                 try Console.print(TerminalText.cleanLine(line))
             }
         }
-        if name == SessionIdentity.unnamed {
+        if work.learner == SessionIdentity.unnamed {
             Console.printError(
                 "warning: This submission has no name, so it gets no row in a gradebook. Add --learner 'First Last'.")
         }
     }
 
-    /// The name that the work is submitted under. At a terminal, a missing one is asked for.
+    /// The learner whose work is submitted. At a terminal, a missing name is asked for.
     private func name(in store: ProgressStore) throws -> String {
         let stored = try learner.stored(in: store)
         let facts = TerminalFacts.now()
-        guard stored == SessionIdentity.unnamed, facts.isInputTerminal, facts.isOutputTerminal,
+        let shown = try Problem.wrapping { () throws(ProgressError) in try store.displayName(of: stored) }
+        guard shown == SessionIdentity.unnamed, facts.isInputTerminal, facts.isOutputTerminal,
             let name = try LearnerOption.ask("What is your name? It will appear in the submission. ")
         else { return stored }
         return try Problem.wrapping { () throws(ProgressError) in try store.knownName(name) }

@@ -28,7 +28,8 @@ struct DataFolder: ParsableArguments {
     /// Nil if nothing has been stored yet; the folder is not created then.
     func existingStore() throws(Problem) -> ProgressStore? {
         let file = url.appending(path: ProgressStore.fileName)
-        return FileManager.default.fileExists(atPath: file.path) ? try store() : nil
+        guard FileManager.default.fileExists(atPath: file.path) else { return nil }
+        return try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: url) }
     }
 
     /// For a command that changes nothing: an empty store where nothing has been stored yet.

@@ -8,7 +8,7 @@ struct LearnerOption: ParsableArguments {
     @Option(name: .customLong("learner"), help: "The learner's name. Defaults to the name that you gave earlier.")
     var name: String?
 
-    /// The learner whose stored work is meant.
+    /// The `Person.learner` of the person who is meant, or the name of a new learner.
     func stored(in store: ProgressStore?) throws -> String {
         guard let name else {
             return try Problem.wrapping { () throws(ProgressError) in try store?.rememberedName() }
@@ -28,7 +28,7 @@ struct LearnerOption: ParsableArguments {
     func player(in store: ProgressStore, canAsk: Bool) throws -> String {
         guard name == nil, canAsk else { return try stored(in: store) }
         let isAsked = try Problem.wrapping { () throws(ProgressError) -> Bool in
-            let hasUnnamed = try store.learners().contains { $0.id == SessionIdentity.unnamed }
+            let hasUnnamed = try store.person(learner: SessionIdentity.unnamed) != nil
             return try store.rememberedName() == nil && !hasUnnamed
         }
         guard isAsked else { return try stored(in: store) }

@@ -1,0 +1,129 @@
+import ArgumentParser
+import LabViews
+import Progress
+import SystemIO
+import Wording
+
+/// Manages the people in a data folder.
+struct Learners: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "List, rename and merge learners, print their links, and export or delete their data.",
+        subcommands: [
+            ListLearners.self, LinkLearner.self, RenameLearner.self, MergeLearners.self, ExportLearner.self,
+            ForgetLearner.self,
+        ])
+
+    static let nameHelp: ArgumentHelp = "The learner's name, a former name, or an id such as id:42."
+}
+
+struct ListLearners: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list", abstract: "List all learners.",
+        discussion: "Learners who share a name are listed with the id that selects them in other commands.")
+
+    @Flag(help: "Print a JSON array.")
+    var json = false
+
+    @OptionGroup var data: DataFolder
+
+    func run() throws {
+        let store = try data.storeToRead()
+        let learners = try Problem.wrapping { () throws(ProgressError) in try store.learners() }
+        if json { return try Console.print(try JSONText.pretty(learners)) }
+        let namesakes = Dictionary(grouping: learners) { LearnerName.key($0.name) }
+        for learner in learners {
+            var columns = [learner.name, counted(learner.attempts, "attempt")]
+            if namesakes[LearnerName.key(learner.name)]?.count != 1 {
+                columns.append(ProgressStore.argument(id: learner.person))
+            }
+            try Console.print(TerminalText.cleanLine(columns.joined(separator: "  ")))
+        }
+    }
+}
+
+struct RenameLearner: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "rename", abstract: "Change a learner's name.",
+        discussion: "Their work and links stay valid. Submissions keep the name under which the work was recorded.")
+
+    @Argument(help: Learners.nameHelp)
+    var learner: String
+
+    @Argument(help: "The new name.")
+    var newName: String
+
+    @OptionGroup var data: DataFolder
+
+    func run() throws {
+        let store = try data.storeToRead()
+        let message = try Problem.wrapping { () throws(ProgressError) -> String in
+            let person = try store.existingPerson(named: learner)
+            try store.rename(person: person.id, to: newName)
+            return "Renamed \(person.name) to \(try store.displayName(of: person.learner))."
+        }
+        try Console.print(TerminalText.cleanLine(message))
+    }
+}
+
+struct MergeLearners: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "merge", abstract: "Merge two learners who are the same person. This cannot be undone.",
+        discussion: "All attempts, classes and links of the first learner move to the second.")
+
+    @Argument(help: "The learner who goes away.")
+    var from: String
+
+    @Argument(help: "The learner who stays.")
+    var into: String
+
+    @OptionGroup var data: DataFolder
+
+    func run() throws {
+        let store = try data.storeToRead()
+        let message = try Problem.wrapping { () throws(ProgressError) -> String in
+            let (source, target) = (try store.existingPerson(named: from), try store.existingPerson(named: into))
+            try store.merge(person: source.id, into: target.id)
+            let attempts = try store.summaries(learner: target.learner).count
+            return "Merged \(source.name) into \(target.name), who now has \(counted(attempts, "attempt"))."
+        }
+        try Console.print(TerminalText.cleanLine(message))
+    }
+}
+
+struct ExportLearner: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "export", abstract: "Print all stored data about a learner as JSON.")
+
+    @Argument(help: Learners.nameHelp)
+    var learner: String
+
+    @OptionGroup var data: DataFolder
+
+    func run() throws {
+        let store = try data.storeToRead()
+        let export = try Problem.wrapping { () throws(ProgressError) in
+            try store.export(person: store.existingPerson(named: learner).id)
+        }
+        try Console.print(try JSONText.pretty(export))
+    }
+}
+
+struct ForgetLearner: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "forget", abstract: "Delete a learner and all of their work. This cannot be undone.")
+
+    @Argument(help: Learners.nameHelp)
+    var learner: String
+
+    @OptionGroup var data: DataFolder
+
+    func run() throws {
+        let store = try data.storeToRead()
+        let name = try Problem.wrapping { () throws(ProgressError) -> String in
+            let person = try store.existingPerson(named: learner)
+            try store.delete(person: person.id)
+            return person.name
+        }
+        try Console.print(TerminalText.cleanLine("Deleted \(name) and all of their work."))
+    }
+}

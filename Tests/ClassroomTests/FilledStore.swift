@@ -1,0 +1,96 @@
+import Classroom
+import Foundation
+import GRDB
+import LabEngine
+import Progress
+import Testing
+
+/// A data folder in which a person can be given a row in every table.
+final class FilledStore {
+    let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+    let store: ProgressStore
+    let classes: ClassStore
+
+    init() throws {
+        store = try ProgressStore(folder: folder)
+        classes = ClassStore(store)
+    }
+
+    deinit { try? FileManager.default.removeItem(at: folder) }
+
+    /// Its rows contain its name.
+    func addClass(_ name: String) throws -> LabClass {
+        let labClass = try classes.addClass(named: name, clock: 1)
+        try classes.setAssignments(["t/base": 5], of: labClass.id)
+        try classes.setRoster(RosterFile(name: name, bytes: [0xFF, 0xFE], uploaded: 1), of: labClass.id)
+        try execute(
+            """
+            INSERT INTO replay_run (class, total) VALUES (:class, 1);
+            INSERT INTO grade_column (class, lab, target) VALUES (:class, 't/base', :text)
+            """,
+            ["class": labClass.id, "text": name])
+        return labClass
+    }
+
+    /// The person's rows contain their name.
+    func addPerson(_ name: String, to labClass: LabClass) throws -> Person {
+        let person = try #require(try classes.addMember(named: "\(name) at first", to: labClass.id, clock: 1))
+        try store.rename(person: person.id, to: name)
+        try store.addLink(toSession: store.startSession(for: person.id, clock: 1), clock: 1)
+        try begin("t/base", by: person)
+        store.history(of: person.learner)?.append(name)
+        try fill(person.id, in: labClass, text: name)
+        return try #require(try store.person(id: person.id))
+    }
+
+    @discardableResult
+    func begin(_ lab: String, by person: Person) throws -> SavedAttempt {
+        let header = JournalHeader(
+            lab: lab, course: "", learner: person.learner, mode: "lab", seed: Hex64(UInt64(person.id)), practice: false,
+            behaviour: Behaviour.current, logic: "\(person.id)", text: "")
+        let texts = LogicTexts(path: "/home/\(person.learner)/lab.md", lab: "", enhancements: [])
+        let attempt = try store.begin(header, texts: texts, clock: 1)
+        let record = Record(step: 1, points: 0, passed: 0, now: 0, state: Hex64(1), verdicts: nil, refused: nil)
+        let line = JournalLine(n: 1, at: 0, clock: 1, input: .command(person.learner), record: record)
+        try store.append(line, after: nil, to: attempt)
+        return attempt
+    }
+
+    /// Adds the rows that a member has in a class.
+    func fill(_ person: Int64, in labClass: LabClass, text: String) throws {
+        try classes.set(.learner, of: person, in: labClass.id, clock: 1)
+        try classes.setExtension(9, of: "t/base", for: person, in: labClass.id)
+        try execute(
+            """
+            INSERT INTO help_request (class, person, lab, step, text, asked) VALUES (:class, :person, 't/base', 1, :text, 1);
+            INSERT INTO upload (class, person, file_name, digest, uploaded, is_pending, content)
+                VALUES (:class, :person, 'work', :text, 1, 0, CAST(:text AS BLOB));
+            INSERT INTO replaced_grade (class, person, lab, old_grade) VALUES (:class, :person, 't/base', :text);
+            INSERT INTO attempt_check (class, attempt, is_pending, problem)
+                SELECT :class, attempt.id, 0, :text FROM attempt JOIN learner ON learner = learner.id WHERE person = :person
+            """,
+            ["class": labClass.id, "person": person, "text": text])
+    }
+
+    func execute(_ sql: String, _ arguments: StatementArguments = []) throws {
+        try store.write { try $0.execute(sql: sql, arguments: arguments) }
+    }
+
+    /// The number of rows in each of our tables.
+    func counts() throws -> [String: Int] {
+        try store.read { db in
+            var counts: [String: Int] = [:]
+            for table in try String.fetchAll(db, sql: "SELECT name FROM sqlite_master WHERE type = 'table'")
+            where !table.hasPrefix("sqlite_") && !table.hasPrefix("grdb_") {
+                counts[table] = try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM \(table)")
+            }
+            return counts
+        }
+    }
+
+    /// Whether any file in the folder contains the text.
+    func contains(_ text: String) throws -> Bool {
+        try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
+            .contains { try Data(contentsOf: $0).range(of: Data(text.utf8)) != nil }
+    }
+}

@@ -1,0 +1,90 @@
+import Foundation
+import GRDB
+import Testing
+
+@testable import Progress
+
+@Suite("Progress files of released versions are migrated")
+final class MigrationTests {
+    private let folder: URL
+    private let file: URL
+
+    init() throws {
+        folder = try Samples.folder()
+        file = folder.appending(path: ProgressStore.fileName)
+    }
+
+    deinit { try? FileManager.default.removeItem(at: folder) }
+
+    private func released(_ version: String) throws -> Data {
+        let tests = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        return try Data(contentsOf: tests.appending(path: "CommandLineTests/Released/\(version)/progress.sqlite"))
+    }
+
+    private func rows(_ sql: String) throws -> [Row] {
+        try DatabaseQueue(path: file.path).read { try Row.fetchAll($0, sql: sql) }
+    }
+
+    /// The tokens of version 0.2.0, by learner.
+    private func releasedLinks() throws -> [String: String] {
+        try released("0.2.0").write(to: file)
+        return Dictionary(uniqueKeysWithValues: try rows("SELECT learner, token FROM link").map { ($0[0], $0[1]) })
+    }
+
+    @Test("Names, seeds and journals stay as they are", arguments: ["0.1.0", "0.1.0+202612230745", "0.2.0"])
+    func work(version: String) throws {
+        try released(version).write(to: file)
+        let queries = [
+            "SELECT id, since FROM learner ORDER BY id", "SELECT * FROM line ORDER BY attempt, n",
+            "SELECT id, learner, course, lab, mode, seed, practice, behaviour, logic, began FROM attempt ORDER BY id",
+        ]
+        let before = try queries.map(rows)
+        let store = try ProgressStore(folder: folder)
+        #expect(try queries.map(rows) == before)
+        #expect(try rows("PRAGMA foreign_key_check").isEmpty)
+        let learners = try store.learners()
+        #expect(learners.count == before[0].count && learners.allSatisfy { $0.name == $0.id })
+        for attempt in try store.summaries().map(\.attempt) {
+            #expect(attempt.header.salt == nil && attempt.header.learner == attempt.owner)
+        }
+    }
+
+    @Test("Links and cookies still work, and their tokens are no longer in the folder")
+    func links() throws {
+        let links = try releasedLinks()
+        try #require(links.count == 4)
+        let store = try ProgressStore(folder: folder)
+        let files = try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
+        let contents = try files.map { try Data(contentsOf: $0) }
+        for (name, token) in links {
+            #expect(try store.person(withLink: token)?.name == name)
+            #expect(try store.person(withCookie: token, clock: 2_000_000_000)?.name == name)
+            #expect(contents.allSatisfy { $0.range(of: Data(token.utf8)) == nil })
+        }
+    }
+
+    @Test("A released link outlasts any number of new links, and ends when it is revoked")
+    func keptLink() throws {
+        let token = try #require(try releasedLinks()["Ada Lovelace"])
+        let store = try ProgressStore(folder: folder)
+        let ada = try store.existingPerson(named: "Ada Lovelace")
+        try store.write { db in
+            for number in 0...ProgressStore.maxLinks {
+                try ProgressStore.insertLink("\(number)", for: ada.id, clock: 2_000_000_000, db)
+            }
+        }
+        #expect(try store.person(withLink: token) == ada)
+        _ = try store.replaceLinks(of: ada.id, clock: 1)
+        #expect(try store.person(withLink: token) == nil && store.person(withCookie: token, clock: 1) == nil)
+    }
+
+    @Test("A released backup that is restored under an open store is migrated", arguments: [true, false])
+    func restored(inPlace: Bool) throws {
+        let store = try ProgressStore(folder: folder)
+        #expect(try store.learners().isEmpty)
+        try released("0.2.0").write(to: file, options: inPlace ? [] : .atomic)
+        // A file that keeps its inode is only noticed when a query fails.
+        if inPlace { _ = try? store.learners() }
+        #expect(try store.person(named: "Ada Lovelace") != nil)
+    }
+}

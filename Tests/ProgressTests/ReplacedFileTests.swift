@@ -1,0 +1,56 @@
+import Foundation
+import LabEngine
+import Synchronization
+import Testing
+
+@testable import Progress
+
+@Suite("A progress file that is removed or replaced while it is open")
+final class ReplacedFileTests {
+    private let folder: URL
+    private let file: URL
+    private let store: ProgressStore
+    private let attempt: SavedAttempt
+
+    init() throws {
+        folder = try Samples.folder()
+        file = folder.appending(path: ProgressStore.fileName)
+        store = try ProgressStore(folder: folder)
+        attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
+    }
+
+    deinit { try? FileManager.default.removeItem(at: folder) }
+
+    @Test("Nothing is read, saved or created until it is back")
+    func removed() throws {
+        let backup = try Data(contentsOf: file)
+        try FileManager.default.removeItem(at: folder)
+        let missing = ProgressError.missing(path: file.path)
+        #expect(throws: missing) { try self.store.learners() }
+        #expect(throws: missing) { try self.store.append(Samples.line(1), after: nil, to: self.attempt) }
+        #expect(throws: missing) { try ProgressStore(existing: self.folder) }
+        #expect(!FileManager.default.fileExists(atPath: folder.path))
+
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        try backup.write(to: file)
+        try store.append(Samples.line(1), after: nil, to: attempt)
+        #expect(try ProgressStore(existing: folder).lines(of: attempt) == [Samples.line(1)])
+    }
+
+    @Test("A backup is opened and reported once, and attempts in memory become outdated")
+    func replaced() throws {
+        let log = Mutex<[String]>([])
+        store.onReopening { line in log.withLock { $0.append(line) } }
+        let backup = try Data(contentsOf: file)
+        _ = try store.lock(attempt)
+        try store.append(Samples.line(1), after: nil, to: attempt)
+        #expect(store.isUntouched(attempt))
+
+        try backup.write(to: file, options: .atomic)
+        #expect(try store.lines(of: attempt) == [])
+        #expect(!store.isUntouched(attempt))
+        try store.append(Samples.line(1, input: .hint), after: nil, to: attempt)
+        #expect(try ProgressStore(existing: folder).lines(of: attempt).map(\.input) == [.hint])
+        #expect(log.withLock { $0 } == ["\(file.path) was replaced, and has been opened again."])
+    }
+}

@@ -1,0 +1,48 @@
+import GRDB
+import Testing
+
+@testable import Progress
+
+@Suite("Links and sessions")
+struct SignInTests {
+    private let store: ProgressStore
+    private let ann: Person
+
+    init() throws {
+        store = try ProgressStore()
+        ann = try store.addedPerson(learner: "ann", clock: 1)
+    }
+
+    private func count(_ table: String) throws -> Int? {
+        try store.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM \(table)") }
+    }
+
+    @Test("A new link leaves the others valid, unless it replaces them")
+    func replacing() throws {
+        let links = try (1...2).map { try store.addLink(for: ann.id, clock: $0) }
+        let session = try store.startSession(for: ann.id, clock: 1)
+        #expect(try links.map(store.person(withLink:)) == [ann, ann])
+        let new = try store.replaceLinks(of: ann.id, clock: 3)
+        #expect(try (links + [new]).map(store.person(withLink:)) == [nil, nil, ann])
+        #expect(try store.person(withCookie: session, clock: 3) == nil)
+    }
+
+    @Test("Beyond the limit, the oldest link that was never opened goes")
+    func linkLimit() throws {
+        let opened = try store.addLink(for: ann.id, clock: 0)
+        _ = try store.person(withLink: opened)
+        let links = try (1...ProgressStore.maxLinks).map { try store.addLink(for: ann.id, clock: Int64($0)) }
+        #expect(try count("link") == ProgressStore.maxLinks)
+        #expect(try [opened, links[0], links[1]].map(store.person(withLink:)) == [ann, nil, ann])
+    }
+
+    @Test("Sessions expire, and beyond the limit the oldest ends")
+    func sessionLimit() throws {
+        let tokens = try (0...ProgressStore.maxSessions).map { try store.startSession(for: ann.id, clock: Int64($0)) }
+        #expect(try count("session") == ProgressStore.maxSessions)
+        #expect(try tokens.prefix(2).map { try store.person(withCookie: $0, clock: 500) } == [nil, ann])
+        #expect(try store.person(withCookie: tokens[1], clock: 1 + ProgressStore.sessionSeconds) == nil)
+        _ = try store.startSession(for: ann.id, clock: 2 * ProgressStore.sessionSeconds)
+        #expect(try count("session") == 1)
+    }
+}
