@@ -79,6 +79,13 @@ extension ClassStore {
     private static func removeMember(_ person: Int64, from classID: Int64, _ db: Database) throws {
         try db.execute(sql: "DELETE FROM member WHERE class = ? AND person = ?", arguments: [classID, person])
         guard db.changesCount == 1 else { throw notAMember }
+        // These rows refer to the class and the attempt, both of which stay.
+        try db.execute(
+            sql: """
+                DELETE FROM attempt_check WHERE class = ? AND attempt IN (
+                    SELECT attempt.id FROM attempt JOIN learner ON learner.id = attempt.learner WHERE person = ?)
+                """,
+            arguments: [classID, person])
     }
 
     /// Nil for all labs.

@@ -43,17 +43,6 @@ extension ProgressStore {
         try read { db in try Self.row(of: scratch, db)?.decode(Int.self, forColumn: "length") }
     }
 
-    /// All scratch work of a learner, by its name.
-    package func scratchInputs(of learner: String) throws(ProgressError) -> [String: [JournalLine]] {
-        try read { db in
-            var inputs: [String: [JournalLine]] = [:]
-            for row in try Row.fetchAll(db, sql: "SELECT * FROM scratch WHERE learner = ?", arguments: [learner]) {
-                inputs[try row.decode(forColumn: "name")] = try Self.scratchLines(id: row.decode(forColumn: "id"), db)
-            }
-            return inputs
-        }
-    }
-
     /// Applies changes in one transaction; returns for each change what prevented it.
     package func apply(_ changes: [(Scratch, Scratch.Change)], clock: Int64) throws(ProgressError) -> [ProgressError?] {
         try write(savesInput: true) { db in

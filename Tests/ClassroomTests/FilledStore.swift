@@ -37,7 +37,10 @@ final class FilledStore {
         let person = try #require(try classes.addMember(named: "\(name) at first", to: labClass.id, clock: 1))
         try store.rename(person: person.id, to: name)
         try store.addLink(toSession: store.startSession(for: person.id, clock: 1), clock: 1)
-        try begin("t/base", by: person)
+        let lines = try store.lines(of: begin("t/base", by: person))
+        let scratch = Scratch(learner: person.learner, lab: "t/more", variant: "demo")
+        _ = try store.apply(
+            [(scratch, .start(origin: "", addsLearner: false)), (scratch, .append(lines[0], index: 1))], clock: 1)
         store.history(of: person.learner)?.append(name)
         try fill(person.id, in: labClass, text: name)
         return try #require(try store.person(id: person.id))

@@ -86,12 +86,12 @@ struct PrivacyTests {
         #expect(try !filled.contains("Learner 07"))
     }
 
-    @Test("A merge leaves no row behind, and loses none without a counterpart")
+    @Test("A merge keeps every row but scratch work")
     func merge() throws {
         let before = try filled.counts()
         let target = try #require(try classes.addMember(named: "Learner 08", to: labClass.id, clock: 1))
         try filled.store.merge(person: person.id, into: target.id)
-        #expect(try filled.counts() == before.merging(["former_name": 2]) { $1 })
+        #expect(try filled.counts() == before.merging(["former_name": 2, "scratch": 0, "scratch_line": 0]) { $1 })
     }
 
     @Test("Somebody who is also in another class is only removed")

@@ -112,7 +112,7 @@ final class MergeTests {
             #expect(try opening("Lou", salt: "01", mode: mode).seed == unsalted.header.seed.value)
         }
         let salted = try play(opening("Lou", salt: "01", again: true))
-        #expect(try salted.header.seed.value != SessionIdentity(lab: "a/b", learner: "Lou", attempt: 2).seed)
+        #expect(salted.header.seed.value != SessionIdentity(lab: "a/b", learner: "Lou", attempt: 2).seed)
         for salt in [nil, "02"] { #expect(try header(opening("Lou", salt: salt)) == salted.header) }
     }
 

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import LabEngine
 import Testing
 
 @testable import Progress

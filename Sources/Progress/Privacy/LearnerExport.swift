@@ -31,7 +31,8 @@ extension ProgressStore {
         return try export(person: person.id)
     }
 
-    /// - Parameter labs: The labs whose attempts are included; nil for all.
+    /// - Parameter labs: The labs whose attempts are included; nil for all. Otherwise, history and scratch work are
+    ///   left out.
     package func export(
         person id: Int64, classes: LearnerExport.Classes = .all, labs: Set<String>? = nil
     ) throws(ProgressError) -> LearnerExport {
@@ -45,6 +46,7 @@ extension ProgressStore {
             learner.attempts = attempts.count
             let records = try StoredRows(from: "learner", where: "person = \(id)", db) { table in
                 if table == "attempt" { return "id IN (\(attempts.map { String($0.id) }.joined(separator: ", ")))" }
+                if table == "scratch", labs != nil { return "FALSE" }
                 return try db.columns(in: table).contains { $0.name == "class" } ? classes.condition : nil
             }
             return (learner, attempts, records)

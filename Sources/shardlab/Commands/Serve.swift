@@ -47,6 +47,7 @@ struct Serve: ParsableCommand {
     func run() throws {
         let store = try data.store()
         try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
+        store.onReopening { Console.printError($0) }
         let address = ServerAddress(
             host: host, names: names.compactMap(HostName.init), publicURL: publicURL.flatMap(SiteURL.init))
         if address.access != .owner {

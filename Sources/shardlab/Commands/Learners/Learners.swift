@@ -1,4 +1,5 @@
 import ArgumentParser
+import Classroom
 import LabViews
 import Progress
 import SystemIO
@@ -29,13 +30,23 @@ struct ListLearners: ParsableCommand {
     func run() throws {
         let store = try data.storeToRead()
         let learners = try Problem.wrapping { () throws(ProgressError) in try store.learners() }
-        if json { return try Console.print(try JSONText.pretty(learners)) }
-        let namesakes = Dictionary(grouping: learners) { LearnerName.key($0.name) }
+        let byName = Dictionary(grouping: learners) { LearnerName.key($0.name) }
+        /// The learner's id, if the name would also select somebody else.
+        func id(of learner: SavedLearner, insteadOf name: String) -> String? {
+            let isShared = byName[LearnerName.key(name)]?.contains { $0.person != learner.person } ?? false
+            return isShared ? ProgressStore.argument(id: learner.person) : nil
+        }
+        guard !json else {
+            // Scripts pass the field `id` to --learner.
+            var rows = learners
+            for index in rows.indices {
+                rows[index].id = id(of: rows[index], insteadOf: rows[index].id) ?? rows[index].id
+            }
+            return try Console.print(try JSONText.pretty(rows))
+        }
         for learner in learners {
             var columns = [learner.name, counted(learner.attempts, "attempt")]
-            if namesakes[LearnerName.key(learner.name)]?.count != 1 {
-                columns.append(ProgressStore.argument(id: learner.person))
-            }
+            if let id = id(of: learner, insteadOf: learner.name) { columns.append(id) }
             try Console.print(TerminalText.cleanLine(columns.joined(separator: "  ")))
         }
     }
@@ -119,11 +130,16 @@ struct ForgetLearner: ParsableCommand {
 
     func run() throws {
         let store = try data.storeToRead()
-        let name = try Problem.wrapping { () throws(ProgressError) -> String in
-            let person = try store.existingPerson(named: learner)
+        let lines = try Problem.wrapping { () throws(ProgressError) -> [String] in
+            let (person, classes) = (try store.existingPerson(named: learner), ClassStore(store))
+            var lines = ["Deleted \(person.name) and all of their work."]
+            for labClass in try classes.memberships(of: person).map(\.labClass)
+            where try classes.roster(of: labClass.id) != nil {
+                lines.append("The roster of \(labClass.name) was not changed. Replace it if they are listed there.")
+            }
             try store.delete(person: person.id)
-            return person.name
+            return lines
         }
-        try Console.print(TerminalText.cleanLine("Deleted \(name) and all of their work."))
+        for line in lines { try Console.print(TerminalText.cleanLine(line)) }
     }
 }

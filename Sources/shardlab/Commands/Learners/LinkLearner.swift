@@ -1,5 +1,6 @@
 import ArgumentParser
 import Classroom
+import Foundation
 import LabServer
 import Progress
 import SystemIO
