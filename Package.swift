@@ -126,7 +126,7 @@ let package = Package(
         tests("ClassroomTests", ["Classroom", grdb]),
         tests("AuthoringTests", ["Authoring"]),
         tests("LabTerminalTests", ["LabTerminal"]),
-        tests("GradingTests", ["Grading"]),
+        tests("GradingTests", ["Grading", grdb]),
         tests("EvidenceTests", ["Evidence"]),
         tests("LabHostingTests", ["LabHosting", grdb]),
         tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),

@@ -5,7 +5,7 @@ import Foundation
 package struct UploadUnpacker {
     package static let maxUploadBytes = 64 << 20
     package static let maxUnpackedBytes = 256 << 20
-    package static let maxFiles = SubmittedFile.maxFiles
+    package static let maxFiles = 10_000
 
     package private(set) var files: [NewUpload] = []
     private var remainingBytes: Int

@@ -44,8 +44,8 @@ struct ColumnForm {
         let chosen: String = platform.choices[lab.id]?.maxPoints.map { Points.text($0) } ?? ""
         let maximum: Double = column.maximum ?? Double(lab.maxPoints)
         return """
-            <tr><th scope="row" class="prose">\(title)</th>
-              <td class="prose"><select name="column:\(lab.id)" aria-label="Column for \(title)"\(if: problem != nil, invalid)>
+            <tr><th scope="row" class="wrap">\(title)</th>
+              <td class="wrap"><select name="column:\(lab.id)" aria-label="Column for \(title)"\(if: problem != nil, invalid)>
                 \(if: column.target == .undecided, "<option value=\"\">\(Self.label(.undecided))</option>")\(options)</select>
                 \(problem)</td>
               <td><input type="number" name="maximum:\(lab.id)" value="\(chosen)" placeholder="\(Points.text(maximum))"

@@ -60,7 +60,7 @@ struct ConflictList {
               <button class="small" name="do" value="\(action)" aria-label="\(label) for \(name) in \(lab)">\(label)</button></form>
             """
         return """
-            <tr><th scope="row">\(name)</th><td class="prose">\(lab)</td><td class="number">\(grade.old)</td>
+            <tr><th scope="row">\(name)</th><td class="wrap">\(lab)</td><td class="number">\(grade.old)</td>
               <td class="number">\(grade.new ?? "")</td>
               <td><span class="tag\(if: grade.isOverwritten, " bad")">\(Self.outcome(of: grade))</span></td>
               <td class="number">\(if: conflict.permission != nil, button)</td></tr>

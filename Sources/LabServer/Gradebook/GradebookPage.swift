@@ -60,8 +60,8 @@ struct GradebookPage {
             <tfoot><tr><th scope="row">Average</th>\(grades.labs.map(average))<td></td></tr></tfoot>
           </table>
         </div>
-        <p class="dim legend">A grade is the best attempt at the learner's deadline.
-          <span aria-hidden="true"><b class="done">✓</b> Verified by a replay.</span></p>
+        <p class="dim legend">A grade is the best attempt at the learner's deadline. <span
+          aria-hidden="true"><b class="done">✓</b> Verified by a replay.</span></p>
         """
     }
 

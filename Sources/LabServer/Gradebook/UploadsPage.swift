@@ -38,8 +38,8 @@ struct UploadsPage {
               <label class="field"><span>Submissions or archives</span>
                 <input type="file" name="files" multiple required aria-describedby="limits"\(limit.attributes)></label>
               <button class="main">Upload</button>
-              <p class="dim" id="limits">Also the zip file from Canvas or Moodle. At most \(limit.description) and
-                \(UploadUnpacker.maxFiles) files at a time, \(UploadUnpacker.maxUnpackedBytes >> 20) MiB unpacked.</p>
+              <p class="dim" id="limits">Also the zip file from Canvas or Moodle. One upload can have \(limit.description)
+                (\(UploadUnpacker.maxUnpackedBytes >> 20) MiB unpacked) and \(UploadUnpacker.maxFiles) files.</p>
             </form>
             """
     }
@@ -61,7 +61,7 @@ struct UploadsPage {
               <header><h2 id="files">\(counted(uploads.count, "file"))</h2>\(if: has(.refused), clear)\(if: has(.fromHome), setting)</header>
               <div class="sheet" tabindex="0" role="region" aria-labelledby="files"><table>
                 <thead><tr><th scope="col">File</th><th scope="col">Learner</th><th scope="col">Lab</th>
-                  <th scope="col" class="number">Points</th><th scope="col">Status</th></tr></thead>
+                  <th scope="col" class="number">Points</th><th scope="col">Status</th><td></td></tr></thead>
                 <tbody>\(rows.map(row))</tbody>
               </table></div>
             </section>
@@ -78,9 +78,10 @@ struct UploadsPage {
         let note: String = result?.refusal ?? (best?.isFromHome == true ? "from home" : "")
         return """
             <tr id="upload-\(upload.id)">
-              <th scope="row" class="file"><a href="\(address.upload(upload.id))">\(upload.shortName)</a></th>
+              <th scope="row" class="file-name"><a href="\(address.upload(upload.id))">\(upload.shortName)</a></th>
               <td>\(learner)</td><td>\(result?.lab.map(catalogue.title) ?? "")</td><td class="number">\(points)</td>
-              <td class="prose">\(state.tag) <span class="dim">\(note)</span> \(if: membership.canGrade, action(state, upload))</td>
+              <td class="wrap">\(state.tag) <span class="dim">\(note)</span></td>
+              <td class="number">\(if: membership.canGrade, action(state, upload))</td>
             </tr>
             """
     }
@@ -90,7 +91,7 @@ struct UploadsPage {
         case .unmatched: "<a class=\"button small\" href=\"\(address.upload(upload.id))\">Choose learner</a>"
         case .fromHome:
             """
-            <form class="inline" method="post" action="\(address.upload(upload.id))">
+            <form method="post" action="\(address.upload(upload.id))">
               \(Markup.hidden("do", "decide"))<button class="small" name="counts" value="yes">Count it</button></form>
             """
         default: ""

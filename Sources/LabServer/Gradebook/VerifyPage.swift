@@ -58,8 +58,8 @@ struct VerifyPage {
             return "<div class=\"card empty\"><h2>Nothing to verify</h2><p>Nobody has begun a lab yet.</p></div>"
         }
         let refused: Markup = """
-            <p class="notice">\(counted(refusedUploads, "upload was", plural: "uploads were")) refused.
-              <a href="\(address.path("uploads"))">Review uploads</a></p>
+            <p class="notice">\(counted(refusedUploads, "upload was", plural: "uploads were")) refused. <a
+              href="\(address.path("uploads"))">Review uploads</a></p>
             """
         return """
             <ul class="tallies" role="list">
@@ -91,7 +91,7 @@ struct VerifyPage {
         return """
             <tr><th scope="row">\(name)</th>
               <td><a href="\(address.work(of: stored.person, lab: lab, attempt: stored.attempt.id))">\(catalogue.title(ofLab: lab))</a></td>
-              <td class="number">\(stored.status.points)</td><td class="prose">\(reason)</td></tr>
+              <td class="number">\(stored.status.points)</td><td class="wrap">\(reason)</td></tr>
             """
     }
 }

@@ -1,0 +1,93 @@
+import Classroom
+import Grading
+import HTTPTypes
+import Hummingbird
+import NIOCore
+import Progress
+import Testing
+
+@testable import LabServer
+
+/// Submissions that an instructor uploads to a class.
+@Suite struct SubmissionUploadTests {
+    @Test func anArchiveIsReplayedAndMatched() async throws {
+        let graded = try await GradedClass()
+        defer { graded.site.remove() }
+        let roster = "Student,ID,Section\n\"08, Learner\",108,A\n\"Stranger, Sam\",110,A"
+        try await graded.upload([("export.csv", Array(roster.utf8))], to: "grades/roster")
+        let altered = String(decoding: try graded.submission(by: "Learner 08"), as: UTF8.self).replacing("_id", with: "id")
+        let archive = try ZipWriter.archive { zip in
+            try zip.add("08learner_108_557_work.submission", graded.submission(by: "Nickname"))
+            try zip.add("08learner_108_558_copied.submission", graded.submission(by: "Sam Stranger"))
+            try zip.add("Learner 08_12_assignsubmission_file/<b>.submission", graded.submission(by: "me"))
+            try zip.add("altered.submission", Array(altered.utf8))
+        }
+        #expect(try await graded.upload([("all.zip", archive)]).status == 303)
+        let (uploads, learner) = (try graded.classes.uploads(in: graded.id), graded.room.second.id)
+        #expect(uploads.map(\.person) == [learner, nil, learner, nil])
+        let page = try await graded.get("uploads").body
+        #expect(page.contains("It was altered: its digest does not match.") && page.contains("/&lt;b&gt;.submission"))
+
+        #expect(try await graded.get("gradebook").body.contains("work from home not counted"))
+        try await graded.post("uploads/\(uploads[0].id)", ["do": "decide", "counts": "yes"])
+        #expect(try await graded.csv("grades.csv?form=plain").contains("Learner 08,4,4"))
+
+        #expect(try await graded.upload([("all.zip", archive)]).headers[.location]?.hasSuffix("=known") == true)
+        try await graded.post("uploads/refused")
+        #expect(try graded.classes.uploads(in: graded.id).count == 4)
+        try await graded.post("uploads/refused", ["confirmed": "1"])
+        #expect(try graded.classes.uploads(in: graded.id).count == 3)
+    }
+
+    @Test func anAddedLearnerGetsAllTheirFilesAndTakesThemAlongWhenDeleted() async throws {
+        let graded = try await GradedClass()
+        defer { graded.site.remove() }
+        let file = { (lab: String) in (name: lab, bytes: try graded.submission(by: "laptop", lab: "sample/\(lab)")) }
+        try await graded.upload([file("shop"), file("two")])
+        let path = "uploads/\(try graded.classes.uploads(in: graded.id)[0].id)"
+        #expect(try await graded.get("\(path)/file").bytes == file("shop").bytes)
+        #expect(try await graded.post(path, ["do": "add", "name": "learner 08"]).status == 400)
+        #expect(try await graded.post(path, ["do": "assign", "person": "\(graded.instructor.id)"]).status == 400)
+        #expect(try await graded.post(path, ["do": "add", "name": "Learner 09"]).status == 303)
+        try await graded.upload([file("three")])
+        let added = try #require(graded.classes.members(of: graded.id).first { $0.person.name == "Learner 09" }).person
+        #expect(try graded.classes.uploads(in: graded.id).map(\.person) == [added.id, added.id, added.id])
+
+        try graded.classes.progress.merge(person: added.id, into: graded.room.first.id)
+        #expect(try graded.classes.uploads(in: graded.id).count { $0.person == graded.room.first.id } == 3)
+        _ = try graded.classes.progress.delete(person: graded.room.first.id)
+        #expect(try graded.classes.uploads(in: graded.id).isEmpty)
+    }
+
+    @Test func aNewServerContinuesTheReplaysButShowsNoOtherClassesUpload() async throws {
+        let graded = try await GradedClass()
+        defer { graded.site.remove() }
+        let file = NewUpload(name: "work", bytes: try graded.submission(by: "Learner 08"))
+        _ = try graded.classes.add([file], to: graded.id, clock: 0)
+        _ = graded.site.site.router()
+        try await graded.finishReplays()
+        #expect(try graded.classes.uploads(in: graded.id).map(\.person) == [graded.room.second.id])
+
+        let other = try graded.classes.addClass(named: "Other", clock: 0)
+        _ = try graded.classes.add([file], to: other.id, clock: 0)
+        let path = "uploads/\(try graded.classes.uploads(in: other.id)[0].id)"
+        for part in [path, "\(path)/file"] { #expect(try await graded.get(part).status == 404) }
+        #expect(try await graded.post(path, ["do": "delete", "confirmed": "1"]).status == 404)
+    }
+
+    @Test func aRefusedUploadStoresNothing() async throws {
+        let graded = try await GradedClass()
+        defer { graded.site.remove() }
+        let work = try graded.submission(by: "Learner 08")
+        let cut = Array(try ZipWriter.archive { try $0.add("work", work) }.prefix(80))
+        let answer = try await graded.upload([("work", work), ("cut.zip", cut)])
+        #expect(answer.status == 400 && answer.body.contains("cut.zip cannot be unpacked"))
+        #expect(try await graded.upload([]).status == 400)
+
+        let headers = graded.instructor.headers.merging(["Content-Length": "\(65 << 20)"]) { $1 }
+        let large = try await graded.site.send(
+            .post, "\(graded.room.path)/uploads", headers, RequestBody(buffer: ByteBuffer()))
+        #expect(large.status == 413 && large.body.contains("64 MiB"))
+        #expect(try graded.classes.uploads(in: graded.id).isEmpty)
+    }
+}
