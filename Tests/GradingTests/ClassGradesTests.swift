@@ -39,7 +39,8 @@ import Testing
         try replayQueue()
     }
 
-    private func store(_ inputs: [Input], as identity: SessionIdentity, mode: Mode = .lab, in texts: LogicTexts) throws {
+    private func store(_ inputs: [Input], as identity: SessionIdentity, mode: Mode = .lab, in texts: LogicTexts) throws
+    {
         var session = try Session(PlayableLab.edition(texts).lab, identity: identity, mode: mode)
         let saved = try room.store.begin(session.journal.header, texts: texts, clock: monday)
         for input in inputs {
@@ -126,7 +127,8 @@ import Testing
 
     @Test func aRunEndsAlthoughItsLearnerHasLeft() throws {
         try room.play(person.learner)
-        try classes.queueVerification(of: classes.attempts(in: labClass.id).map(\.attempt.id), in: labClass.id, clock: 1)
+        try classes.queueVerification(
+            of: classes.attempts(in: labClass.id).map(\.attempt.id), in: labClass.id, clock: 1)
         try classes.queueVerification(of: [], in: labClass.id, clock: 2)
         let progress = try classes.replayProgress(in: labClass.id)
         #expect([progress.done, progress.total] == [0, 1])
@@ -154,6 +156,16 @@ import Testing
 
         try classes.setAssignments(["t/base": monday], of: labClass.id)
         #expect(try grade()?.latePoints == 3)
+    }
+
+    @Test func anAcceptedUploadKeepsItsPointsAfterItsLabIsEdited() throws {
+        let home = try Classroom()
+        try home.play(person.learner)
+        try classes.setDecision(true, of: upload(home.prepare(person.learner).text))
+        try room.write(room.read("labs/t/base.md").replacing("== 1", with: "== 2"), to: "labs/t/base.md")
+        try verify()
+        #expect(try grade()?.work?.points == 3)
+        #expect(try grades().differingAttempts == 1)
     }
 
     @Test func anUploadOfTheClassCountsAfterARenameAndItsHelpCountsOnce() throws {

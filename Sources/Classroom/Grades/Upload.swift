@@ -54,8 +54,8 @@ package struct UploadResult: Sendable, Hashable, Codable {
         package var points: Int { history.last?.points ?? 0 }
     }
 
-    /// Nil if it is accepted.
-    package var refusal: String?
+    /// Why it was refused, or why it no longer replays although it was accepted.
+    package var problem: String?
     /// The name in the file.
     package var learner: String?
     package var lab: String?
@@ -66,7 +66,9 @@ package struct UploadResult: Sendable, Hashable, Codable {
     /// The learner's clock was set back, or is ahead of the server's.
     package var hasUnreliableClock = false
 
-    package init(refusal: String?, learner: String?, lab: String?) {
-        (self.refusal, self.learner, self.lab) = (refusal, learner, lab)
+    package init(problem: String?, learner: String?, lab: String?) {
+        (self.problem, self.learner, self.lab) = (problem, learner, lab)
     }
+
+    package var isRefused: Bool { attempts.isEmpty }
 }

@@ -32,7 +32,7 @@ package struct ClassGrades: Sendable {
     package let schedule: Schedule
     /// Also those that do not count.
     package let uploads: [Upload]
-    /// How many stored attempts did not replay when the class was verified, whether or not they are the best ones.
+    /// How many attempts and accepted uploads did not replay when the class was verified, whether or not they are the best ones.
     package let differingAttempts: Int
 
     package var maxTotal: Int { labs.reduce(0) { $0 + $1.maxPoints } }
@@ -60,7 +60,9 @@ package struct ClassGrades: Sendable {
     ) throws(ProgressError) {
         let schedule = try classes.schedule(of: labClass)
         var work = try StoredWork(of: labClass, schedule, in: classes, rules: rules)
-        (uploads, differingAttempts) = (try classes.uploads(in: labClass.id), work.differingAttempts)
+        uploads = try classes.uploads(in: labClass.id)
+        differingAttempts =
+            work.differingAttempts + uploads.compactMap(\.result).count { !$0.isRefused && $0.problem != nil }
         for upload in uploads {
             guard let person = upload.person, let lab = upload.result?.lab, schedule.contains(lab) else { continue }
             work.candidates[person, default: [:]][lab, default: GradeCandidates()].add(upload, in: labClass)

@@ -58,7 +58,7 @@ struct GradeCandidates {
             uploaded.append(
                 Candidate(
                     source: .upload(upload.id), history: attempt.history, passedSteps: attempt.passedSteps,
-                    maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: .verified))
+                    maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result)))
         }
         if !upload.counts(best, in: labClass) { omit(.fromHome(upload: upload.id)) }
         for taken in result.help {

@@ -59,6 +59,8 @@ package enum VerificationState: Sendable, Hashable {
     case changed
     case differs(reason: String)
 
+    package init(_ result: UploadResult) { self = result.problem.map { .differs(reason: $0) } ?? .verified }
+
     package init(_ status: AttemptStatus, check: AttemptCheck?) {
         if let problem = check?.problem {
             self = .differs(reason: problem)

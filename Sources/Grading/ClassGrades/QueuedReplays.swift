@@ -46,7 +46,13 @@ struct QueuedReplays: Sendable {
         switch item {
         case .upload(let upload):
             let person = matching.person(of: verified.verification, fileName: upload.fileName)
-            try classes.finishReplay(of: upload, result: UploadResult(verified, in: labClass), person: person)
+            var result = UploadResult(verified, in: labClass)
+            // Like a stored attempt, an accepted file keeps its points if it stops replaying, as after an edit of its lab.
+            if result.isRefused, var accepted = upload.result, !accepted.isRefused {
+                accepted.problem = result.problem
+                result = accepted
+            }
+            try classes.finishReplay(of: upload, result: result, person: person)
         case .attempt(let stored, _):
             let check = Self.check(stored.status, file: file, verified.verification)
             try classes.finishReplay(ofAttempt: stored.attempt.id, in: labClass.id, check: check)

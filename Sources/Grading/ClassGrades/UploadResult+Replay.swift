@@ -4,7 +4,7 @@ import LabEngine
 extension UploadResult {
     init(_ file: VerifiedFile, in labClass: LabClass) {
         let best = file.verification
-        self.init(refusal: best.cause, learner: best.learner.map(Self.shortened), lab: best.lab.map(Self.shortened))
+        self.init(problem: best.cause, learner: best.learner.map(Self.shortened), lab: best.lab.map(Self.shortened))
         guard best.accepted, let activity = best.activity else { return }
         let accepted = [best] + (file.otherAttempts ?? []).filter(\.accepted)
         attempts = accepted.map { attempt in

@@ -41,7 +41,7 @@ struct UploadPage {
     private var facts: [(String, String)] {
         let result = upload.result
         var facts: [(String, String?)] = [
-            ("File", upload.fileName), ("Uploaded", dates.text(upload.uploaded)), ("Refused because", result?.refusal),
+            ("File", upload.fileName), ("Uploaded", dates.text(upload.uploaded)), ("Problem", result?.problem),
             ("Name in the file", result?.learner), ("Learner", learners.first { $0.id == upload.person }?.name),
             ("Lab", result?.lab.map(catalogue.title)),
         ]
@@ -52,7 +52,7 @@ struct UploadPage {
             }
             let help = HelpSummary.text(ofOtherAttempts: result.help)
             facts += [
-                ("Points", "\(best.points) of \(best.maxPoints), confirmed by a replay"), ("Reached", reached),
+                ("Points", "\(best.points) of \(best.maxPoints)"), ("Reached", reached),
                 ("Before the deadline", pointsInTime(result)), ("Help taken", help.isEmpty ? "None" : help),
                 ("Begun", best.isFromHome ? "At home, not in this class" : "In this class"),
             ]

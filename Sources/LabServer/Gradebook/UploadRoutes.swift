@@ -136,7 +136,7 @@ struct UploadRoutes: Sendable {
     private func deleteRefused(_ request: Request, _ membership: Membership) async throws -> Response {
         let fields = try await services.forms.fields(of: request)
         let refused: [Upload] = try await services.query { classes in
-            try classes.uploads(in: membership.labClass.id).filter { $0.result?.refusal != nil }
+            try classes.uploads(in: membership.labClass.id).filter { $0.result?.isRefused == true }
         }
         let address = ClassAddress(membership.labClass)
         let question = Confirmation(

@@ -75,7 +75,7 @@ struct UploadsPage {
             upload.person.flatMap { names[$0] }.map(Markup.text)
             ?? "<span class=\"dim\">\(result?.learner ?? "")</span>"
         let points: String = best.map { "\($0.points) of \($0.maxPoints)" } ?? ""
-        let note: String = result?.refusal ?? (best?.isFromHome == true ? "from home" : "")
+        let note: String = result?.problem ?? (best?.isFromHome == true ? "from home" : "")
         return """
             <tr id="upload-\(upload.id)">
               <th scope="row" class="file-name"><a href="\(address.upload(upload.id))">\(upload.shortName)</a></th>

@@ -23,14 +23,34 @@ struct VerifyPage {
         (self.membership, self.progress) = (membership, progress)
         for item in items {
             switch item {
-            case .upload(let upload): if upload.result?.refusal == nil { verified += 1 } else { refusedUploads += 1 }
-            case .attempt(let stored, let name):
-                switch VerificationState(stored.status, check: checks[stored.attempt.id]) {
-                case .verified: verified += 1
-                case .unverified, .changed: waiting += 1
-                case .differs(let reason): differences.append(row(stored, name, reason: reason, catalogue))
+            case .upload(let upload):
+                guard let result = upload.result, let best = result.attempts.first else {
+                    refusedUploads += 1
+                    continue
                 }
+                add(
+                    VerificationState(result), name: result.learner ?? "",
+                    lab: catalogue.title(ofLab: result.lab ?? ""),
+                    points: best.points, link: address.upload(upload.id))
+            case .attempt(let stored, let name):
+                let (id, lab) = (stored.attempt.id, stored.attempt.header.lab)
+                add(
+                    VerificationState(stored.status, check: checks[id]), name: name, lab: catalogue.title(ofLab: lab),
+                    points: stored.status.points, link: address.work(of: stored.person, lab: lab, attempt: id))
             }
+        }
+    }
+
+    private mutating func add(_ state: VerificationState, name: String, lab: String, points: Int, link: String) {
+        switch state {
+        case .verified: verified += 1
+        case .unverified, .changed: waiting += 1
+        case .differs(let reason):
+            differences.append(
+                """
+                <tr><th scope="row">\(name)</th><td><a href="\(link)">\(lab)</a></td>
+                  <td class="number">\(points)</td><td class="wrap">\(reason)</td></tr>
+                """)
         }
     }
 
@@ -76,7 +96,8 @@ struct VerifyPage {
         """
         <section class="card listing">
           <header><h2 id="differences">Attempts that differ</h2>
-            <p class="dim">Either the stored work was altered, or the lab has changed since.</p></header>
+            <p class="dim">Either the stored work was altered, or the lab has changed since.
+              The recorded points still count, unless the work was done in a modified copy of the lab.</p></header>
           <div class="sheet" tabindex="0" role="region" aria-labelledby="differences"><table>
             <thead><tr><th scope="col">Learner</th><th scope="col">Lab</th>
               <th scope="col" class="number">Recorded points</th><th scope="col">Why</th></tr></thead>
@@ -84,15 +105,6 @@ struct VerifyPage {
           </table></div>
         </section>
         """
-    }
-
-    private func row(_ stored: MemberAttempt, _ name: String, reason: String, _ catalogue: Catalogue) -> Markup {
-        let lab = stored.attempt.header.lab
-        return """
-            <tr><th scope="row">\(name)</th>
-              <td><a href="\(address.work(of: stored.person, lab: lab, attempt: stored.attempt.id))">\(catalogue.title(ofLab: lab))</a></td>
-              <td class="number">\(stored.status.points)</td><td class="wrap">\(reason)</td></tr>
-            """
     }
 }
 
