@@ -8,8 +8,9 @@ from pathlib import Path
 from playwright.sync_api import Locator, sync_playwright
 
 LIMIT_MS = 60_000
+PROXY_HOST = "labs.localhost"
 # The pages load nothing from elsewhere, and neither shall the browser.
-OPTIONS = ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
+OPTIONS = [f"--host-resolver-rules=MAP {PROXY_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
 MAX_TABS = 200
 
 

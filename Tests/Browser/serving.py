@@ -66,3 +66,7 @@ class Site(Server):
     def __init__(self, program: Path, data: Path, *options: str):
         super().__init__(program, data.parent, "serve", "--data-dir", data, *options)
         self.terminal = Terminal(program, data)
+
+    def instructor_link(self) -> str:
+        """Reads it from the greeting, which works once."""
+        return next(line.split()[1] for line in self.process.stdout if line.startswith("Instructor: "))

@@ -7,7 +7,7 @@ LAB = "/labs/scale-out/overview"
 
 
 def own_link(person: Person) -> str:
-    person.open("/")
+    person.open("/account")
     return person.page.get_by_role("link", name="/me/").inner_text()
 
 
@@ -15,6 +15,7 @@ def own_link(person: Person) -> str:
 def two_learners(world: World):
     with world.site("--host", "127.0.0.1") as site:
         ada, bo = world.person(site, "Ada"), world.person(site, "Bo")
+        expect("/me/" in ada.text, "A newcomer does not see a personal link.")
         for person, name in ((ada, "Ada"), (bo, "Bo")):
             person.open(LAB)
             person.type(f"db.items.insertOne({{ _id: '{name}' }})")
@@ -29,6 +30,11 @@ def two_learners(world: World):
         elsewhere.open(own_link(ada))
         elsewhere.open(LAB)
         expect("'Ada'" in elsewhere.answers[-1], "The personal link does not bring the learner's work to another browser.")
+
+        elsewhere.page.locator("#menu > summary").click()
+        elsewhere.page.get_by_role("link", name="Not Ada?").click()
+        elsewhere.press("Sign out")
+        expect("Ada" not in elsewhere.text, "The next user of a browser still works as the one before.")
 
         late = world.person(site, "Ada")
         expect("Ada is already taken" in late.text, "Nobody says that the name is taken.")

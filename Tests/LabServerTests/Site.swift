@@ -20,7 +20,7 @@ struct Site {
     var host: LabHost { site.host }
     let log = CollectedLog()
     private(set) var site: LabSite
-    private let responder: SiteResponder
+    private var responder: SiteResponder
 
     struct Answer: Sendable {
         let status: Int
@@ -74,6 +74,13 @@ struct Site {
 
     /// Makes the next request see a change that a test has made directly in the store.
     func forgetVisitors() { site.authenticator.clearCache() }
+
+    /// The same site with other routes.
+    func routed(by router: Router<SiteContext>) -> Site {
+        var site = self
+        site.responder = SiteResponder(router, publicURL: nil)
+        return site
+    }
 
     func remove() {
         try? FileManager.default.removeItem(at: folder)

@@ -36,6 +36,7 @@ struct AccountPage {
               <form class="buttons" method="post" action="\(AccountRoutes.path)">
                 \(if: link == nil, Self.button("Create a personal link", .link, style: "main"))
                 \(Self.button("Replace all links", .replaceLinks))
+                \(Self.button("Sign out everywhere", .signOutEverywhere))
               </form>
             </section>
             """
@@ -84,22 +85,30 @@ struct AccountPage {
               <button class="main">Sign out</button>
               <a class="button" href="/">Cancel</a>
             </form>
-            <form class="alternatives" method="post" action="\(AccountRoutes.path)">
-              <span>Still signed in on another computer?</span>
-              \(Self.button("Sign out everywhere", .signOutEverywhere, style: "small"))
-            </form>
             """)
     }
 
     func askToReplaceLinks() -> String {
+        confirmation(
+            "Replace all links", .replaceLinks,
+            "Your earlier links will stop working, and all other browsers will be signed out. "
+                + "You will get a new link and keep your work.")
+    }
+
+    func askToSignOutEverywhere() -> String {
+        confirmation(
+            "Sign out everywhere", .signOutEverywhere,
+            "All browsers will be signed out, including this one. To come back you need your personal link.")
+    }
+
+    private func confirmation(_ label: String, _ action: AccountRoutes.Action, _ consequence: String) -> String {
         question(
-            "Replace all links?",
+            "\(label)?",
             """
-            <p class="lead">Your earlier links will stop working, and all other browsers will be signed out. You will
-              get a new link and keep your work.</p>
+            <p class="lead">\(consequence)</p>
             <form class="buttons" method="post" action="\(AccountRoutes.path)">
               \(Markup.hidden(Confirmation.field, "1"))
-              \(Self.button("Replace all links", .replaceLinks, style: "main"))
+              \(Self.button(label, action, style: "main"))
               <a class="button" href="\(AccountRoutes.path)">Cancel</a>
             </form>
             """)

@@ -92,6 +92,7 @@ struct AccountRoutes: Sendable {
             response.setCookie(SessionCookie.holding(token, request, context))
             return response
         case .signOutEverywhere:
+            guard fields.isConfirmed else { return .page(try AccountPage(context).askToSignOutEverywhere()) }
             try await authenticator.change { try $0.progress.endSessions(of: person) }
             return .seeOther("/", setting: SessionCookie.holding(nil, request, context))
         case nil: throw SiteError(.badRequest, "Unknown action.")

@@ -1,0 +1,138 @@
+import Classroom
+import Foundation
+import HTTPTypes
+import LabHosting
+import Progress
+import Testing
+
+@testable import LabServer
+
+@Suite("Sessions and accounts")
+struct AccountTests {
+    private static let shop = "/labs/sample/shop"
+    private static let day: Int64 = 24 * 60 * 60
+
+    @Test("A newcomer sees a personal link, which is not stored and outlasts the session")
+    func signOut() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let kim = try await site.join("Kim")
+        let home = try await site.get("/", headers: kim)
+        let link = try #require(home.personalLink)
+        #expect(home.body.contains(">http://127.0.0.1:8137\(link)<"))
+        let file = try Data(contentsOf: site.folder.appending(path: ProgressStore.fileName))
+        for secret in [link.suffix(22), kim["Cookie"]?.suffix(22) ?? ""] {
+            #expect(file.range(of: Data(secret.utf8)) == nil)
+        }
+        let lab = try await site.type("1 + 1", at: Self.shop, headers: kim)
+        #expect(home.link("Not ") == "/sign-out" && lab.link("Not Kim? Sign out") == "/sign-out")
+        #expect(try await site.get("/sign-out", headers: kim).personalLink == nil)
+        #expect(try await site.isSignedIn(kim))
+        let left = try await site.post("/sign-out", [:], headers: kim)
+        #expect(left.headers[.setCookie]?.contains("Max-Age=0") == true)
+        #expect(try await !site.isSignedIn(kim))
+        #expect(try await site.get(Self.shop, headers: site.get(link).cookie).version == "1")
+    }
+
+    @Test("A session expires, unless it is used")
+    func expiry() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let kim = try site.newMember("Kim", of: site.changeFirstClass())
+        #expect(try await !site.isSignedIn(site.session(of: kim, age: 30 * Self.day)))
+        let used = try site.session(of: kim, age: 29 * Self.day)
+        #expect(try await site.isSignedIn(used))
+        let (token, later) = (String(used["Cookie"]?.suffix(22) ?? ""), PersistedSession.now() + 29 * Self.day)
+        #expect(try site.host.store.person(withCookie: token, clock: later) == kim)
+    }
+
+    @Test("Signing out everywhere keeps the links, and replacing them keeps only this browser")
+    func links() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let laptop = try await site.join("Kim")
+        let first = try #require(await site.get("/account", headers: laptop).personalLink)
+        var phone = try await site.get(first).cookie
+        #expect(try await site.get("/account", headers: phone).personalLink == nil)
+        _ = try await site.post("/account", ["do": "link"], headers: phone)
+        let second = try #require(await site.get("/account", headers: phone).personalLink)
+        _ = try await site.post("/account", ["do": "sign-out-everywhere", "confirmed": "1"], headers: phone)
+        for browser in [laptop, phone] { #expect(try await !site.isSignedIn(browser)) }
+
+        phone = try await site.get(second).cookie
+        let other = try await site.get(first).cookie
+        #expect(try await site.post("/account", ["do": "replace-links"], headers: phone).status == 200)
+        #expect(try await site.isSignedIn(other))
+        phone = try await site.post("/account", ["do": "replace-links", "confirmed": "1"], headers: phone).cookie
+        #expect(try await !site.isSignedIn(other))
+        for link in [first, second] { #expect(try await site.get(link).status == 404) }
+        let third = try #require(await site.get("/account", headers: phone).personalLink)
+        #expect(try await site.get(third).status == 303)
+    }
+
+    @Test("A renamed learner keeps their work, and cannot take a classmate's name")
+    func rename() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let (kim, _) = (try await site.join("Kmi"), try await site.join("Bo"))
+        try await site.type("1 + 1", at: Self.shop, headers: kim)
+        for (name, status) in [("bo", 409), (" ", 400), ("<i>Kim", 303)] {
+            #expect(try await site.post("/account", ["do": "rename", "name": name], headers: kim).status == status)
+        }
+        let lab = try await site.get(Self.shop, headers: kim)
+        #expect(lab.version == "1" && lab.body.contains("&lt;i&gt;Kim") && !lab.body.contains("<i>Kim"))
+    }
+
+    @Test("Programs can use one token as the link and as the cookie, as in version 0.2.0")
+    func oneToken() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let token = try #require(await site.join("Kim")["Cookie"]).suffix(22)
+        #expect(try await site.isSignedIn(site.get("/me/\(token)").cookie))
+        #expect(try await site.isSignedIn(["Cookie": "shardlab-8137=\(site.link(of: "Kim"))"]))
+    }
+
+    @Test("Visitors are cached until a member of staff sends a form")
+    func cache() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let labClass = try site.changeFirstClass()
+        let assistant = try site.newMember("Kim", .assistant, of: labClass)
+        let (kim, dashboard) = (try site.session(of: assistant), "/classes/\(labClass.id)")
+        #expect(try await site.get(dashboard, headers: kim).status == 200)
+        try site.classStore.set(.learner, of: assistant.id, in: labClass.id, clock: 0)
+        _ = try await site.post(dashboard + "/help/1", [:], headers: site.session(of: site.classStore.setUp(clock: 0)))
+        #expect(try await site.get(dashboard, headers: kim).status == 403)
+    }
+
+    @Test("The cache loads a value once, again when it has expired, and never keeps one that a change has overtaken")
+    func expiringCache() async throws {
+        let (lasting, expired) = (ExpiringCache<Int, Int>(lifetime: .seconds(3_600)), ExpiringCache<Int, Int>(lifetime: .zero))
+        for (cache, second) in [(lasting, 1), (expired, 2)] {
+            _ = try await cache.value(for: 0) { 1 }
+            #expect(try await cache.value(for: 0) { 2 } == second)
+        }
+        _ = try await lasting.value(for: 1) {
+            lasting.removeAll()
+            return 1
+        }
+        #expect(try await lasting.value(for: 1) { 2 } == 2)
+    }
+
+    @Test("Without its database the server logs the cause, says one sentence, and reports that it is not healthy")
+    func storageFailure() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let kim = try await site.join("Kim")
+        #expect(try await site.get("/health").status == 200)
+        site.remove()
+        for answer in [
+            try await site.get("/health"), try await site.get("/", headers: kim),
+            try await site.post("/name", ["name": "Bo"]),
+        ] {
+            #expect(answer.status == 503 && answer.body.contains("nothing was saved; please tell your instructor."))
+            #expect(!answer.body.contains(site.folder.lastPathComponent) && !answer.body.contains("--data-dir"))
+        }
+        #expect(site.log.messages.count { $0.contains(site.folder.path) } == 3)
+    }
+}

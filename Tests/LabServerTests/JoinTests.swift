@@ -1,0 +1,137 @@
+import Classroom
+import HTTPTypes
+import LabHosting
+import Progress
+import Testing
+
+@testable import LabServer
+
+@Suite("Joining a class")
+struct JoinTests {
+    private static let roster = """
+        Student,ID,SIS User ID,SIS Login ID,Section
+        "Smith, Robert",101,s101,rsmith,A
+        "Lee, Kim",102,s102,klee1,A
+        "Lee, Kim",103,s103,klee2,A
+        "Müller, Zoë",104,s104,zmueller,A
+        """
+
+    private func members(of labClass: LabClass, on site: Site) throws -> [String] {
+        try site.classStore.members(of: labClass.id).map(\.person.name)
+    }
+
+    @Test("A class that is not open takes its code, however it is typed, and a closed one nobody")
+    func code() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let labClass = try site.changeFirstClass { ($0.admission, $0.name) = (.code, "<b>Autumn") }
+        let (home, path) = (try await site.get("/"), "/join/\(labClass.code)")
+        #expect(home.body.contains("Join code") && !home.body.contains("Autumn"))
+        #expect(try await site.post("/name", ["name": "Ann", "class": "\(labClass.id)"]).status == 403)
+        #expect(try await site.post("/join/AAA-AA0", ["name": "Ann"]).status == 404)
+        let typed = try await site.get("/join?code=+\(labClass.code.characters.lowercased())")
+        #expect(typed.body.contains("Join &lt;b&gt;Autumn") && typed.body.contains("action=\"\(path)\""))
+        let ann = try await site.post(path, ["name": "Ann"])
+        #expect(try await site.isSignedIn(ann.cookie) && ann.headers[.location] == "/")
+        #expect(try await site.post(path, ["name": "ANN"]).status == 409)
+        try site.changeFirstClass { $0.admission = .closed }
+        #expect(try await site.post(path, ["name": "Bo"]).status == 403)
+        #expect(try await site.get(path, headers: ann.cookie).link("Continue as Ann") == "/")
+        #expect(try members(of: labClass, on: site) == ["Ann"])
+    }
+
+    @Test("A learner joins a further class as the same person, and staff keep their role")
+    func furtherClass() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let (ann, bo) = (try await site.join("Ann"), try await site.join("Bo"))
+        let spring = try site.classStore.addClass(named: "Spring", clock: 0)
+        let staff = try site.session(of: site.newMember("Bo", .instructor, of: spring))
+        let path = "/join/\(spring.code)"
+        #expect(try await site.post("/join", ["class": "\(spring.id)"], headers: ann).status == 403)
+        let joined = try await site.post(path, ["name": "Somebody else"], headers: ann)
+        #expect(joined.status == 303 && joined.headers[.setCookie] == nil)
+        #expect(try await site.get("/", headers: ann).body.contains("Spring"))
+        #expect(try await site.post(path, [:], headers: bo).status == 409)
+        #expect(try await site.post(path, [:], headers: staff).status == 303)
+        #expect(try site.classStore.members(of: spring.id).map(\.role) == [.learner, .instructor])
+    }
+
+    @Test("With the code, a name is matched to the roster or chosen from it")
+    func roster() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let labClass = try site.changeFirstClass()
+        let file = RosterFile(name: "export.csv", bytes: Array(Self.roster.utf8), uploaded: 0)
+        try site.classStore.setRoster(file, of: labClass.id)
+        let path = "/join/\(labClass.code)"
+        #expect(try await !site.get(path).body.contains("Smith"))
+        #expect(try await site.post(path, ["name": "muller zoe"]).status == 303)
+        #expect(try await site.post(path, ["name": "zmueller"]).status == 409)
+        let asked = try await site.post(path, ["name": "Bob Smith"])
+        #expect(asked.body.contains("value=\"0\">I am Robert Smith") && !asked.body.contains("Kim"))
+        // Only an entry that was offered can be chosen.
+        #expect(try await site.post(path, ["name": "Bob Smith", "listed": "1"]).status == 200)
+        for (name, listed) in [("Bob Smith", "0"), ("Kim Lee", "2"), ("Kim Lee", "1"), ("Guest", "no")] {
+            #expect(try await site.post(path, ["name": name, "listed": listed]).status == 303, "\(name)")
+        }
+        let members = try site.classStore.members(of: labClass.id)
+        #expect(members.map(\.person.name) == ["Guest", "Kim Lee", "Kim Lee 2", "Robert Smith", "Zoë Müller"])
+        #expect(Set(members.compactMap(\.rosterKey)).count == 4)
+        // Without the code, the roster makes no difference.
+        let open = try await site.post("/name", ["name": "rsmith"])
+        #expect(try await !site.get("/account", headers: open.cookie).body.contains("Robert") && open.status == 303)
+    }
+
+    @Test("A link to a lab leads there after joining")
+    func returning() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let lab = "/labs/sample/two?course=shops"
+        let page = try await site.get(lab)
+        #expect(page.status == 401 && page.body.contains("name=\"next\" value=\"\(lab)\""))
+        #expect(page.body.contains("Join to open \u{201C}Lab two\u{201D}"))
+        #expect(try await site.post("/name", ["name": "Ann", "next": lab]).headers[.location] == lab)
+        let code = try site.changeFirstClass().code
+        #expect(try await site.post("/join/\(code)", ["name": "Bo", "next": lab]).headers[.location] == lab)
+    }
+
+    @Test(
+        "Joining leads to no other site",
+        arguments: ["https://other.example/", "//other.example", "/labs/\\other", "/labs/a\r\nX: y", "/labs/%2E./me/x"])
+    func foreignReturn(path: String) { #expect(ReturnPath(path) == nil) }
+
+    @Test("After too many wrong codes a browser is refused even the right one, but its neighbour is not")
+    func guessing() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let right = "/join/\(try site.changeFirstClass().code)"
+        let browser = try await site.get("/join/000000").cookie
+        var statuses: Set<Int> = []
+        for _ in 0..<JoinLimiter.maxPerAddress { statuses.insert(try await site.get("/join/0", headers: browser).status) }
+        #expect(statuses == [404, 429])
+        #expect(try await site.get(right).status == 200)
+    }
+
+    @Test("The limits of an address and of the server spare a code that is in use at the address")
+    func limits() {
+        let (limiter, now) = (JoinLimiter(), ContinuousClock.now)
+        let (code, other) = (JoinCode("AAAAAA"), JoinCode("BBBBBB"))
+        var browsers = 0
+        func admitted(_ count: Int, _ code: JoinCode?, from address: String, after seconds: Int = 0) -> Int {
+            (0..<count).count { _ in
+                browsers += 1
+                return limiter.admits(code, browser: "\(browsers)", address: address, at: now + .seconds(seconds))
+            }
+        }
+        #expect((0..<20).count { _ in limiter.admits(nil, browser: "one", address: "home", at: now) } == 10)
+        #expect(!limiter.admits(code, browser: "one", address: "home", at: now))
+        #expect(admitted(1_000, code, from: "room") == 1_000)
+        #expect(admitted(100, nil, from: "room") == 60)
+        #expect(admitted(1, other, from: "room") == 0 && admitted(30, code, from: "room") == 30)
+        #expect((0..<20).map { admitted(60, nil, from: "\($0)") }.reduce(70, +) == 600)
+        #expect(admitted(1, code, from: "elsewhere") == 0 && admitted(1, code, from: "room") == 1)
+        #expect(admitted(3_000, nil, from: "room") == 0 && admitted(1, code, from: "room") == 0)
+        #expect(admitted(1, other, from: "room", after: 60) == 1)
+    }
+}

@@ -1,0 +1,126 @@
+import Classroom
+import HTTPTypes
+import Hummingbird
+import LabHosting
+import LabLibrary
+import NIOCore
+import Progress
+import Testing
+
+@testable import LabServer
+
+@Suite("Every route with every role")
+struct RoleTests {
+    enum Caller: CaseIterable {
+        case signedOut, expired, learner, assistant, instructor, administrator, otherAssistant, otherInstructor
+    }
+
+    /// Who may call what, stated independently of the route table. Whatever is not named here is for instructors if it
+    /// belongs to a class, and for administrators otherwise.
+    private enum Expected {
+        static let everyone: Set<String> = [
+            "GET /", "POST /name", "GET /me/{token}", "GET /join", "GET /join/{code}", "POST /join/{code}",
+            "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{name}", "GET /files/{version}/{name}",
+            "GET /labs/{topic}/{name}/thumbnail.svg",
+        ]
+        /// The routes below these only concern the caller's own work and account.
+        static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join"]
+        /// The list has only the classes that the caller teaches.
+        static let anyStaff: Set<String> = ["GET /classes"]
+        /// An assistant reads work and replies, but changes nothing and exports nothing.
+        static let assistants: Set<String> = Set(
+            [
+                "", "/projector", "/view", "/people/{person}/labs/{topic}/{name}",
+                "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
+            ].map { "GET /classes/{class}\($0)" } + ["POST /classes/{class}/help/{request}"])
+
+        /// The status of the refusal; nil if the caller may use the route.
+        static func refusal(of caller: Caller, _ route: RouteTable.Route) -> Int? {
+            let name = "\(route.method) \(route.path)"
+            if everyone.contains(name) || caller == .administrator { return nil }
+            if caller == .signedOut || caller == .expired { return 401 }
+            if ownRoots.contains(route.path.split(separator: "/").first ?? "") { return nil }
+            if anyStaff.contains(name) { return caller == .learner ? 403 : nil }
+            guard route.path.hasPrefix("/classes/{class}") else { return 403 }
+            switch caller {
+            case .otherAssistant, .otherInstructor: return 404
+            case .assistant: return assistants.contains(name) ? nil : 403
+            case .instructor: return nil
+            default: return 403
+            }
+        }
+    }
+
+    private func routes(of router: Router<SiteContext>) -> Set<RouteTable.Route> {
+        Set(router.routes.map { RouteTable.Route(method: $0.method, path: $0.path.description) })
+    }
+
+    @Test("The table has a row for each route, and a route for each row")
+    func table() throws {
+        let (site, single) = (try Site.shared(), try Site())
+        defer { for site in [site, single] { site.remove() } }
+        let file = site.folder.appending(path: "labs/sample/shop.md").path
+        let preview = try PreviewSite(file: file, library: LabSearchPath(from: site.folder))
+        let registered = [site.site.router(), single.site.router(), preview.router()].map(routes).reduce([]) {
+            $1.union($0)
+        }
+        #expect(registered.subtracting(RouteTable.audiences.keys) == [])
+        #expect(Set(RouteTable.audiences.keys).subtracting(registered) == [])
+    }
+
+    @Test("A route that is not in the table is refused")
+    func unlisted() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let router = site.site.router()
+        router.get("/unlisted") { _, _ in Response.text("secret") }
+        let headers = try site.session(of: site.classStore.setUp(clock: 0))
+        #expect(try await site.routed(by: router).get("/unlisted", headers: headers).status == 404)
+    }
+
+    @Test("Each is answered or refused", arguments: Caller.allCases)
+    func call(as caller: Caller) async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        let labClass = try site.changeFirstClass { $0.name = "Autumn term" }
+        let learner = try site.newMember("Learner 07", of: labClass)
+        try await site.type("1 + 1", at: "/labs/sample/shop", headers: site.session(of: learner))
+        let person = try person(caller, in: labClass, on: site)
+        let values: [String: String] = [
+            "class": "\(labClass.id)", "person": "\(learner.id)", "topic": "sample", "name": "shop", "id": "shops",
+            "code": labClass.code.description,
+        ]
+        for route in routes(of: site.site.router()).sorted(by: { "\($0)" < "\($1)" }) {
+            let path = route.path.replacing(/\{(\w+)\}/) { values[String($0.1)] ?? "1" }
+            let refusal = Expected.refusal(of: caller, route)
+            for method in route.method == .get && refusal != nil ? [.get, .head] : [route.method] {
+                // A new session each time, because one of the routes ends it.
+                let age = caller == .expired ? ProgressStore.sessionSeconds : 0
+                let headers = try person.map { try site.session(of: $0, age: age) } ?? [:]
+                let answer = try await site.send(method, path, headers, RequestBody(buffer: ByteBuffer()))
+                guard let refusal else {
+                    let isRefused = [401, 403].contains(answer.status) || answer.body.contains("Class not found")
+                    #expect(!isRefused && answer.status < 500, "\(method) \(route.path): \(answer.status)")
+                    continue
+                }
+                #expect(answer.status == refusal, "\(method) \(route.path)")
+                for secret in ["Learner 07", "Autumn term", labClass.code.description] {
+                    #expect(!answer.body.contains(secret), "\(method) \(route.path)")
+                }
+            }
+        }
+    }
+
+    private func person(_ caller: Caller, in labClass: LabClass, on site: Site) throws -> Person? {
+        let other = try site.classStore.addClass(named: "Spring term", clock: 0)
+        switch caller {
+        case .signedOut: return nil
+        case .expired, .administrator: return try site.classStore.setUp(clock: 0)
+        case .learner: return try site.newMember("Caller", of: labClass)
+        case .assistant: return try site.newMember("Caller", .assistant, of: labClass)
+        case .instructor: return try site.newMember("Caller", .instructor, of: labClass)
+        case .otherAssistant: return try site.newMember("Caller", .assistant, of: other)
+        case .otherInstructor: return try site.newMember("Caller", .instructor, of: other)
+        }
+    }
+}
