@@ -21,8 +21,8 @@ struct AccountTests {
         let link = try #require(home.personalLink)
         #expect(home.body.contains(">http://127.0.0.1:8137\(link)<"))
         let file = try Data(contentsOf: site.folder.appending(path: ProgressStore.fileName))
-        for secret in [link.suffix(22), kim["Cookie"]?.suffix(22) ?? ""] {
-            #expect(file.range(of: Data(secret.utf8)) == nil)
+        for text: String in [link, kim["Cookie"] ?? ""] {
+            #expect(file.range(of: Data(text.utf8.suffix(22))) == nil)
         }
         let lab = try await site.type("1 + 1", at: Self.shop, headers: kim)
         #expect(home.link("Not ") == "/sign-out" && lab.link("Not Kim? Sign out") == "/sign-out")

@@ -1,4 +1,5 @@
 import Classroom
+import Foundation
 import HTTPTypes
 import Hummingbird
 import LabHosting
