@@ -7,6 +7,7 @@ import subprocess
 import time
 from contextlib import contextmanager
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from abilities import World, ability, expect
 from browser import PROXY_HOST
@@ -77,6 +78,7 @@ def behind_nginx(world: World):
         learner.field("Name").fill("Learner 07")
         learner.press("Join")
         expect(learner.page.url == url + LAB, f"Joining leads to {learner.page.url}, not to the lab.")
+        expect("save your personal link" in learner.text, "Nothing tells the newcomer to save the personal link.")
         learner.faults.clear()  # The lab's page was refused at first.
         learner.type("6 * 7")
         expect("42" in learner.answers[-1], "The input is not answered.")
@@ -86,11 +88,11 @@ def behind_nginx(world: World):
         learner.open("account")
         link = learner.page.locator("#own-link").inner_text()
         expect(link.startswith(url + "me/"), f"The personal link is {link}.")
-        [cookie] = learner.context.cookies()
-        expect(cookie["secure"] and url.endswith(f"{port}{cookie['path']}"), f"The cookie is {cookie}.")
+        scopes = {(cookie["secure"], cookie["path"]) for cookie in learner.context.cookies()}
+        expect(scopes == {(True, urlsplit(url).path)}, f"The cookies have the scopes {scopes}.")
         learner.page.get_by_role("link", name="Sign out").click()
         learner.press("Sign out")
-        expect(not learner.context.cookies(), "The cookie is still there after signing out.")
+        expect("Learner 07" not in learner.text, "The learner is still signed in.")
         learner.open(link)
         learner.open(LAB)
         expect("42" in learner.answers[0], "The personal link does not lead back to the work.")

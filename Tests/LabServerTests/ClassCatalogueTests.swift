@@ -25,7 +25,7 @@ struct ClassCatalogueTests {
         let page = try await site.get("/", headers: headers)
         let titles = page.body.matches(of: /<h3><a [^>]*>([^<]*)/).map(\.1)
         #expect(titles.prefix(4) == ["Lab two", "Lab three", "Lab extra", "The Shop"])
-        #expect(page.body.contains("Overdue since Fri 2 Oct 2020, 18:00") && page.body.contains("1 overdue"))
+        #expect(page.body.contains("Overdue: Fri 2 Oct 2020, 18:00") && page.body.contains("1 overdue"))
         #expect(page.body.contains("<h1>My class") && page.link("Dashboard") == nil)
         // Its prerequisite is not in the class.
         #expect(page.link("Start") == "/labs/sample/three")

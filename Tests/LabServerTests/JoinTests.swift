@@ -27,7 +27,7 @@ struct JoinTests {
         let labClass = try site.changeFirstClass { ($0.admission, $0.name) = (.code, "<b>Autumn") }
         let (home, path) = (try await site.get("/"), "/join/\(labClass.code)")
         #expect(home.body.contains("Join code") && !home.body.contains("Autumn"))
-        #expect(try await site.post("/name", ["name": "Ann", "class": "\(labClass.id)"]).status == 403)
+        #expect(try await site.post("/name", ["name": "Ann"]).status == 403)
         #expect(try await site.post("/join/AAA-AA0", ["name": "Ann"]).status == 404)
         let typed = try await site.get("/join?code=+\(labClass.code.characters.lowercased())")
         #expect(typed.body.contains("Join &lt;b&gt;Autumn") && typed.body.contains("action=\"\(path)\""))
@@ -48,13 +48,16 @@ struct JoinTests {
         let spring = try site.classStore.addClass(named: "Spring", clock: 0)
         let staff = try site.session(of: site.newMember("Bo", .instructor, of: spring))
         let path = "/join/\(spring.code)"
-        #expect(try await site.post("/join", ["class": "\(spring.id)"], headers: ann).status == 403)
         let joined = try await site.post(path, ["name": "Somebody else"], headers: ann)
         #expect(joined.status == 303 && joined.headers[.setCookie] == nil)
         #expect(try await site.get("/", headers: ann).body.contains("Spring"))
         #expect(try await site.post(path, [:], headers: bo).status == 409)
         #expect(try await site.post(path, [:], headers: staff).status == 303)
         #expect(try site.classStore.members(of: spring.id).map(\.role) == [.learner, .instructor])
+        let cy = try site.session(of: site.newMember("Cy", of: spring))
+        #expect(try await site.get("/join", headers: cy).body.contains("<button>Join My class"))
+        #expect(try await site.post("/join", [:], headers: cy).status == 303)
+        #expect(try members(of: site.changeFirstClass(), on: site) == ["Ann", "Bo", "Cy"])
     }
 
     @Test("With the code, a name is matched to the roster or chosen from it")

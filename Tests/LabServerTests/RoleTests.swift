@@ -26,22 +26,25 @@ struct RoleTests {
         ]
         /// The routes below these only concern the caller's own work and account.
         static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join"]
-        /// The list has only the classes that the caller teaches.
-        static let anyStaff: Set<String> = ["GET /classes"]
+        /// The list has only the caller's own classes.
+        static let classList = "GET /classes"
+        static let askingForHelp = "/labs/{topic}/{name}/help"
         /// An assistant reads work and replies, but changes nothing and exports nothing.
         static let assistants: Set<String> = Set(
             [
-                "", "/projector", "/view", "/people/{person}/labs/{topic}/{name}",
+                "", "/projector", "/view", "/gradebook", "/uploads", "/uploads/progress", "/uploads/{upload}", "/verify",
+"/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
                 "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
             ].map { "GET /classes/{class}\($0)" } + ["POST /classes/{class}/help/{request}"])
 
         /// The status of the refusal; nil if the caller may use the route.
         static func refusal(of caller: Caller, _ route: RouteTable.Route) -> Int? {
             let name = "\(route.method) \(route.path)"
-            if everyone.contains(name) || caller == .administrator { return nil }
+            if everyone.contains(name) { return nil }
             if caller == .signedOut || caller == .expired { return 401 }
+            if route.path == askingForHelp { return caller == .learner ? nil : 403 }
+            if caller == .administrator || name == classList { return nil }
             if ownRoots.contains(route.path.split(separator: "/").first ?? "") { return nil }
-            if anyStaff.contains(name) { return caller == .learner ? 403 : nil }
             guard route.path.hasPrefix("/classes/{class}") else { return 403 }
             switch caller {
             case .otherAssistant, .otherInstructor: return 404
@@ -91,13 +94,14 @@ struct RoleTests {
             "class": "\(labClass.id)", "person": "\(learner.id)", "topic": "sample", "name": "shop", "id": "shops",
             "code": labClass.code.description,
         ]
-        for route in routes(of: site.site.router()).sorted(by: { "\($0)" < "\($1)" }) {
+        let age = caller == .expired ? ProgressStore.sessionSeconds : 0
+        let headers = try person.map { try site.session(of: $0, age: age) } ?? [:]
+        // Signing out comes last.
+        let order = { (route: RouteTable.Route) in (route.path == "/sign-out" ? 1 : 0, route.path, "\(route.method)") }
+        for route in routes(of: site.site.router()).sorted(by: { order($0) < order($1) }) {
             let path = route.path.replacing(/\{(\w+)\}/) { values[String($0.1)] ?? "1" }
             let refusal = Expected.refusal(of: caller, route)
             for method in route.method == .get && refusal != nil ? [.get, .head] : [route.method] {
-                // A new session each time, because one of the routes ends it.
-                let age = caller == .expired ? ProgressStore.sessionSeconds : 0
-                let headers = try person.map { try site.session(of: $0, age: age) } ?? [:]
                 let answer = try await site.send(method, path, headers, RequestBody(buffer: ByteBuffer()))
                 guard let refusal else {
                     let isRefused = [401, 403].contains(answer.status) || answer.body.contains("Class not found")

@@ -21,7 +21,8 @@ struct AccessMiddleware: RouterMiddleware {
         context.knownVisitor = context.knownAccount.map {
             Visitor(
                 person: $0.person, isOwner: authenticator.isSingleUser,
-                learnerView: LearnerView(request, memberships: $0.memberships))
+                learnerView: LearnerView(request, memberships: $0.memberships),
+                needsLinkReminder: $0.link != nil && LinkReminder.isDue(request))
         }
         switch audience {
         case .anyone, .anonymous: break

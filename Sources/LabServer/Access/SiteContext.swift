@@ -15,6 +15,8 @@ struct Visitor: Sendable, Codable {
     var help: HelpRequest?
     /// Only for the staff.
     var learnerView: LearnerView?
+    /// Whether they have just joined, and have not seen their personal link.
+    var needsLinkReminder = false
 }
 
 /// What the middleware has found out about a request.

@@ -14,11 +14,13 @@ struct AccountPage {
 
     func markup(notice: Notice?) -> String {
         SiteFrame.page(
-            "Your account", visitor: visitor, style: "settings",
+            "Your account", visitor: visitor, style: "account-page",
             """
             <div class="title-row">
-              <h1>Your account</h1><a class="button" href="/">All labs</a>
-              <a class="button" href="\(AccountRoutes.signOutPath)">Sign out</a>
+              <h1>Your account</h1>
+              <p class="buttons">
+                <a class="button" href="/">All labs</a><a class="button" href="\(AccountRoutes.signOutPath)">Sign out</a>
+              </p>
             </div>
             \(notice?.markup)\(personalLink)\(name)\(classes)
             """)

@@ -61,7 +61,7 @@ enum LabCards {
 
     private static func deadline(_ lab: ListedLab) -> Markup? {
         guard let due = lab.due else { return nil }
-        let lead = lab.isOverdue ? "Overdue since" : due.isExtended ? "Extended to" : "Due"
+        let lead = lab.isOverdue ? "Overdue:" : due.isExtended ? "Extended to" : "Due"
         return "<p class=\"due\(if: lab.isOverdue, " overdue")\(if: lab.isDone, " met")\">\(lead) \(due.text)</p>"
     }
 

@@ -9,9 +9,10 @@ struct JoinPage: Sendable {
     enum Step: Sendable {
         /// The only user of the server enters a name.
         case owner
-        case name(openClasses: [LabClass])
-        /// The classes are offered instead of a code.
-        case code(openClasses: [LabClass])
+        /// For the class that is open to everybody.
+        case name
+        /// An open class is offered as an alternative.
+        case code(openClass: LabClass?)
         /// The code was right.
         case invitation(LabClass)
         case roster(LabClass, [Applicant.Candidate])
@@ -65,9 +66,8 @@ struct JoinPage: Sendable {
         }
         switch step {
         case .roster(_, let candidates):
-            let advice =
-                candidates.isEmpty ? "Enter it as it appears" : "Choose who you are, or enter your name as it is"
-            return "We could not find \u{201C}\(text)\u{201D} on the roster. \(advice) in your learning platform."
+            guard candidates.isEmpty else { return "Choose your name on the class roster." }
+            return "\u{201C}\(text)\u{201D} is not on the class roster. Use the name in your learning platform."
         case .member: return "You have already joined this class."
         case .code where visitor != nil, .invitation where visitor != nil:
             return "You keep your work and your personal link."
@@ -81,13 +81,13 @@ struct JoinPage: Sendable {
         switch step {
         case .owner:
             "\(nameForm("/name", button: "Start"))\(Self.hint("Your name appears on the work that you submit."))"
-        case .name(let classes):
+        case .name:
             """
-            \(nameForm("/name", button: "Join", Self.classField(classes)))
+            \(nameForm("/name", button: "Join"))
             \(Self.hint("Your instructor will see this name. You will get a personal link for returning to your work."))
             \(alternatives("<a href=\"\(JoinRoutes.path + next.query)\">Enter a join code</a>"))
             """
-        case .code(let classes): "\(codeForm)\(alternatives(instead(classes)))"
+        case .code(let openClass): "\(codeForm)\(alternatives(openClass.map(withoutCode)))"
         case .invitation(let labClass): invitation(to: labClass)
         case .roster(let labClass, let candidates): roster(of: labClass, candidates)
         case .member(let labClass):
@@ -102,25 +102,16 @@ struct JoinPage: Sendable {
 
     private static func hint(_ text: String) -> Markup { "<p class=\"note\" id=\"why\">\(text)</p>" }
 
-    private func nameForm(_ action: String, button: String, _ fields: Markup? = nil) -> Markup {
+    private func nameForm(_ action: String, button: String, isMain: Bool = true) -> Markup {
         """
         <form class="join" method="post" action="\(action)">
-          \(next.hiddenField)\(fields)
+          \(next.hiddenField)
           <label for="name">Name</label>
           <input id="name" name="name" value="\(text)" autocomplete="name" required
             maxlength="\(LearnerName.maxLength)" aria-describedby="why">
-          <button class="main">\(button)</button>
+          <button\(class: isMain ? "main" : "")>\(button)</button>
         </form>
         """
-    }
-
-    private static func classField(_ classes: [LabClass]) -> Markup {
-        if classes.count == 1 { return .hidden("class", String(classes[0].id)) }
-        let options: [Markup] = classes.map { "<option value=\"\($0.id)\">\($0.name)</option>" }
-        return """
-            <label for="class">Class</label>
-            <select id="class" name="class" required><option value="">Choose your class</option>\(options)</select>
-            """
     }
 
     private var codeForm: Markup {
@@ -136,12 +127,12 @@ struct JoinPage: Sendable {
         """
     }
 
-    /// The ways to join without a code.
-    private func instead(_ classes: [LabClass]) -> Markup? {
-        guard !classes.isEmpty else { return nil }
+    private func withoutCode(_ labClass: LabClass) -> Markup {
         guard visitor != nil else { return "<a href=\"/\(next.query)\">Join without a code</a>" }
-        let buttons: [Markup] = classes.map { "<button name=\"class\" value=\"\($0.id)\">Join \($0.name)</button>" }
-        return "<form class=\"buttons\" method=\"post\" action=\"\(JoinRoutes.path)\">\(buttons)</form>"
+        return """
+            <span>One class needs no code.</span>
+            <form method="post" action="\(JoinRoutes.path)"><button>Join \(labClass.name)</button></form>
+            """
     }
 
     private func alternatives(_ other: Markup?) -> Markup? {
@@ -178,12 +169,14 @@ struct JoinPage: Sendable {
         let buttons: [Markup] = candidates.map {
             "<button class=\"main\" name=\"\(field)\" value=\"\($0.position)\">I am \($0.label)</button>"
         }
+        let retry: Markup? = visitor == nil ? nameForm(action, button: "Try again", isMain: buttons.isEmpty) : nil
         return """
+            \(buttons.isEmpty ? retry : nil)
             <form class="choices" method="post" action="\(action)">
               \(next.hiddenField)\(Markup.hidden("name", text))\(buttons)
               <button name="\(field)" value="\(Applicant.Choice.notListedValue)">Join as \(text) anyway</button>
             </form>
-            \(if: visitor == nil, nameForm(action, button: "Try again"))
+            \(buttons.isEmpty ? nil : retry)
             \(Self.hint("If you are not on the roster, your instructor can match you later."))
             """
     }

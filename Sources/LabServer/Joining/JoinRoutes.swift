@@ -29,47 +29,40 @@ struct JoinRoutes: Sendable {
 
     /// The first page of a visitor who is not signed in.
     func welcome(returningTo next: ReturnPath?, status: HTTPResponse.Status = .ok) async throws -> Response {
-        var page = JoinPage(step: try await firstStep(), next: next)
+        var page = JoinPage(step: firstStep(try await openClass()), next: next)
         page.isInterruption = status == .unauthorized
         return await respond(page, status: status)
     }
 
-    private func firstStep() async throws -> JoinPage.Step {
-        if authenticator.isSingleUser { return .owner }
-        let classes = try await openClasses()
-        return classes.isEmpty ? .code(openClasses: []) : .name(openClasses: classes)
+    private func firstStep(_ openClass: LabClass?) -> JoinPage.Step {
+        authenticator.isSingleUser ? .owner : openClass == nil ? .code(openClass: nil) : .name
     }
 
-    private func openClasses() async throws -> [LabClass] {
-        try await services.query { try $0.classes().filter { $0.admission == .open } }
+    /// A server has at most one.
+    private func openClass() async throws -> LabClass? {
+        try await services.query { try $0.classes().first { $0.admission == .open } }
     }
 
     // MARK: By name
 
     private func joinByName(_ request: Request, _ context: SiteContext, as person: Person?) async throws -> Response {
-        let fields = try await services.forms.fields(of: request)
-        let step = try await firstStep()
-        var page = JoinPage(step: step, next: ReturnPath(in: fields), text: fields["name"] ?? "")
+        let (fields, labClass) = (try await services.forms.fields(of: request), try await openClass())
+        let name = person?.name ?? fields["name"] ?? ""
+        var page = JoinPage(step: firstStep(labClass), next: ReturnPath(in: fields))
         do {
-            guard case .name(let classes) = step else { return try await joinWithoutClass(page) }
-            let id = fields["class"].flatMap { Int64($0) }
-            guard let labClass = classes.first(where: { $0.id == id ?? $0.id }) else { throw Self.codeRequired }
-            let applicant = Applicant(person: person, name: person?.name ?? page.text, hasCode: false, choice: nil)
+            if authenticator.isSingleUser {
+                let name = try Applicant.validName(name)
+                try await authenticator.change { try $0.progress.remember(name: $0.progress.knownName(name)) }
+                return .seeOther(page.next.pathOrHome)
+            }
+            guard let labClass else { throw SiteError(.forbidden, "Enter the join code of your class.") }
+            page.text = name
+            let applicant = Applicant(person: person, name: name, hasCode: false, choice: nil)
             return try await join(applicant, labClass, page, request, context)
         } catch let error as SiteError where person == nil {
-            if case .code = step { page.text = "" }
             page.problem = error.message
             return await respond(page, status: error.status)
         }
-    }
-
-    private static let codeRequired = SiteError(.forbidden, "Enter the join code of your class.")
-
-    private func joinWithoutClass(_ page: JoinPage) async throws -> Response {
-        guard authenticator.isSingleUser else { throw Self.codeRequired }
-        let name = try Applicant.validName(page.text)
-        try await authenticator.change { try $0.progress.remember(name: $0.progress.knownName(name)) }
-        return .seeOther(page.next.pathOrHome)
     }
 
     // MARK: By code
@@ -80,16 +73,19 @@ struct JoinRoutes: Sendable {
 
     private func askForCode(_ request: Request, _ context: SiteContext) async throws -> Response {
         if let text = request.query["code"] { return try await joinByCode(text, request, context) }
-        let joined = Set((context.knownAccount?.memberships ?? []).map(\.labClass.id))
-        let others = try await openClasses().filter { !joined.contains($0.id) }
+        let other = try await openClass().flatMap { Self.isMember(context, of: $0) ? nil : $0 }
         let next = ReturnPath(in: request.query)
-        return await respond(JoinPage(step: .code(openClasses: others), next: next, visitor: context.knownVisitor))
+        return await respond(JoinPage(step: .code(openClass: other), next: next, visitor: context.knownVisitor))
+    }
+
+    private static func isMember(_ context: SiteContext, of labClass: LabClass) -> Bool {
+        context.knownAccount?.memberships.contains { $0.labClass.id == labClass.id } ?? false
     }
 
     private func joinByCode(_ text: String, _ request: Request, _ context: SiteContext) async throws -> Response {
         let fields = request.isReadOnly ? request.query : try await services.forms.fields(of: request)
         let (account, code) = (context.knownAccount, JoinCode(text))
-        var page = JoinPage(step: .code(openClasses: []), next: ReturnPath(in: fields), visitor: context.knownVisitor)
+        var page = JoinPage(step: .code(openClass: nil), next: ReturnPath(in: fields), visitor: context.knownVisitor)
         let found = try await services.query { try $0.labClass(code: code) }
         let knownBrowser = request.cookies[Self.browserCookie].map { String($0.value.prefix(32)) }
         let browser = knownBrowser ?? Token.random()
@@ -101,7 +97,7 @@ struct JoinRoutes: Sendable {
             if knownBrowser == nil { response.setCookie(context.siteURL.cookie(Self.browserCookie, value: browser)) }
             return response
         }
-        let isMember = account?.memberships.contains { $0.labClass.id == labClass.id } ?? false
+        let isMember = Self.isMember(context, of: labClass)
         if isMember, !request.isReadOnly { return .seeOther(page.next.pathOrHome) }
         guard isMember || labClass.admission != .closed else {
             throw SiteError(
@@ -140,7 +136,11 @@ struct JoinRoutes: Sendable {
         case .joined(let session):
             // Also for a newcomer: the cookie of a deleted learner with the same name must not open their work.
             authenticator.clearCache()
-            return .seeOther(page.next.pathOrHome, setting: session.map { SessionCookie.holding($0, request, context) })
+            var response = Response.seeOther(page.next.pathOrHome)
+            guard let session else { return response }
+            response.setCookie(SessionCookie.holding(session, request, context))
+            if page.next != nil { response.setCookie(LinkReminder.cookie(context)) }
+            return response
         case .unlisted(let candidates):
             var page = page
             page.step = .roster(labClass, candidates)

@@ -25,6 +25,7 @@ struct StepText {
         return """
             <article id="text" tabindex="0" aria-labelledby="step">
               \(if: !notices.isEmpty, "<div class=\"notice\" id=\"notice\">\(notices)</div>")
+              \(if: page.visitor.needsLinkReminder && page.live.version == 0, LinkReminder.markup)
               <h2 id="step" tabindex="-1">
                 <span class="dim">\(position)</span> \(page.replaced(step.title))
               </h2>
