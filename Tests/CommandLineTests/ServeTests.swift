@@ -84,6 +84,22 @@ extension CommandLineTests {
             #expect(running.wait().status == 0)
         }
 
+        @Test("learners link uses the public URL, and a server whose data folder has gone does not end with success")
+        func publicURL() throws {
+            let shardlab = try Shardlab()
+            defer { shardlab.remove() }
+            #expect(try shardlab("serve", "--public-url", "example.org").status == 2)
+            #expect(try shardlab("serve", "--name", "https://example.org/").error.contains("--public-url"))
+            let (running, pages) = try start(shardlab, "--public-url", "https://example.org/labs")
+            #expect(try pages.get("/labs/health").status == 200)
+            #expect(try shardlab("learners", "link", "--instructor").output.hasPrefix("https://example.org/labs/me/"))
+            try FileManager.default.removeItem(at: shardlab.folder.appending(path: "data/shardlab"))
+            #expect(try pages.get("/labs/health").status == 503)
+            running.terminate()
+            let result = running.wait()
+            #expect(result.status == 2 && result.error.contains("progress.sqlite was moved or deleted"))
+        }
+
         @Test("A port in use: one that was named is an error, the usual one gives way to another")
         func portInUse() throws {
             let shardlab = try Shardlab()

@@ -107,7 +107,9 @@ struct AccountTests {
 
     @Test("The cache loads a value once, again when it has expired, and never keeps one that a change has overtaken")
     func expiringCache() async throws {
-        let (lasting, expired) = (ExpiringCache<Int, Int>(lifetime: .seconds(3_600)), ExpiringCache<Int, Int>(lifetime: .zero))
+        let (lasting, expired) = (
+            ExpiringCache<Int, Int>(lifetime: .seconds(3_600)), ExpiringCache<Int, Int>(lifetime: .zero)
+        )
         for (cache, second) in [(lasting, 1), (expired, 2)] {
             _ = try await cache.value(for: 0) { 1 }
             #expect(try await cache.value(for: 0) { 2 } == second)

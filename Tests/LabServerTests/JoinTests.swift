@@ -111,7 +111,9 @@ struct JoinTests {
         let right = "/join/\(try site.changeFirstClass().code)"
         let browser = try await site.get("/join/000000").cookie
         var statuses: Set<Int> = []
-        for _ in 0..<JoinLimiter.maxPerAddress { statuses.insert(try await site.get("/join/0", headers: browser).status) }
+        for _ in 0..<JoinLimiter.maxPerAddress {
+            statuses.insert(try await site.get("/join/0", headers: browser).status)
+        }
         #expect(statuses == [404, 429])
         #expect(try await site.get(right).status == 200)
     }

@@ -32,8 +32,9 @@ struct RoleTests {
         /// An assistant reads work and replies, but changes nothing and exports nothing.
         static let assistants: Set<String> = Set(
             [
-                "", "/projector", "/view", "/gradebook", "/uploads", "/uploads/progress", "/uploads/{upload}", "/verify",
-"/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
+                "", "/projector", "/view", "/gradebook", "/uploads", "/uploads/progress", "/uploads/{upload}",
+                "/verify",
+                "/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
                 "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
             ].map { "GET /classes/{class}\($0)" } + ["POST /classes/{class}/help/{request}"])
 
@@ -96,8 +97,9 @@ struct RoleTests {
         ]
         let age = caller == .expired ? ProgressStore.sessionSeconds : 0
         let headers = try person.map { try site.session(of: $0, age: age) } ?? [:]
-        // Signing out comes last.
-        let order = { (route: RouteTable.Route) in (route.path == "/sign-out" ? 1 : 0, route.path, "\(route.method)") }
+        // Joining and signing out come last, because they change the caller's role.
+        let ranks: [String: Int] = ["/join": 1, "/join/{code}": 1, "/sign-out": 2]
+        let order = { (route: RouteTable.Route) in (ranks[route.path] ?? 0, route.path, "\(route.method)") }
         for route in routes(of: site.site.router()).sorted(by: { order($0) < order($1) }) {
             let path = route.path.replacing(/\{(\w+)\}/) { values[String($0.1)] ?? "1" }
             let refusal = Expected.refusal(of: caller, route)
