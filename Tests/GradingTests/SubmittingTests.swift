@@ -2,6 +2,7 @@ import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
+import Progress
 import Testing
 
 @Suite("Whose work is submitted, and which files it may replace")
@@ -36,6 +37,22 @@ struct SubmittingTests {
         let path = try room.submit("Ann").path
         let table = try GradebookExport(room.verify(), roster: nil, options: GradebookOptions())
         #expect(table.remarks == ["Counted, but recorded without a name: Ann (\(path))."])
+    }
+
+    @Test("Merged work counts for a course, and its file has only attempts that verify under the same name")
+    func merged() throws {
+        try room.play("Lou", [.hint] + Classroom.solved)
+        try room.play("Laptop", clock: Classroom.monday + 60)
+        let people = try ["Laptop", "Lou"].map(room.store.existingPerson(named:))
+        try room.store.merge(person: people[0].id, into: people[1].id)
+        let courses = try ProgressReport(store: room.store, library: room.library).courses()
+        #expect(courses.map { "\($0.learner) \($0.points)" } == ["Lou 3"])
+        let submission = try room.prepare("Lou", course: "both")
+        #expect(submission.remarks(dataPath: nil).last?.hasPrefix("1 other attempt could not be included") == true)
+        #expect(try room.submit("Lou").path == room.path("in/lou-t-base.submission"))
+        let file = try #require(room.verify().first)
+        #expect(file.verification.learner == "Laptop" && file.points == 3 && file.otherAttempts == nil)
+        #expect(file.otherHelp?.map(\.hints) == [1])
     }
 
     @Test("Learners with similar names get a file each, every time")
