@@ -188,6 +188,20 @@ extension CommandLineTests {
                     "23:59:59 UTC (local time zone "))
         }
 
+        @Test("class and verify read a data folder, and a class list shows who has not started")
+        func dataFolder() throws {
+            let shardlab = try Shardlab()
+            defer { shardlab.remove() }
+            try shardlab.write(":check\n", to: "script")
+            try shardlab.write("Student,ID,Section\n\"Lee, Ann\",1,A\n\"Roy, Al\",2,A\n", to: "list.csv")
+            _ = try shardlab("run", "sample/shop", "--learner", "Ann Lee", "--script", "script", "--data-dir", "room")
+            let verified = try shardlab("verify", "room", "--csv", "-", "--spreadsheet")
+            #expect(verified.status == 0 && verified.output.hasSuffix("\nPoints possible,4,4\nAnn Lee,0,0\n"))
+            let report = try shardlab("class", "room", "--class-list", "list.csv", "--plain").output
+            #expect(report.contains("failed 1 time\n") && report.hasSuffix("Not started\nAl Roy\n"), "\(report)")
+            #expect(try shardlab("verify", "room", "--csv", "room/progress.sqlite").error.contains("Refusing"))
+        }
+
         @Test("The report on a class names who is stuck, and the checks that fail")
         func report() throws {
             let shardlab = try Shardlab()

@@ -42,8 +42,9 @@ final class Classroom {
     private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
     var library: LabSearchPath { LabSearchPath(from: root) }
 
-    init() throws {
-        store = try ProgressStore()
+    /// With `isOnDisk`, the store is in the folder `data`.
+    init(isOnDisk: Bool = false) throws {
+        store = try isOnDisk ? ProgressStore(folder: root.appending(path: "data")) : ProgressStore()
         for name in ["base", "more"] { try write(Self.lab, to: "labs/t/\(name).md") }
         try write(
             "---\ntitle: Both\nlabs: [t/base, t/more]\nmodes: [lab]\naudience: All.\nstory: None.\n---\n",

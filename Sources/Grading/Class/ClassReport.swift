@@ -59,6 +59,8 @@ package struct ClassReport: Encodable {
     /// The best attempt of each learner in each lab.
     package let work: [Work]
     let equalInputs: [DuplicateWork]
+    /// Nil if neither a roster nor a data folder says who is in the class.
+    package var notStarted: [String]?
 
     package init(_ results: [VerifiedFile]) {
         let best = Self.best(results)

@@ -23,6 +23,9 @@ package struct ClassReportText {
             if !title.isEmpty { lines.append(surface.paint(title, .bold)) }
             lines += table.lines(on: surface)
         }
+        if let names = report.notStarted, !names.isEmpty {
+            lines += ["", surface.paint("Not started", .bold)] + names.map { TerminalText.cleanLine($0) }
+        }
         if !report.equalInputs.isEmpty { lines.append("") }
         return lines + report.equalInputs.map { TerminalText.cleanLine($0.line) }
     }
@@ -31,6 +34,7 @@ package struct ClassReportText {
         let stuck = Set(report.work.filter { !$0.stuck.isEmpty }.map(\.learner)).count
         let parts = [
             counted(report.learners, "learner"), counted(report.labs.count, "lab"), "\(stuck) stuck",
+            report.notStarted.map { "\($0.count) not started" },
             report.refused > 0 ? "\(counted(report.refused, "file")) refused (see shardlab verify)" : nil,
         ]
         return parts.compactMap(\.self).joined(separator: ", ") + "."

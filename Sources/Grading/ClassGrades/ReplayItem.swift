@@ -29,19 +29,24 @@ package enum ReplayItem: Sendable {
 
     /// Reads the journal or the file. One that cannot be read is refused by `Grader`.
     func file(in classes: ClassStore) -> SubmittedFile {
-        var file: SubmittedFile
         switch self {
         case .attempt(let stored, let name):
-            let header = stored.attempt.header
-            file = SubmittedFile(name: "\(name), \(header.lab)", path: "")
-            file.content = try? .journal(
-                header, classes.progress.lines(of: stored.attempt), classes.progress.texts(logic: header.logic))
+            SubmittedFile(stored.attempt, named: "\(name), \(stored.attempt.header.lab)", in: classes.progress)
         case .upload(let upload):
-            file = SubmittedFile(name: upload.fileName, path: "")
-            file.content = try? classes.content(of: upload).map(SubmittedFile.Content.bytes)
+            SubmittedFile(name: upload.fileName, stored: try? classes.content(of: upload).map { .bytes($0) })
         }
-        if file.content == nil { file.failure = "It cannot be read from the database." }
-        return file
+    }
+}
+
+extension SubmittedFile {
+    init(_ attempt: SavedAttempt, named name: String, in store: ProgressStore) {
+        let header = attempt.header
+        self.init(name: name, stored: try? .journal(header, store.lines(of: attempt), store.texts(logic: header.logic)))
+    }
+
+    fileprivate init(name: String, stored: Content?) {
+        self.init(name: name, path: "", failure: stored == nil ? "It cannot be read from the database." : nil)
+        content = stored
     }
 }
 

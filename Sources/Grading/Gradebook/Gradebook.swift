@@ -42,6 +42,8 @@ package struct Gradebook: Sendable {
         ) {
             (self.id, self.name, self.rosterKey, self.uploader, self.scores) = (id, name, rosterKey, uploader, scores)
         }
+
+        var person: RosterMatching.Person { .init(name: name, rosterKey: rosterKey, uploader: uploader) }
     }
 
     package var labs: [Lab]
@@ -65,6 +67,13 @@ package struct Gradebook: Sendable {
         let maxima = withTotal("Points possible", labs.map { choices.maximum(of: $0.id) ?? Double($0.maxPoints) })
         let cells = zip(distinctNames, rows).map { name, row in withTotal(name, points(of: row, choices)) }
         return GradebookTable(rows: [header + ["total"], maxima] + cells)
+    }
+
+    /// The learners without any score, and the people on the roster whom no learner matches. Sorted.
+    func notStarted(on roster: Roster?) -> [String] {
+        let idle = rows.filter(\.scores.isEmpty).map(\.name)
+        let absent = roster.map { RosterMatching($0, people: rows.map(\.person)).absent } ?? []
+        return (idle + absent.map(\.displayName)).sorted { $0.lowercased() < $1.lowercased() }
     }
 
     private var header: [String] { ["learner"] + labs.map { CSVText.plain($0.id) } }

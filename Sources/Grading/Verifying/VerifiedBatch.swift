@@ -6,19 +6,25 @@ package struct VerifiedBatch {
     package let results: [VerifiedFile]
     /// Other files that were found beside the submissions.
     package let strays: [String]
-    private let deadlines: Deadlines
+    let deadlines: Deadlines
+    let lab: String?
 
     private static let maxListedStrays = 20
 
     /// - Parameter lab: Work on any other lab is refused.
     package init(_ graded: [VerifiedFile], deadlines: Deadlines = Deadlines(), lab: String? = nil) {
-        self.deadlines = deadlines
+        (self.deadlines, self.lab) = (deadlines, lab)
         strays = graded.filter(\.isStray).map(\.file)
         results = graded.filter { !$0.isStray }.map { result in
             let due = deadlines.deadline(of: result.verification.lab ?? "", for: result.verification.learner ?? "")
             let dated = due.map(result.applying) ?? result
             return lab.map(dated.expected) ?? dated
         }
+    }
+
+    /// For results that have their deadlines applied already.
+    init(dated results: [VerifiedFile], deadlines: Deadlines, lab: String?) {
+        (self.results, strays, self.deadlines, self.lab) = (results, [], deadlines, lab)
     }
 
     package var refused: [VerifiedFile] { results.filter { !$0.verification.accepted } }

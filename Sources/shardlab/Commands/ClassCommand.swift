@@ -1,7 +1,7 @@
 import ArgumentParser
 import Grading
-import LabLibrary
 import LabTerminal
+import LabViews
 import SystemIO
 
 /// Summarizes the submissions of a class.
@@ -9,10 +9,9 @@ struct ClassCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "class",
         abstract: "Summarize a class's submissions: who is stuck, which checks fail, time worked and help taken.",
-        discussion: "Reads the same files, folders and archives as verify, and shows each learner's best attempt.")
+        discussion: "Reads the same files, archives and data folders as verify, and shows each learner's best attempt.")
 
-    @Argument(help: "Submissions, folders and archives.", completion: .file())
-    var files: [String]
+    @OptionGroup var work: WorkOptions
 
     @Flag(help: "Print a JSON object.")
     var json = false
@@ -20,17 +19,20 @@ struct ClassCommand: ParsableCommand {
     @Flag(help: "Print no columns, for screen readers.")
     var plain = false
 
-    @Option(help: "Grade against the labs in this folder.")
-    var labs: String?
+    @Option(help: "A gradebook exported from Canvas or Moodle, to list those who have not started.")
+    var classList: String?
 
     func run() throws {
-        // A wrong folder is reported once, and not by every worker.
-        _ = try GradingEditions(folder: labs, library: .current)
-        let report = ClassReport(VerifiedBatch(gradeShowingProgress(try SubmittedFile.find(files), labs: labs)).results)
+        let roster = try classList.map { try Roster(path: $0) }
+        let source = try work.source()
+        let batch = work.verify(source)
+        var report = ClassReport(batch.results)
+        report.notStarted = try source.notStarted(batch, roster: roster)
+        for remark in source.remarks { Console.printError(TerminalText.cleanLine(remark)) }
         if json { return try Console.print(try JSONText.pretty(report)) }
-        guard !report.work.isEmpty else {
+        guard !report.work.isEmpty || batch.refused.isEmpty && report.notStarted?.isEmpty == false else {
             throw Problem(
-                "No accepted submissions found in \(files.joined(separator: ", ")). Run shardlab verify for details.")
+                "No accepted submissions found in \(work.paths). Run shardlab verify for details.")
         }
         let surface = TerminalFacts.now().tableSurface(isPlain: plain)
         for line in ClassReportText(report: report, surface: surface).lines { try Console.print(line) }

@@ -9,13 +9,13 @@ struct Verify: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Replay submissions to confirm their points, and write a gradebook.",
         discussion: """
-            Pass files, folders, or the archives that a learning platform provides. Submissions are graded against \
+            Pass files, folders, the archives that a learning platform provides, or a server's data folder. \
+            Submissions are graded against \
             your labs, not the learners' copies, and each verdict names the lab's file. Edits to a lab's text do not \
             affect grading. For work on an older edition of a lab, pass that edition's folder with --labs.
             """)
 
-    @Argument(help: "Submissions, folders and archives.", completion: .file())
-    var files: [String]
+    @OptionGroup var work: WorkOptions
 
     @Flag(help: "Print a JSON array.")
     var json = false
@@ -43,7 +43,7 @@ struct Verify: ParsableCommand {
             "Say who a learner, or the author of a file, is on the class list. Repeatable.", valueName: "name=id"))
     var match: [String] = []
 
-    @Flag(help: "Add totals and maximum points to the gradebook, and the byte order mark that Excel needs.")
+    @Flag(help: "Write the gradebook for Excel: with totals, maximum points and a byte order mark.")
     var spreadsheet = false
 
     @Option(
@@ -60,9 +60,6 @@ struct Verify: ParsableCommand {
     @Option(help: "Accept only submissions for this lab, such as scale-out/overview.")
     var lab: String?
 
-    @Option(help: "Grade against the labs in this folder.")
-    var labs: String?
-
     /// Version 0.1.0 read old editions of labs from there. The option is still accepted, and ignored.
     @Option(name: .customLong("data-dir"), help: .hidden)
     var ignoredDataFolder: String?
@@ -73,32 +70,42 @@ struct Verify: ParsableCommand {
 
     func validate() throws {
         if json, csv == "-" { throw ValidationError("--json cannot be used with --csv -. Pass a file to --csv.") }
-        if csv == nil, classList != nil || !maxPoints.isEmpty {
-            throw ValidationError("\(classList == nil ? "--max-points" : "--class-list") requires --csv.")
-        }
-        if classList == nil, !column.isEmpty || overwriteGrades {
-            throw ValidationError("\(overwriteGrades ? "--overwrite-grades" : "--column") requires --class-list.")
-        }
+        if spreadsheet, classList != nil { throw ValidationError("--spreadsheet cannot be used with --class-list.") }
+        let others = [
+            ("--class-list", classList != nil), ("--max-points", !maxPoints.isEmpty), ("--spreadsheet", spreadsheet),
+        ]
+        if csv == nil, let option = others.first(where: \.1)?.0 { throw ValidationError("\(option) requires --csv.") }
+    }
+
+    /// One of the given options that only apply to an import into a platform.
+    private var importOption: String? {
+        [("--overwrite-grades", overwriteGrades), ("--column", !column.isEmpty), ("--match", !match.isEmpty)]
+            .first(where: \.1)?.0
     }
 
     func run() throws {
-        let editions = try GradingEditions(folder: labs, library: .current)
-        if inProcess { return try serve(WorkerService(editions)) }
+        if inProcess { return try serve(WorkerService(work.editions())) }
         let deadlines = try Deadlines(due: due, extensions: extensions)
-        let list = try classList.map { try Roster(path: $0) }
+        let roster = try classList.map { try Roster(path: $0) }
         let options = try GradebookOptions(
             columns: column, maxPoints: maxPoints, matches: match, overwritesGrades: overwriteGrades,
             isSpreadsheet: spreadsheet)
-        let submitted = try SubmittedFile.find(files)
-        let file = try csv.flatMap { $0 == "-" ? nil : try GradebookFile($0, classList: classList, files: submitted) }
-        let batch = VerifiedBatch(gradeShowingProgress(submitted, labs: labs), deadlines: deadlines, lab: lab)
+        let source = try work.source()
+        if let importOption, roster == nil, !source.hasRoster || spreadsheet || csv == nil {
+            throw ValidationError(
+                "\(importOption) requires \(source.hasRoster && csv == nil ? "--csv" : "--class-list").")
+        }
+        let file = try csv.flatMap {
+            $0 == "-" ? nil : try GradebookFile($0, classList: classList, files: source.inputs)
+        }
+        let batch = work.verify(source, deadlines: deadlines, lab: lab)
         if json { try Console.print(try JSONText.pretty(batch.results)) }
-        try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + batch.remarks)
-        if batch.results.isEmpty { throw Problem("No submissions found in \(files.joined(separator: ", ")).") }
+        try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + source.remarks + batch.remarks)
+        if batch.results.isEmpty { throw Problem("No submissions found in \(work.paths).") }
         if csv != nil {
-            let table = try GradebookExport(batch.results, roster: list, options: options)
-            if let file { try file.write(table.csv) } else { try Console.write(table.csv) }
-            try show(table.remarks)
+            let export = try source.export(batch, roster: roster, options: options)
+            if let file { try file.write(export.csv) } else { try Console.write(export.csv) }
+            try show(export.remarks + (file == nil ? [] : export.encodingAdvice))
         }
         if batch.results.contains(where: \.isUnreadable) { throw ExitStatus.usageError }
         if !batch.refused.isEmpty { throw ExitStatus.failed }

@@ -3,34 +3,43 @@ package struct GradebookExport {
     package let table: GradebookTable
     package let remarks: [String]
     private let isSpreadsheet: Bool
+    private let isImport: Bool
 
     package var csv: String { isSpreadsheet ? table.spreadsheetCSV : table.csv }
+
+    /// Scripts read the plain table, so it only gets a byte order mark on request.
+    package var encodingAdvice: [String] {
+        let isASCII = table.rows.joined().allSatisfy { $0.utf8.count == $0.utf16.count }
+        return isSpreadsheet || isImport || isASCII ? [] : ["To open it in Excel with all accents, add --spreadsheet."]
+    }
 
     /// From the accepted submissions. With a roster, the table is an import for its platform.
     ///
     /// - Throws: an error if it is unclear which column a lab belongs to.
     package init(_ results: [VerifiedFile], roster: Roster?, options: GradebookOptions) throws(GradingError) {
         let grades = SubmittedGrades(results, rosterKeys: try options.rosterKeys(in: roster))
-        try self.init(grades.gradebook, remarks: grades.remarks, roster: roster, options: options) { row in
+        let unused = options.unusedMatches(among: grades.gradebook.rows.map(\.name) + results.map(\.file))
+        try self.init(grades.gradebook, remarks: grades.remarks + unused, roster: roster, options: options) { row in
             "\(row.name) (\(row.id))"
         }
     }
 
     /// From the members of a class.
-    package init(_ gradebook: Gradebook, roster: Roster?, options: GradebookOptions) throws(GradingError) {
+    init(_ gradebook: Gradebook, remarks: [String], roster: Roster?, options: GradebookOptions) throws(GradingError) {
         let keys = try options.rosterKeys(in: roster)
         var gradebook = gradebook
         for (index, row) in gradebook.rows.enumerated() {
             gradebook.rows[index].rosterKey = keys[NameWords.identifier(row.name)] ?? row.rosterKey
         }
-        try self.init(gradebook, remarks: [], roster: roster, options: options, label: \.name)
+        let unused = options.unusedMatches(among: gradebook.rows.map(\.name))
+        try self.init(gradebook, remarks: remarks + unused, roster: roster, options: options, label: \.name)
     }
 
     private init(
         _ gradebook: Gradebook, remarks: [String], roster: Roster?, options: GradebookOptions,
         label: @escaping (Gradebook.Row) -> String
     ) throws(GradingError) {
-        isSpreadsheet = options.isSpreadsheet
+        (isSpreadsheet, isImport) = (options.isSpreadsheet, roster != nil)
         let unused = options.labs.filter { id in !gradebook.labs.contains { $0.id == id } }
         let remarks = remarks + remark("Options for labs without accepted submissions were ignored", unused)
         guard let roster else {

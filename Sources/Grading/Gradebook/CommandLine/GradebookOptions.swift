@@ -2,7 +2,9 @@ import Foundation
 
 /// The options of `verify` that shape the gradebook.
 package struct GradebookOptions: Sendable {
-    private(set) var choices = ImportChoices()
+    private var given = ImportChoices()
+    /// What was chosen in the browser.
+    var saved = ImportChoices()
     /// An ID, login or e-mail address on the class list, by learner's name or file.
     private let matches: [(learner: String, identifier: String)]
     /// Whether the file gets totals, maxima and a byte order mark.
@@ -17,20 +19,20 @@ package struct GradebookOptions: Sendable {
         isSpreadsheet: Bool = false
     ) throws(GradingError) {
         self.isSpreadsheet = isSpreadsheet
-        choices.overwritesGrades = overwritesGrades
+        given.overwritesGrades = overwritesGrades
         for text in columns {
             guard case (let lab?, let title) = splitAssignment(text), !title.isEmpty else {
                 throw GradingError(
                     "--column \"\(text)\" is not valid. Use LAB=TITLE, such as \"scale-out/overview=Lab 1\".")
             }
-            choices.columns[lab] = .titled(title)
+            given.columns[lab] = .titled(title)
         }
         for text in maxPoints {
             let (lab, number) = splitAssignment(text)
             guard let points = Points.value(number), ImportChoices.maxPointsRange.contains(points) else {
                 throw GradingError("--max-points \"\(text)\" is not valid. Use a positive number, or LAB=NUMBER.")
             }
-            if let lab { choices.maxPoints[lab] = points } else { choices.defaultMaxPoints = points }
+            if let lab { given.maxPoints[lab] = points } else { given.defaultMaxPoints = points }
         }
         self.matches = try matches.map { text throws(GradingError) in
             guard case (let learner?, let identifier) = splitAssignment(text), !identifier.isEmpty else {
@@ -42,7 +44,25 @@ package struct GradebookOptions: Sendable {
     }
 
     /// The labs that the options mention, sorted.
-    var labs: [String] { Set(choices.columns.keys).union(choices.maxPoints.keys).sorted() }
+    var labs: [String] { Set(given.columns.keys).union(given.maxPoints.keys).sorted() }
+
+    /// The options win over saved choices. A saved permission to replace a grade only holds for the saved column and scale.
+    var choices: ImportChoices {
+        var choices = given
+        choices.columns.merge(saved.columns) { given, _ in given }
+        if given.defaultMaxPoints == nil { choices.maxPoints.merge(saved.maxPoints) { given, _ in given } }
+        if labs.isEmpty, given.defaultMaxPoints == nil { choices.overwritten = saved.overwritten }
+        return choices
+    }
+
+    /// The values of `--match` that name none of these learners and files.
+    func unusedMatches(among names: [String]) -> [String] {
+        guard !matches.isEmpty else { return [] }
+        let known = Set(names.map(NameWords.identifier))
+        return remark(
+            "--match had no effect, because no learner or file has this name",
+            matches.map(\.learner).filter { !known.contains(NameWords.identifier($0)) })
+    }
 
     /// The roster keys of `--match`, by `NameWords.identifier` of the name or file.
     func rosterKeys(in roster: Roster?) throws(GradingError) -> [String: String] {

@@ -32,7 +32,7 @@ struct ImportPlanText {
     private var matched: [String] {
         var (folded, uploaded, borrowed) = ([String](), [String](), [String]())
         let matcher = RosterMatcher(plan.roster)
-        for person in plan.people {
+        for person in plan.people where !person.row.scores.isEmpty {
             guard let entry = person.match.entry else { continue }
             if case .folded = person.match { folded.append("\(person.row.name) is \(entry.label)") }
             if case .uploader = person.match { uploaded.append("\(person.row.name) is \(entry.label)") }
@@ -49,7 +49,7 @@ struct ImportPlanText {
 
     private var skipped: [String] {
         var (missing, ambiguous, examples) = ([String](), [String](), [String]())
-        for person in plan.people {
+        for person in plan.people where !person.row.scores.isEmpty {
             switch person.match {
             case .missing: missing.append(label(person.row))
             case .suggested(let entry): missing.append("\(label(person.row)), perhaps \(entry.label)")
@@ -67,13 +67,14 @@ struct ImportPlanText {
             + remark(
                 "Skipped, the class list has no ID, login or e-mail address for them",
                 plan.unidentified.map { label($0.row) })
-            + remark("On the class list, but without an accepted submission", plan.absent.map(\.name))
+            + remark("On the class list, but without an accepted submission", plan.withoutWork.map(\.name))
     }
 
     private func shellQuoted(_ text: String) -> String { "'" + text.replacing("'", with: #"'\''"#) + "'" }
 
     /// Where the lab's points go, and out of how many.
     private func destination(of column: ImportColumn) -> String {
+        if column.target == .skipped { return "\(column.lab.id) is left out." }
         let start = "\(column.lab.id) goes to the \(column.target == .new ? "new " : "")column \"\(column.title)\""
         let maxPoints = column.lab.maxPoints
         if let maximum = column.maximum, maximum != Double(maxPoints) {

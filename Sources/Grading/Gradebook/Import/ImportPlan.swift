@@ -24,7 +24,7 @@ package struct ImportPlan: Sendable {
     package let absent: [Roster.Entry]
     /// By lab, then in the order of the roster.
     package private(set) var conflicts: [GradeConflict] = []
-    /// Those who get a row, in the order of the roster.
+    /// Those with work, who get a row, in the order of the roster.
     private let graded: [Combined]
     /// By lab, a cell for each of `graded`.
     private var cells: [String: [String]] = [:]
@@ -32,12 +32,11 @@ package struct ImportPlan: Sendable {
     package init(_ gradebook: Gradebook, roster: Roster, choices: ImportChoices = ImportChoices()) {
         self.roster = roster
         columns = Self.columns(of: gradebook.labs, in: roster, choices)
-        let matching = RosterMatching(
-            roster, people: gradebook.rows.map { .init(name: $0.name, rosterKey: $0.rosterKey, uploader: $0.uploader) })
+        let matching = RosterMatching(roster, people: gradebook.rows.map(\.person))
         people = zip(gradebook.rows, matching.matches).map { Person(row: $0, match: $1) }
         absent = matching.absent
         var rows: [Roster.Entry: [Gradebook.Row]] = [:]
-        for person in people {
+        for person in people where !person.row.scores.isEmpty {
             if let entry = person.match.entry { rows[entry, default: []].append(person.row) }
         }
         graded = roster.entries.compactMap { entry in
@@ -83,6 +82,12 @@ package struct ImportPlan: Sendable {
     }
 
     package var problems: [ImportProblem] { columns.compactMap(\.problem) }
+
+    /// The entries for which nobody has work.
+    var withoutWork: [Roster.Entry] {
+        let worked = Set(people.filter { !$0.row.scores.isEmpty }.compactMap(\.match.entry))
+        return roster.entries.filter { !worked.contains($0) }
+    }
 
     /// The entries that several people match.
     package var combined: [Combined] { graded.filter { $0.rows.count > 1 } }

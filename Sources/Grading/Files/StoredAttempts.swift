@@ -1,0 +1,58 @@
+import Classroom
+import LabEngine
+import Progress
+
+/// The work in a data folder without classes, which was used only from a terminal or by an earlier version.
+struct StoredAttempts: WorkSource {
+    private let store: ProgressStore
+    private let folder: String
+    private let attempts: [SavedAttempt]
+    /// Current names, by `SavedAttempt.owner`.
+    private let names: [String: String]
+
+    init(in store: ProgressStore, folder: String) throws {
+        (self.store, self.folder) = (store, folder)
+        attempts = try store.summaries().filter { $0.attempt.header.isGraded && $0.inputs > 0 }.map(\.attempt)
+        var names = Dictionary(uniqueKeysWithValues: try store.learners().map { ($0.id, $0.name) })
+        names[SessionIdentity.unnamed] = try store.claimant().map { names[$0] ?? $0 }
+        self.names = names
+    }
+
+    var count: Int { attempts.count }
+    var inputs: [SubmittedFile] { WorkSources.storeFiles(in: folder) }
+    var remarks: [String] { [] }
+
+    func verify(
+        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
+    ) -> VerifiedBatch {
+        let chosen = attempts.filter { $0.header.lab == lab ?? $0.header.lab }
+        let results = grader.map(chosen, progress: progress) { attempt, worker in
+            worker.grade(SubmittedFile(attempt, named: attempt.label(in: folder), in: store))
+                .attributed(to: names[attempt.owner] ?? attempt.owner)
+        }
+        return VerifiedBatch(results, deadlines: deadlines)
+    }
+
+    func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]? {
+        var gradebook = SubmittedGrades(batch.results).gradebook
+        let idle = Set(names.values).subtracting(gradebook.rows.map(\.name))
+        gradebook.rows += idle.map { Gradebook.Row(id: $0, name: $0, scores: [:]) }
+        return gradebook.notStarted(on: roster)
+    }
+}
+
+extension SavedAttempt {
+    /// What stands for a file name in verdicts, such as `class#12`.
+    func label(in folder: String) -> String { "\(folder)#\(id)" }
+}
+
+extension VerifiedFile {
+    /// The verdict under the current name of the person whose work it is.
+    func attributed(to name: String) -> VerifiedFile {
+        var result = self
+        let recorded = verification.recordedAs ?? verification.learner
+        result.verification.recordedAs = recorded == name ? nil : recorded
+        result.verification.learner = name
+        return result
+    }
+}

@@ -1,0 +1,128 @@
+import Classroom
+import LabEngine
+import LabLibrary
+import Progress
+
+/// A class in a data folder. Its grades are those that the browser shows, and reading it changes nothing.
+struct StoredClass: WorkSource {
+    private let labClass: LabClass
+    private let store: ClassStore
+    private let folder: String
+    private let rules: CourseRules
+    private let schedule: Schedule
+    private let names: [Int64: String]
+    /// The attempts, and the uploads that count.
+    private let items: [ReplayItem]
+    private let rosterFile: RosterFile?
+    let remarks: [String]
+
+    init(_ labClass: LabClass, in store: ClassStore, folder: String, library: LabSearchPath) throws {
+        (self.labClass, self.store, self.folder) = (labClass, store, folder)
+        rules = CourseRules(store: store.progress, library: library)
+        let schedule = try store.schedule(of: labClass)
+        self.schedule = schedule
+        rosterFile = try store.roster(of: labClass.id)
+        let members = try store.members(of: labClass.id)
+        names = Dictionary(uniqueKeysWithValues: members.map { ($0.person.id, $0.person.name) })
+        var (items, skipped) = ([ReplayItem](), [String]())
+        for item in try ReplayItem.all(of: labClass, in: store) {
+            if case .upload(let upload) = item, !Self.counts(upload, in: labClass, schedule) {
+                skipped.append(upload.fileName)
+            } else {
+                items.append(item)
+            }
+        }
+        self.items = items
+        let dates = ClassDate(timeZone: labClass.timeZone)
+        let deadlines = schedule.deadlines.sorted { $0.key < $1.key }.map { "\($0) \(dates.text($1))" }
+        remarks =
+            remark("Deadlines of \(labClass.name), in \(labClass.timeZone)", deadlines)
+            + remark("Skipped uploads that do not count, or that wait for a decision in the browser", skipped)
+            + remark("Skipped, not in any class", try Self.outsiders(in: store))
+    }
+
+    private static func counts(_ upload: Upload, in labClass: LabClass, _ schedule: Schedule) -> Bool {
+        guard upload.person != nil, let result = upload.result, result.lab.map(schedule.contains) == true else {
+            return false
+        }
+        return result.attempts.contains { upload.counts($0, in: labClass) }
+    }
+
+    /// Learners who have only worked in a terminal.
+    private static func outsiders(in store: ClassStore) throws -> [String] {
+        let members = Set(try store.classes().flatMap { try store.members(of: $0.id) }.map(\.person.id))
+        let others = try store.progress.learners().filter { $0.attempts > 0 && !members.contains($0.person) }
+        return try others.filter { try store.progress.person(id: $0.person)?.isAdministrator == false }.map(\.name)
+    }
+
+    var count: Int { items.count }
+    var hasRoster: Bool { rosterFile != nil }
+    var inputs: [SubmittedFile] { WorkSources.storeFiles(in: folder) }
+
+    func verify(
+        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
+    ) -> VerifiedBatch {
+        let chosen = items.filter { lab == nil || Self.lab(of: $0) == lab }
+        let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
+            guard let person = item.person, let name = names[person] else { return replayed }
+            var result = replayed.attributed(to: name)
+            if case .attempt(let stored, _) = item { result.file = stored.attempt.label(in: folder) }
+            return deadline(of: Self.lab(of: item), person: person, deadlines).map(result.applying) ?? result
+        }
+        return VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)
+    }
+
+    private static func lab(of item: ReplayItem) -> String {
+        switch item {
+        case .attempt(let stored, _): stored.attempt.header.lab
+        case .upload(let upload): upload.result?.lab ?? ""
+        }
+    }
+
+    /// `--due` replaces the class's deadline, and extensions still apply.
+    private func deadline(of lab: String, person: Int64, _ deadlines: Deadlines) -> Int64? {
+        let due = deadlines.deadline(of: lab, for: names[person] ?? "", scheduled: schedule.deadlines[lab])
+        return due.map { max($0, schedule.extensions[person]?[lab] ?? $0) }
+    }
+
+    private func grades(_ deadlines: Deadlines) throws -> ClassGrades {
+        try GradingError.wrapping {
+            try ClassGrades(of: labClass, in: store, rules: rules) { lab, member, _ in
+                deadline(of: lab, person: member.person.id, deadlines)
+            }
+        }
+    }
+
+    func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport {
+        let grades = try grades(batch.deadlines)
+        var gradebook = grades.gradebook
+        if let lab = batch.lab { gradebook.labs.removeAll { $0.id != lab } }
+        let roster = options.isSpreadsheet ? nil : try roster ?? rosterFile.map(Roster.init)
+        var options = options
+        if let roster {
+            // As in the browser, an import leaves the assignments of labs without work alone.
+            let worked = Set(grades.labs.filter(\.hasWork).map(\.id))
+            gradebook.labs.removeAll { !worked.contains($0.id) }
+            let saved = try GradingError.wrapping {
+                try ClassImport(grades, roster: roster, of: labClass.id, in: store)
+            }
+            options.saved = saved.importChoices
+        }
+        return try GradebookExport(
+            gradebook, remarks: Self.remarks(on: grades, batch), roster: roster, options: options)
+    }
+
+    private static func remarks(on grades: ClassGrades, _ batch: VerifiedBatch) -> [String] {
+        let modified = grades.rows.flatMap { row in
+            row.grades.filter { $0.value.omissions.contains { if case .modifiedCopy = $0 { true } else { false } } }
+                .keys.sorted().map { "\(row.member.person.name) (\($0))" }
+        }
+        let refused = "The gradebook has the recorded points, also where the replay was refused."
+        return remark("Not counted, done in a modified copy of the lab. If it is your lab, use --labs", modified)
+            + (batch.refused.isEmpty ? [] : [refused])
+    }
+
+    func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]? {
+        try grades(batch.deadlines).gradebook.notStarted(on: roster ?? rosterFile.map(Roster.init))
+    }
+}

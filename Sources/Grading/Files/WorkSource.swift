@@ -1,0 +1,126 @@
+import Classroom
+import Foundation
+import LabEngine
+package import LabLibrary
+import Progress
+import SystemIO
+import Wording
+
+/// What `verify` and `class` read: submitted files, or the work in a data folder.
+package protocol WorkSource: Sendable {
+    /// How many replays `verify` takes.
+    var count: Int { get }
+    /// The files that a gradebook must not overwrite.
+    var inputs: [SubmittedFile] { get }
+    /// What the instructor should know about which work was read.
+    var remarks: [String] { get }
+    /// Whether it is a class for which a roster was uploaded.
+    var hasRoster: Bool { get }
+
+    /// - Parameter lab: Only work on this lab is accepted.
+    func verify(
+        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
+    ) -> VerifiedBatch
+
+    /// - Parameter roster: The one of `--class-list`.
+    func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport
+
+    /// The names of those who have no work; nil if nothing says who is in the class.
+    func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]?
+}
+
+/// Without a class, people are only known by the names in their work.
+extension WorkSource {
+    package var hasRoster: Bool { false }
+
+    package func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport {
+        try GradebookExport(batch.results, roster: roster, options: options)
+    }
+
+    package func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]? {
+        roster.map { SubmittedGrades(batch.results).gradebook.notStarted(on: $0) }
+    }
+}
+
+/// Reads the arguments of `verify` and `class`.
+package enum WorkSources {
+    /// A data folder is read if it is the only path, and has no submissions in it. Its progress file always stands for it.
+    ///
+    /// - Parameters:
+    ///   - className: Which of a data folder's classes to read.
+    ///   - library: The labs that stored attempts must have been played in.
+    package static func open(_ paths: [String], className: String?, library: LabSearchPath) throws -> any WorkSource {
+        let folders = paths.compactMap(dataFolder)
+        guard paths.count == 1, let folder = folders.first else {
+            if className != nil { throw GradingError("--class requires a data folder as the only argument.") }
+            return SubmittedFiles(inputs: try SubmittedFile.find(paths), skippedFolders: folders)
+        }
+        if className == nil, folder == paths[0], let files = try? SubmittedFile.find(paths),
+            files.contains(where: { $0.name.hasSuffix(".submission") })
+        {
+            return SubmittedFiles(inputs: files, skippedFolders: folders)
+        }
+        return try GradingError.wrapping { try stored(in: folder, className: className, library: library) }
+    }
+
+    private static func dataFolder(at path: String) -> String? {
+        if FileFacts(progressFile(in: path))?.kind == .file { return path }
+        guard (path as NSString).lastPathComponent == ProgressStore.fileName, FileFacts(path) != nil else { return nil }
+        let folder = (path as NSString).deletingLastPathComponent
+        return folder.isEmpty ? "." : folder
+    }
+
+    static func progressFile(in folder: String) -> String {
+        (folder as NSString).appendingPathComponent(ProgressStore.fileName)
+    }
+
+    /// SQLite's journal is needed to repair the progress file after a crash.
+    static func storeFiles(in folder: String) -> [SubmittedFile] {
+        ["", "-journal"].map { progressFile(in: folder) + $0 }.map { SubmittedFile(name: $0, path: $0) }
+    }
+
+    private static func stored(in folder: String, className: String?, library: LabSearchPath) throws -> any WorkSource {
+        let store = ClassStore(try ProgressStore(existing: URL(filePath: folder, directoryHint: .isDirectory)))
+        let all = try store.classes()
+        if all.isEmpty, className == nil { return try StoredAttempts(in: store.progress, folder: folder) }
+        var found = all.filter { labClass in
+            className.map { LearnerName.key($0) == LearnerName.key(labClass.name) } ?? true
+        }
+        if found.isEmpty { found = all.filter { $0.code == className.map(JoinCode.init) } }
+        guard found.count == 1 else { throw error(choosing: className, found: found, among: all, folder: folder) }
+        return try StoredClass(found[0], in: store, folder: folder, library: library)
+    }
+
+    private static func error(
+        choosing name: String?, found: [LabClass], among all: [LabClass], folder: String
+    ) -> GradingError {
+        let names = listed(all.map { "\"\($0.name)\"" }, "or")
+        guard let name else { return GradingError("\(folder) has several classes. Choose \(names) with --class.") }
+        guard found.isEmpty else {
+            let codes = listed(found.map(\.code.description), "or")
+            return GradingError("Several classes are called \"\(name)\". Pass a join code to --class: \(codes).")
+        }
+        return GradingError(
+            "\(folder) has no class \"\(name)\". " + (all.isEmpty ? "Omit --class." : "Choose \(names)."))
+    }
+}
+
+/// Submissions in files, folders and archives.
+private struct SubmittedFiles: WorkSource {
+    let inputs: [SubmittedFile]
+    let skippedFolders: [String]
+
+    var count: Int { inputs.count }
+
+    var remarks: [String] {
+        skippedFolders.map { folder in
+            "Only submissions were read. To read the work stored in \(folder), pass only \(WorkSources.progressFile(in: folder))."
+        }
+    }
+
+    func verify(
+        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
+    ) -> VerifiedBatch {
+        VerifiedBatch(grader.grade(inputs, progress: progress), deadlines: deadlines, lab: lab)
+    }
+}

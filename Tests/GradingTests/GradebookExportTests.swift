@@ -1,0 +1,70 @@
+import Grading
+import LabEngine
+import Testing
+
+@Suite("The gradebook keeps namesakes apart, and says whom it could not place")
+struct GradebookExportTests {
+    private let room: Classroom
+
+    init() throws { room = try Classroom() }
+
+    /// A submission from a data folder of its own.
+    private func handIn(_ name: String, as file: String, hints: Int = 0) throws {
+        let home = try Classroom()
+        try home.play(
+            name, Array(repeating: .hint, count: hints) + Classroom.solved, clock: Classroom.monday + Int64(hints))
+        try room.write(home.prepare(name).text, to: "in/" + file)
+    }
+
+    private func export(_ list: String? = nil, _ options: GradebookOptions? = nil) throws -> GradebookExport {
+        let roster = try list.map { try Roster(bytes: Array(("Student,ID,Section\n" + $0).utf8), name: "list.csv") }
+        return try GradebookExport(room.verify(), roster: roster, options: options ?? GradebookOptions())
+    }
+
+    @Test("Namesakes whom Canvas tells apart get a row each")
+    func namesakes() throws {
+        try handIn("Wei Wang", as: "wangwei_1_7_a.submission")
+        try handIn("Wei Wang", as: "wangwei_2_8_a.submission", hints: 1)
+        let plain = try export()
+        #expect(
+            plain.table.rows.map { $0[1] } == ["t/base", "3", "2"] && plain.table.rows[1][0] != plain.table.rows[2][0])
+        #expect(plain.remarks == ["Several people have this name, and each has a row: Wei Wang."])
+        let imported = try export("\"Wang, Wei\",2,A\n\"Wang, Wei\",1,A")
+        #expect(imported.table.rows.suffix(2) == [["Wang, Wei", "2", "A", "2"], ["Wang, Wei", "1", "A", "3"]])
+    }
+
+    @Test("Other namesakes are pointed out, and can be told apart by their files")
+    func doubtful() throws {
+        try handIn("Wei Wang", as: "a.submission")
+        try handIn("Wei Wang", as: "b.submission", hints: 1)
+        let (first, second) = (room.path("in/a.submission"), room.path("in/b.submission"))
+        #expect(try export().remarks.last?.hasSuffix("under the same name: Wei Wang (\(first), \(second)).") == true)
+        let options = try GradebookOptions(matches: ["\(first)=1", "\(second)=2"])
+        #expect(
+            try export("\"Wang, Wei\",1,A\n\"Wang, Wei\",2,A", options).table.rows.suffix(2).map(\.last) == ["3", "2"])
+    }
+
+    @Test("A second name is suggested, and counts once it is confirmed")
+    func secondName() throws {
+        try handIn("Laptop Lou", as: "a.submission", hints: 1)
+        try handIn("Laptop Lou 2", as: "b.submission")
+        let list = "\"Lou, Laptop\",7,A"
+        #expect(try export(list).remarks.contains("Say who is who with --match 'Laptop Lou 2=7'."))
+        let confirmed = try export(list, GradebookOptions(matches: ["laptop lou 2=7"]))
+        #expect(confirmed.table.rows.last == ["Lou, Laptop", "7", "A", "3"])
+        #expect(confirmed.remarks.contains { $0.hasPrefix("Combined into one row") })
+        #expect(failure { try export(list, GradebookOptions(matches: ["x=8"])) }.hasPrefix("Nobody on the class list"))
+    }
+
+    @Test("A spreadsheet has totals, maxima and a byte order mark, and the table for scripts has none")
+    func spreadsheet() throws {
+        try handIn("Jürgen", as: "a.submission", hints: 1)
+        try room.play("Jürgen", lab: "t/more")
+        try room.submit("Jürgen", lab: "t/more")
+        #expect(
+            try export(nil, GradebookOptions(maxPoints: ["t/base=10"], isSpreadsheet: true)).csv
+                == "\u{FEFF}learner,t/base,t/more,total\nPoints possible,10,3,13\nJürgen,6.67,3,9.67\n")
+        #expect(try export().csv == "learner,t/base,t/more\nJürgen,2,3\n")
+        #expect(try export().encodingAdvice.count == 1)
+    }
+}
