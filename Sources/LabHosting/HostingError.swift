@@ -10,6 +10,12 @@ package enum HostingError: Error, Sendable {
     case notOnCopy
     /// Too many inputs are waiting for this attempt.
     case busy
+    /// The learner has stopped the input.
+    case stopped
+    /// The computation does not fit into the server's memory, even on its own.
+    case outOfMemory
+    /// The computation has exceeded the limit of CPU time.
+    case timedOut
     /// The input is too long, or the journal is full.
     case refused(String)
     /// The mode or the course does not allow it.

@@ -22,7 +22,7 @@ package struct Playable: Sendable {
     private let input: Input
 
     private static let maxForks = 6
-    private static let minSeconds = 2.0
+    package static let minSeconds = 2.0
     /// Checks can be slow. After this much time, the remaining frames show their goals without a value.
     private static let maxGoalTime = Duration.milliseconds(800)
 

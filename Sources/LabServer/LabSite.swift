@@ -20,10 +20,14 @@ package struct LabSite: Sendable {
     private let labs: LabProvider
     private let access: Access
     private let forms: FormReader
+    private let workers: WorkerPool?
 
-    /// - Parameter uploadSeconds: how long a form may take to arrive.
-    package init(labs: LabProvider, access: Access, uploadSeconds: Double = 30) {
+    /// - Parameters:
+    ///   - workers: nil to run sandboxes in this process.
+    ///   - uploadSeconds: how long a form may take to arrive.
+    package init(labs: LabProvider, access: Access, workers: WorkerPool? = nil, uploadSeconds: Double = 30) {
         self.labs = labs
+        self.workers = workers
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)
         forms = FormReader(timeoutSeconds: uploadSeconds)
@@ -35,6 +39,8 @@ package struct LabSite: Sendable {
         let router = Router.site(access, authenticator)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
         if access != .owner { ClassRoutes(services: services, labs: labs, grader: grader).add(to: router) }
+        // Middleware applies only to the routes that are added after it.
+        if let workers { router.add(middleware: WorkerMiddleware(workers: workers, forms: forms)) }
         SandboxRoutes(services: services, labs: labs).add(to: router)
         return router
     }

@@ -50,9 +50,9 @@ def stored(output: str) -> set[str] | None:
 
 
 class Program:
-    def __init__(self, path: Path, folder: Path):
+    def __init__(self, path: Path, folder: Path, is_thorough: bool):
         """`folder` is where the lab is written and data folders can be made."""
-        self.path, self.folder = path, folder
+        self.path, self.folder, self.is_thorough = path, folder, is_thorough
         (folder / "labs/sample").mkdir(parents=True)
         (folder / "labs/sample/shop.md").write_text(LAB)
 

@@ -1,4 +1,5 @@
 import LabFormat
+import Synchronization
 import Testing
 
 @testable import LabHosting
@@ -15,39 +16,44 @@ struct MemoryTests {
         try await attempt.run("db.items.insertOne({ _id: 1 })", after: 0)
         let before = try await attempt.run("wait('1m')", after: 1)
         #expect(attempt.slot.evict() > 0)
-        #expect(attempt.slot.heldBytes < 10_000)
-        #expect(try await attempt.view().live.facts == before.facts)
+        #expect(attempt.slot.bytes == 0)
+        let after = try await attempt.view().live
+        #expect(after.facts == before.facts)
+        #expect(try await attempt.playable(of: after)?.runs == before.shown.playable?.runs)
     }
 
-    @Test("All together they stay within the budget, and the work of all is there")
+    @Test("Attempts are evicted until the process is within its budget, and the work of all is there")
     func budget() async throws {
         let shop = try Shop()
         defer { shop.remove() }
-        let budget = 4 << 20
-        let host = shop.host(memoryBytes: budget)
+        let host = shop.host()
         for number in 1...12 {
-            let attempt = host.attempt(Shop.key("learner \(number)"))
-            try await attempt.run("db.items.insertOne({ _id: \(number) })", after: 0)
-            #expect(host.usage.bytes <= budget)
+            try await host.attempt(Shop.key("learner \(number)")).run(
+                "db.items.insertOne({ _id: \(number) })", after: 0)
         }
-        #expect((1..<12).contains(host.usage.attempts))
+        var budget = MemoryBudget(bytes: 6 << 20)
+        budget.used = { host.cache.slots.count { $0.bytes > 0 } << 20 }
+        budget.enforce(on: host.cache, host.computations)
+        #expect((1...6).contains(budget.used() >> 20))
         for number in 1...12 {
             let live = try await host.attempt(Shop.key("learner \(number)")).view().live
             #expect(live.exchanges.map(\.text) == ["db.items.insertOne({ _id: \(number) })"])
         }
     }
 
-    @Test("Demonstrations do not fill it either: in the end the oldest restart")
-    func journals() async throws {
+    @Test("Large attempts go before the small ones that are in use, and the latest large one stays")
+    func order() async throws {
         let shop = try Shop()
         defer { shop.remove() }
-        let host = shop.host(memoryBytes: 1 << 20)
-        let text = "'\(String(repeating: "x", count: 60_000))'.length"
-        for number in 1...30 {
-            try await host.attempt(Shop.key("learner \(number)", mode: .demo)).run(text, after: 0)
+        let host = shop.host()
+        let attempts = ["ann", "bob", "cai"].map { host.attempt(Shop.key($0)) }
+        for (attempt, bytes) in zip(attempts, [0, 500 << 20, 200 << 20]) {
+            try await attempt.run("1", after: 0)
+            attempt.slot.state.withLock { $0.touchedBytes = bytes }
         }
-        #expect(host.usage.bytes <= 1 << 20)
-        #expect(try await host.attempt(Shop.key("learner 1", mode: .demo)).view().live.exchanges.isEmpty)
+        let slots = attempts.map { ObjectIdentifier($0.slot) }
+        #expect(host.cache.evictionOrder(sparingActive: true).map(ObjectIdentifier.init) == [slots[1]])
+        #expect(host.cache.evictionOrder(sparingActive: false).map(ObjectIdentifier.init).last == slots[0])
     }
 
     @Test("Requests for labs that do not exist are forgotten")
@@ -61,7 +67,7 @@ struct MemoryTests {
             let attempt = host.attempt(Shop.key(lab: "none/\(number)"))
             if number % 500 == 0 { await #expect(throws: HostingError.self) { try await attempt.view() } }
         }
-        #expect(host.usage.slots <= 1_000)
+        #expect(host.cache.slots.count <= 1_000)
         #expect(host.attempt(Shop.key()).slot === kept.slot)
     }
 
@@ -83,6 +89,8 @@ struct MemoryTests {
         #expect(limit("0::/system.slice/lab.service\n", service) == 2_000_000)
         #expect(limit("0::/\n", ["/sys/fs/cgroup/memory.max": "3000000\n"]) == 3_000_000)
         #expect(limit("0::/\n", ["/sys/fs/cgroup/memory.max": "max\n"]) == nil)
+        let docker = ["/sys/fs/cgroup/memory/docker/memory.limit_in_bytes": "4000000\n"]
+        #expect(limit("5:cpu:/\n4:memory:/docker/1f\n0::/\n", docker) == 4_000_000)
         #expect(limit("", [:]) == nil)
     }
 }

@@ -22,9 +22,9 @@ struct Shop {
         try? FileManager.default.removeItem(at: folder)
     }
 
-    func host(inputs: FairPool = FairPool(), memoryBytes: Int = 1 << 30) -> LabHost {
+    func host(inputs: FairPool = FairPool()) -> LabHost {
         let labs = LabProvider(LabSearchPath(from: folder), store: store)
-        return LabHost(store: store, source: .library(labs), inputs: inputs, memoryBytes: memoryBytes)
+        return LabHost(store: store, source: .library(labs), inputs: inputs)
     }
 
     static func key(_ learner: String = "ann", lab: String = "sample/shop", mode: Mode = .lab) -> AttemptKey {

@@ -14,6 +14,7 @@ document.addEventListener('submit', (event) => {
   const form = event.target
   if (form.method !== 'post' || event.defaultPrevented) return
   event.preventDefault()
+  if (event.submitter?.id === 'stop') return stop(form.action)
   const data = new URLSearchParams(new FormData(form, event.submitter))
   // The page's version is added when the input is sent.
   data.delete('n')
@@ -55,7 +56,10 @@ function currentContext() {
 
 // Returns whether the server accepted the input.
 async function send({ action, data, typed }) {
-  const notice = setTimeout(() => { if (queue.length === 1) setStatus('Running…') }, 700)
+  const notice = setTimeout(() => {
+    document.body.classList.add('running')
+    if (queue.length === 1) setStatus('Running…')
+  }, 700)
   const body = new URLSearchParams([...data, ['n', content.dataset.version]])
   try {
     const response = await fetch(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })
@@ -70,6 +74,22 @@ async function send({ action, data, typed }) {
     return false
   } finally {
     clearTimeout(notice)
+    if (document.activeElement?.id === 'stop') field.focus({ preventScroll: true })
+    document.body.classList.remove('running')
+  }
+}
+
+// Skips the queue. If this page has sent the running input, the response to that input updates the page.
+async function stop(action) {
+  const isOwnInput = queue.length > 0
+  const body = new URLSearchParams({ do: 'stop', n: content.dataset.version })
+  setStatus('Stopping…')
+  field.focus({ preventScroll: true })
+  try {
+    const text = await (await fetch(action, { method: 'POST', body, headers: { 'X-Fetched': '1' } })).text()
+    if (!isOwnInput && queue.length === 0) show(text)
+  } catch {
+    setStatus('The server is not responding. Try again when it is back.')
   }
 }
 

@@ -85,7 +85,10 @@ function pollRunningInput() {
   if (!content.dataset.running) return
   setTimeout(async () => {
     try {
-      if (!document.body.classList.contains('busy') && !show(await fetchPage())) pollRunningInput()
+      if (document.body.classList.contains('busy')) return
+      const text = await fetchPage()
+      // Stop may have updated the page meanwhile.
+      if (content.dataset.running && !show(text)) pollRunningInput()
     } catch {
       pollRunningInput()
     }

@@ -1,4 +1,3 @@
-import LabEngine
 import Progress
 import Synchronization
 
@@ -9,14 +8,19 @@ final class AttemptSlot: Sendable {
         var live: LiveAttempt?
         /// Nil for an attempt that is not stored.
         var saved: SavedAttempt?
-        /// Of an attempt that is not stored, while it is evicted.
-        var journal: Journal?
         /// The input that is running.
         var running: String?
+        /// That one, and those that wait for it.
+        var pending: [PendingInput] = []
         /// The course whose rules were last found to allow the attempt.
         var admittedCourse = ""
         var lastUse = ContinuousClock.now
+        /// The session's own estimate, which leaves out the shell's values and the cluster's tables.
         var heldBytes = 0
+        /// What its computations have allocated, which includes temporary values.
+        var touchedBytes = 0
+
+        var bytes: Int { live == nil ? 0 : max(heldBytes, touchedBytes) }
     }
 
     /// Held while the attempt is opened or changed.
@@ -24,43 +28,28 @@ final class AttemptSlot: Sendable {
     /// Held while a playback is computed, so that an attempt has one at a time and its inputs do not wait for it.
     let playbackLock = AsyncLock()
     let state = Mutex(State())
-    /// Whether eviction has to keep the journal, because nothing else can restore the attempt.
-    private let keepsJournal: Bool
-
-    init(keepsJournal: Bool) {
-        self.keepsJournal = keepsJournal
-    }
 
     var lastUse: ContinuousClock.Instant { state.withLock { $0.lastUse } }
-    var heldBytes: Int { state.withLock { $0.heldBytes } }
-    var isEmpty: Bool { state.withLock { $0.live == nil && $0.journal == nil } }
+    /// A rough size, which only decides what is evicted first; 0 if the slot is empty.
+    var bytes: Int { state.withLock { $0.bytes } }
 
-    /// Replaces the attempt; returns by how many bytes the slot has grown.
-    func set(_ live: LiveAttempt) -> Int {
+    func set(_ live: LiveAttempt) {
         let bytes = live.heldBytes
-        return state.withLock { state in
-            defer { state.heldBytes = bytes }
+        state.withLock { state in
             state.live = live
+            state.heldBytes = bytes
             state.lastUse = .now
-            return bytes - state.heldBytes
         }
     }
 
-    /// Frees the attempt unless it is in use; returns the freed bytes. It is replayed on its next request.
-    ///
-    /// A journal that was kept is dropped by the next eviction.
+    /// Frees the attempt unless it is in use; returns its rough size. It is replayed on its next request.
     func evict() -> Int {
         guard lock.tryAcquire() else { return 0 }
         defer { lock.release() }
         // `old` is freed outside the mutex.
-        let (old, freed) = state.withLock { state in
-            let old = state.live
-            let journal = keepsJournal ? old?.session.journal : nil
-            let before = state.heldBytes
-            state.live = nil
-            state.journal = journal?.lines.isEmpty == false ? journal : nil
-            state.heldBytes = state.journal?.bytes ?? 0
-            return (old, before - state.heldBytes)
+        let (freed, old) = state.withLock { state in
+            defer { state.touchedBytes = 0 }
+            return (state.bytes, state.live.take())
         }
         withExtendedLifetime(old) {}
         return freed

@@ -26,6 +26,7 @@ extension [Exchange] {
 
     /// Adds an exchange; entering a step clears the history.
     mutating func record(_ exchange: Exchange) {
+        PlantedTrap.check(exchange.text)
         let entersStep = exchange.effects.contains { if case .entered = $0 { true } else { false } }
         if entersStep { removeAll() }
         append(exchange)

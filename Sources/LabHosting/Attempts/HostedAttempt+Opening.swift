@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import LabShell
 import Progress
 import Synchronization
 
@@ -12,14 +13,23 @@ extension HostedAttempt {
         case reloading
         case startingOver
         case resuming(Int64)
+
+        var isSwitch: Bool {
+            switch self {
+            case .startingOver, .resuming: true
+            case .current, .replaying, .reloading: false
+            }
+        }
     }
 
     /// The attempt as it is stored. This blocks, and the caller holds the slot's lock.
     func open(_ opening: Opening = .current) throws(HostingError) -> LiveAttempt {
         if let live = try cached(), opening == .current || opening == .replaying { return live }
         let (live, saved) = try load(opening)
+        // An interrupted replay has wrong results.
+        guard !StopRequest.current.isMade else { throw .stopped }
         slot.state.withLock { $0.saved = saved }
-        update(live)
+        slot.set(live)
         return live
     }
 
@@ -37,27 +47,44 @@ extension HostedAttempt {
             try labs.checkCourseRules(for: key)
             slot.state.withLock { $0.admittedCourse = key.course }
         }
-        return saved.map(host.store.isUntouched) == false ? nil : live
+        guard let live, saved.map(host.store.isUntouched) != false else { return nil }
+        return try isScratchCurrent(in: live) ? live : nil
+    }
+
+    /// Whether the store shows that a page with this version has started over or resumed the attempt already.
+    func hasSwitched(_ opening: Opening, from version: PageVersion?) -> Result<Bool, HostingError> {
+        Result { () throws(HostingError) -> Bool in
+            guard key.isStored else { return opening == .startingOver ? try hasNoScratch() : false }
+            guard let current = try attempts(like: identity()).first(where: \.isCurrent) else { return false }
+            if case .resuming(let id) = opening { return current.attempt.id == id }
+            return current.inputs == 0 && current.attempt.header.number > version?.attempt ?? 1
+        }
     }
 
     private func load(_ opening: Opening) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
         if case .resuming(let id) = opening { try makeCurrent(id) }
-        let isStartingOver = opening == .startingOver
         switch host.source {
         case .preview(let practice):
             guard key.start != nil else { throw .notFound("This preview shows only one lab.") }
-            return (try practice(key, isStartingOver ? nil : slot.state.withLock { $0.live }), nil)
+            return (try practice(key, opening == .startingOver ? nil : slot.state.withLock { $0.live }), nil)
         case .library(let labs):
             guard key.start == nil else { throw .notFound("Only shardlab preview can start a lab at a later step.") }
-            if let point = StartingPoint.hosted(as: key.lab) {
-                // A replay takes the seed of practice from the journal. Any other seed would depend on a lab's id.
-                return (try openUnstored(point.edition(), key.identity.unrelatedPractice, isStartingOver), nil)
-            }
-            let lab = try labs.lab(key.lab)
-            let identity = try identity(isStartingOver: isStartingOver && key.isStored)
-            guard key.isStored else { return (try openUnstored(lab.edition, identity, isStartingOver), nil) }
-            return try openStored(lab, identity, replaying: opening == .replaying)
+            if opening.isSwitch { try discardScratch() }
+            var (live, saved) = try load(opening, from: labs)
+            live.trial = try restoredCopy(of: live.session)
+            return (live, saved)
         }
+    }
+
+    private func load(_ opening: Opening, from labs: LabProvider) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
+        if let point = StartingPoint.hosted(as: key.lab) {
+            // A replay takes the seed of practice from the journal. Any other seed would depend on a lab's id.
+            return (try openUnstored(point.edition(), key.identity.unrelatedPractice), nil)
+        }
+        let lab = try labs.lab(key.lab)
+        let identity = try identity(isStartingOver: opening == .startingOver && key.isStored)
+        guard key.isStored else { return (try openUnstored(lab.edition, identity), nil) }
+        return try openStored(lab, identity, replaying: opening == .replaying)
     }
 
     private func makeCurrent(_ id: Int64) throws(HostingError) {
@@ -103,22 +130,13 @@ extension HostedAttempt {
         return (live, attempt.saved)
     }
 
-    /// Starts a session that is not stored, or replays it after an eviction.
-    private func openUnstored(
-        _ edition: LabEdition, _ identity: SessionIdentity, _ isStartingOver: Bool
-    ) throws(HostingError) -> LiveAttempt {
-        if !isStartingOver, let journal = slot.state.withLock({ $0.journal }) {
-            var exchanges: [Exchange] = []
-            let session = try? Replay.session(
-                edition.lab, enhancements: edition.enhancements, header: journal.header, lines: journal.lines
-            ) { session, event in exchanges.record(event, in: session) }
-            if let session { return LiveAttempt(session, exchanges: exchanges) }
-        }
+    private func openUnstored(_ edition: LabEdition, _ identity: SessionIdentity) throws(HostingError) -> LiveAttempt {
+        let session: Session
         do throws(SessionError) {
-            return LiveAttempt(
-                try Session(edition.lab, enhancements: edition.enhancements, identity: identity, mode: key.mode))
+            session = try Session(edition.lab, enhancements: edition.enhancements, identity: identity, mode: key.mode)
         } catch {
             throw .attempt(.session(error))
         }
+        return try restoredOwnWork(from: session)
     }
 }

@@ -1,5 +1,6 @@
 package import LabEngine
 package import LabScenes
+import SimKernel
 
 /// A session with its recent shell history and last wait: the learner's own, or a copy to try things on.
 ///
@@ -15,6 +16,32 @@ package final class Workspace: Sendable {
         self.session = session
         self.exchanges = exchanges
         self.playable = playable
+    }
+
+    /// Nil if the lines do not replay.
+    convenience init?(_ start: Session, replaying lines: [JournalLine]) {
+        var (session, exchanges) = (start, [Exchange]())
+        for line in lines {
+            guard let effects = try? Replay.play(line, in: &session) else { return nil }
+            exchanges.record(.done(line, effects), in: session)
+        }
+        self.init(session, exchanges: exchanges)
+    }
+
+    /// A replay keeps no `playable`, but a page from before it may still ask for the playback. This replays again.
+    func replayedPlayable() -> Playable? {
+        let lines = session.journal.lines
+        let candidate = exchanges.reversed().prefix { !$0.effects.hasUndone }.first { exchange in
+            let line = lines[exchange.number - 1]
+            let hasWaited = line.record.now.inSeconds - line.at.inSeconds >= Playable.minSeconds
+            return line.record.refused != true && (hasWaited || exchange.command.contains("fork"))
+        }
+        let edition = LabEdition(lab: session.plan.lab, enhancements: session.plan.enhancements)
+        guard let number = candidate?.number, var cursor = try? Replay.Cursor(edition, header: session.journal.header),
+            lines[..<(number - 1)].allSatisfy({ (try? cursor.play($0)) != nil })
+        else { return nil }
+        var before = cursor.session
+        return Playable.handle(lines[number - 1].input, in: &before).playable
     }
 
     /// The workspace after an input.

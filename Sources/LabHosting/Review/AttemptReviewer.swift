@@ -1,4 +1,5 @@
 import LabEngine
+import LabShell
 package import Progress
 import Synchronization
 
@@ -71,6 +72,8 @@ package final class AttemptReviewer: Sendable {
     }
 
     private func keep(_ replay: SteppedReplay, of id: Int64) {
+        // An interrupted replay has wrong results.
+        guard !StopRequest.current.isMade else { return }
         replays.withLock { replays in
             replays.removeAll { $0.id == id }
             replays.append((id, replay))

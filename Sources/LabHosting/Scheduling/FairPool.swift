@@ -38,8 +38,8 @@ package final class FairPool: Sendable {
         var longJobs: Int { running.values.count(where: \.isLong) }
     }
 
-    /// Each long job can hold a lot of memory.
-    package static let maxLongJobs = 8
+    /// Each long job has a thread. Further ones keep their slots, and other jobs wait for them.
+    package static let maxLongJobs = 64
     private static let idleSeconds = 10
 
     private let width: Int
@@ -64,7 +64,7 @@ package final class FairPool: Sendable {
         return try result.get()
     }
 
-    private func enqueue(for owner: String, _ body: @escaping @Sendable () -> Void) {
+    func enqueue(for owner: String, _ body: @escaping @Sendable () -> Void) {
         state.withLock { state in
             state.count += 1
             if state.jobs[owner] == nil { state.owners.append(owner) }
@@ -104,7 +104,7 @@ package final class FairPool: Sendable {
 
     /// A thread's main loop. It ends after a long job, because its priority cannot be raised again.
     private func work(from first: consuming Job?) {
-        let (thread, idle) = (Self.currentThread, IdleThread())
+        let (thread, idle) = (ThreadUsage.currentID, IdleThread())
         var next = first
         while let number = next?.number {
             state.withLock { state in
@@ -133,12 +133,6 @@ package final class FairPool: Sendable {
             if wasIdle { return nil }
         }
         return idle.job.withLock { $0.take() }
-    }
-
-    /// The kernel's id of the calling thread.
-    private static var currentThread: pid_t {
-        let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/thread-self")
-        return link?.split(separator: "/").last.flatMap { pid_t($0) } ?? 0
     }
 
     private static func lowerPriority(of thread: pid_t) {

@@ -33,6 +33,8 @@ package struct SiteContext: RequestContext {
     var knownAccount: Account?
     /// For the routes of a class.
     var knownMembership: Membership?
+    /// Only a worker sees other values.
+    var delivery = Delivery.first
 
     package init(source: ApplicationRequestContextSource) {
         coreContext = CoreRequestContextStorage(source: source)

@@ -1,3 +1,4 @@
+import LabFormat
 import LabViews
 
 /// A page with one message, for what cannot be shown or done.
@@ -20,6 +21,25 @@ enum MessagePage {
             <form class="buttons" method="post" action="\(path)">
               <button class="main" name="do" value="replay">Replay and continue</button>
               <a class="button" href="/">Not now</a>
+            </form>
+            """)
+    }
+
+    static let crashes = "The simulator crashes on the saved inputs of this attempt. Please tell your instructor."
+    static let tooLarge = "This attempt is too large for the server to open right now. Try again later."
+
+    /// For an attempt that cannot be opened. Its form has no version, which would need the attempt.
+    static func startOver(_ problem: String, at address: LabAddress) -> String {
+        let isKept = !address.isSandbox && address.mode != .demo
+        return page(
+            "This attempt cannot be opened",
+            """
+            <p class="lead" role="alert">\(problem)</p>
+            <p>You can also start over.\(if: isKept, " This attempt and its points stay saved.")</p>
+            <form class="buttons" method="post" action="\(address.path())">
+              <button class="main" name="do" value="again">Start over</button>
+              <a class="button" href="\(address.path())">Try again</a>
+              <a class="button" href="/">All labs</a>
             </form>
             """)
     }

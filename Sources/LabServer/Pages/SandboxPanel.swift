@@ -9,7 +9,7 @@ struct SandboxPanel {
         let buttons: Markup = """
             <button name="do" value="undo">Undo</button>
             <button name="do" value="again">Reset</button>
-            <span class="dim">Nothing here is graded or saved.</span>
+            <span class="dim">Not graded, and kept for a day.</span>
             """
         return """
             <section id="tasks" class="starting-points" aria-labelledby="tasks-head">

@@ -10,6 +10,11 @@ struct FormReader: Sendable {
     private static let maxFormBytes = 3 * Journal.inputLimitBytes + 4_096
 
     func fields(of request: Request) async throws -> FormFields {
+        FormFields(try await text(of: request))
+    }
+
+    /// The form as it was sent.
+    func text(of request: Request) async throws -> String {
         let body = request.body
         let text: String?
         do {
@@ -25,7 +30,7 @@ struct FormReader: Sendable {
                 "The input is longer than \(Journal.inputLimitBytes >> 10) KiB. Go back and split it into smaller parts."
             )
         }
-        return FormFields(text)
+        return text
     }
 
     /// Nil if it is too long. It is still read to the end, because browsers show no response until they have sent it.

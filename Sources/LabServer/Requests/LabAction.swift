@@ -11,7 +11,7 @@ struct LabAction: Sendable {
         case copy
         case leaveCopy = "leave-copy"
         case again, resume, replay
-        case exercise
+        case exercise, stop
     }
 
     struct Outcome {
@@ -27,6 +27,10 @@ struct LabAction: Sendable {
     let fields: FormFields
     let attempt: HostedAttempt
     let views: ViewCommands
+    /// Whether a worker that has ended may have carried out this form already.
+    var isRepeated = false
+
+    var isStop: Bool { kind == .stop }
 
     private var kind: Kind? { fields["do"].flatMap(Kind.init) }
     private var number: Int { fields.number("number") ?? 1 }
@@ -51,10 +55,11 @@ struct LabAction: Sendable {
         case .demonstrate: try await demonstrate()
         case .copy: Outcome(live: try await attempt.setTrial(true))
         case .leaveCopy: Outcome(live: try await attempt.setTrial(false))
-        case .again: Outcome(live: try await attempt.startOver(version: version))
-        case .resume: Outcome(live: try await attempt.resume(Int64(fields["attempt"] ?? "") ?? 0, version: version))
+        case .again: Outcome(live: try await attempt.startOver(version: version, isRepeated: isRepeated))
+        case .resume: try await resume(Int64(fields["attempt"] ?? "") ?? 0)
         case .replay: Outcome(live: try await attempt.view(replaying: true).live)
         case .exercise: Outcome(live: try await attempt.view().live, exerciseAnswers: fields)
+        case .stop: try await stop()
         case nil: try await reject("Unknown action.")
         }
     }
@@ -67,7 +72,7 @@ struct LabAction: Sendable {
         case .fill, .reveal: "#text"
         case .check, .hint, .solution: "#feedback"
         case .undo: "#tasks"
-        case .line: "#command"
+        case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
         case .next, .again, .resume, .replay, .exercise, nil: ""
         }
@@ -106,8 +111,23 @@ struct LabAction: Sendable {
 
     private func demonstrate() async throws(HostingError) -> Outcome {
         guard attempt.key.mode == .demo else { throw .forbidden("This action is only available in demo mode.") }
+        // The form does not name its input, so only the version can tell that it was played.
+        if isRepeated, case let live = try await attempt.view().live, live.pageVersion != version {
+            return Outcome(live: live)
+        }
         let next = try await attempt.nextDemonstrated()
         return try await submit(next.map { [TypedInput($0)] } ?? [])
+    }
+
+    private func resume(_ id: Int64) async throws(HostingError) -> Outcome {
+        Outcome(live: try await attempt.resume(id, version: version, isRepeated: isRepeated))
+    }
+
+    private func stop() async throws(HostingError) -> Outcome {
+        guard let text = try await attempt.stop(version: version) else {
+            return Outcome(live: try await attempt.view().live)
+        }
+        return try await reject(SiteError(.stopped).message, typed: text)
     }
 
     private func submit(_ inputs: [TypedInput]) async throws(HostingError) -> Outcome {

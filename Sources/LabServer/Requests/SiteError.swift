@@ -33,6 +33,9 @@ struct SiteError: Error {
             )
         case .notOnCopy: self.init(.conflict, "Only commands and undo work on a copy. Go back to your sandbox first.")
         case .busy: self.init(.tooManyRequests, "Too many inputs are waiting. Try again when they have finished.")
+        case .stopped: self.init(.conflict, "Stopped. The input had no effect.")
+        case .outOfMemory: self = .outOfMemory
+        case .timedOut: self.init(.serviceUnavailable, "This took too long and was stopped. Nothing was changed.")
         case .refused(let message): self.init(.contentTooLarge, message)
         case .forbidden(let message): self.init(.forbidden, message)
         case .notFound(let message): self.init(.notFound, message)

@@ -54,15 +54,28 @@ struct LabRoutes: Sendable {
                 page.draft = query["line"] ?? ""
             }
         } catch {
-            guard case .attempt(.offersReplay(let offer)) = error else { throw error }
-            return .page(MessagePage.replay(offer.description, at: visit.address.path()))
+            switch error {
+            case .attempt(.offersReplay(let offer)):
+                return .page(MessagePage.replay(offer.description, at: visit.address.path()))
+            case .outOfMemory, .timedOut:
+                return .page(
+                    MessagePage.startOver(MessagePage.tooLarge, at: visit.address), status: .serviceUnavailable)
+            default: throw error
+            }
         }
     }
 
     private func act(_ visit: Visit, _ request: Request, _ context: SiteContext) async throws -> Response {
+        let fields = try await forms.fields(of: request)
+        // The page's script keeps what was typed by itself.
+        let draft = request.isFetched ? "" : fields["line"] ?? ""
+        if case .failed(let failure) = context.delivery {
+            return await page(try await visit.attempt.view().live, visit, problem: SiteError(failure), draft: draft)
+        }
         var views = views
         views.isInClass = visit.visitor.enrolment != nil
-        let action = LabAction(fields: try await forms.fields(of: request), attempt: visit.attempt, views: views)
+        let action = LabAction(
+            fields: fields, attempt: visit.attempt, views: views, isRepeated: context.delivery == .repeated)
         do throws(HostingError) {
             let outcome = try await action.perform()
             // The page's script takes the new page directly. Without it, the browser is redirected there.
@@ -74,13 +87,21 @@ struct LabRoutes: Sendable {
                 page.reply = outcome.reply
                 page.exerciseAnswers = outcome.exerciseAnswers
                 page.shownStep = outcome.exerciseAnswers?.number("step")
+                if action.isStop { page.draft = draft }
                 if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
             }
         } catch {
             guard let live = await state(after: error, of: visit.attempt) else { throw error }
             let problem = SiteError(error)
             problem.log(to: context.logger)
-            return await page(live, visit, status: problem.status) { $0.problem = problem.message }
+            return await page(live, visit, problem: problem, draft: draft)
+        }
+    }
+
+    private func page(_ live: LiveAttempt, _ visit: Visit, problem: SiteError, draft: String) async -> Response {
+        await page(live, visit, status: problem.status) { page in
+            page.problem = problem.message
+            page.draft = draft
         }
     }
 
@@ -89,7 +110,8 @@ struct LabRoutes: Sendable {
         switch error {
         case .stale(let live), .noCopy(let live): live
         case .invalidFile, .attempt: nil
-        case .busy, .notOnCopy, .refused, .forbidden, .notFound, .progress: try? await attempt.view().live
+        case .busy, .notOnCopy, .refused, .forbidden, .notFound, .progress, .stopped, .outOfMemory, .timedOut:
+            try? await attempt.view().live
         }
     }
 
@@ -125,7 +147,7 @@ struct LabRoutes: Sendable {
 
     private func film(_ visit: Visit, run: Int) async throws -> Response {
         let live = try await visit.attempt.view().live
-        guard let playable = live.shown.playable, let run = playable.run(at: run) else {
+        guard let playable = try await visit.attempt.playable(of: live), let run = playable.run(at: run) else {
             throw SiteError(.notFound, "There is no animation for the last input.")
         }
         let frames = try await visit.attempt.rerun {

@@ -88,8 +88,7 @@ package struct SiteServer: Sendable {
     private func serveOnce(
         port: Int, whenReady: @escaping @Sendable (Int) -> Void, whenClosing: @escaping @Sendable () -> Void
     ) async throws(Failure) {
-        var logger = Logger(label: "shardlab") { StreamLogHandler.standardError(label: $0) }
-        logger.logLevel = Self.logLevel
+        let logger = Logger.server
         let connections = Self.raiseFileLimit() - Self.reservedFiles
         let application = Application(
             responder: responder, server: .http1(configuration: .init(idleTimeout: .seconds(Self.idleSeconds))),
@@ -125,4 +124,13 @@ package struct SiteServer: Sendable {
         setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
         return Int(limit.rlim_cur)
     }
+}
+
+extension Logger {
+    /// Writes to standard error, in the server and in its workers.
+    static let server: Logger = {
+        var logger = Logger(label: "shardlab") { StreamLogHandler.standardError(label: $0) }
+        logger.logLevel = SiteServer.logLevel
+        return logger
+    }()
 }

@@ -30,6 +30,8 @@ struct Serve: ParsableCommand {
             "The address of the proxy in front of the server, such as https://example.org/labs/.", valueName: "url"))
     var publicURL: String?
 
+    @OptionGroup var workers: WorkerOptions
+
     @OptionGroup var data: DataFolder
 
     func validate() throws {
@@ -45,6 +47,7 @@ struct Serve: ParsableCommand {
     }
 
     func run() throws {
+        try workers.runIfWorker(data: data)
         let store = try data.store()
         try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
         store.onReopening { Console.printError($0) }
@@ -55,7 +58,8 @@ struct Serve: ParsableCommand {
                 _ = try ClassStore(store).setUp(clock: PersistedSession.now())
             }
         }
-        let site = LabSite(labs: LabProvider(.current, store: store), access: address.access)
+        let pool = workers.startWorkers(data: data, isSingleUser: address.access == .owner)
+        let site = LabSite(labs: LabProvider(.current, store: store), access: address.access, workers: pool)
         try port.run(SiteServer(router: site.router(), address: address.host, publicURL: address.publicURL)) {
             address.greeting(port: $0, store: store)
         }

@@ -79,6 +79,7 @@ struct ShellBox {
               <textarea id="command" name="line" rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
                 placeholder="\(placeholder)"\(if: note != nil, " aria-describedby=\"command-help\"")>\(page.draft)</textarea>
               <button name="do" value="line" class="small">Run</button>
+              <button name="do" value="stop" id="stop" class="small">Stop</button>
             </div>
             \(note.map { "<p id=\"command-help\">\($0)</p>" })
             """)

@@ -1,12 +1,14 @@
 import Dispatch
-import LabEngine
 import Progress
 import Synchronization
 
 /// Stores the inputs of many learners: those that arrive while the disk is busy share the next transaction.
-final class LineWriter: Sendable {
+final class BatchWriter<Item: Sendable>: Sendable {
+    /// Writes one transaction, and returns for each item what kept it out.
+    typealias Transaction = @Sendable ([Item]) -> Result<[ProgressError?], ProgressError>
+
     private struct Waiting {
-        let line: PendingLine
+        let item: Item
         let continuation: CheckedContinuation<ProgressError?, Never>
     }
 
@@ -15,19 +17,19 @@ final class LineWriter: Sendable {
         var isWriting = false
     }
 
-    private let store: ProgressStore
+    private let transaction: Transaction
     private let state = Mutex(State())
     private let queue = DispatchQueue(label: "lines")
 
-    init(store: ProgressStore) {
-        self.store = store
+    init(_ transaction: @escaping Transaction) {
+        self.transaction = transaction
     }
 
-    /// Returns nil once the line is on disk.
-    func save(_ line: PendingLine) async -> ProgressError? {
+    /// Returns nil once the item is on disk.
+    func save(_ item: Item) async -> ProgressError? {
         await withCheckedContinuation { continuation in
             let isFirst = state.withLock { state in
-                state.waiting.append(Waiting(line: line, continuation: continuation))
+                state.waiting.append(Waiting(item: item, continuation: continuation))
                 defer { state.isWriting = true }
                 return !state.isWriting
             }
@@ -43,19 +45,19 @@ final class LineWriter: Sendable {
                 return state.waiting
             }
             guard !waiting.isEmpty else { return }
-            let errors = append(waiting.map(\.line))
+            let errors = commit(waiting.map(\.item))
             for (item, error) in zip(waiting, errors) { item.continuation.resume(returning: error) }
         }
     }
 
-    /// The error for each line. One learner's damaged record or long line can make the whole transaction fail, so the
-    /// lines are then retried one by one.
-    private func append(_ lines: [PendingLine]) -> [ProgressError?] {
-        do throws(ProgressError) {
-            return try store.append(lines)
-        } catch {
-            if case .busy = error { return lines.map { _ in error } }
-            return lines.count == 1 ? [error] : lines.flatMap { append([$0]) }
+    /// The error for each item. One learner's damaged record or long line can make the whole transaction fail, so the
+    /// items are then retried one by one.
+    private func commit(_ items: [Item]) -> [ProgressError?] {
+        switch transaction(items) {
+        case .success(let errors): return errors
+        case .failure(let error):
+            if case .busy = error { return items.map { _ in error } }
+            return items.count == 1 ? [error] : items.flatMap { commit([$0]) }
         }
     }
 }

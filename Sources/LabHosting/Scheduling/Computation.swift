@@ -1,0 +1,90 @@
+import Foundation
+import LabShell
+import Synchronization
+
+/// A job that may take seconds and a lot of memory, such as an input or a replay.
+final class Computation: Sendable {
+    enum Kind: Sendable {
+        /// It has no side effects, so it can be answered as stopped while its thread is still running.
+        case input(PendingInput)
+        /// It can be interrupted and started again.
+        case repeatable
+        case uninterruptible
+    }
+
+    let owner: String
+    let kind: Kind
+    /// Computes, and returns a function that delivers the result.
+    let body: @Sendable () -> @Sendable () -> Void
+    let fail: @Sendable (HostingError) -> Void
+
+    init(
+        owner: String, kind: Kind, fail: @escaping @Sendable (HostingError) -> Void,
+        body: @escaping @Sendable () -> @Sendable () -> Void
+    ) {
+        self.owner = owner
+        self.kind = kind
+        self.fail = fail
+        self.body = body
+    }
+
+    var isStopRequested: Bool {
+        guard case .input(let input) = kind else { return false }
+        return input.isStopRequested.load(ordering: .sequentiallyConsistent)
+    }
+}
+
+/// One execution of a computation.
+struct ComputationRun: Sendable {
+    /// What happens instead of delivering the result.
+    enum Interruption: Sendable {
+        /// It runs again as the exclusive one.
+        case postponed
+        case failed(HostingError)
+        /// It has been answered already.
+        case abandoned
+    }
+
+    struct Start: Sendable {
+        let thread = ThreadUsage.currentID
+        let usage = ThreadUsage.current
+        let time = ContinuousClock.now
+    }
+
+    let computation: Computation
+    /// Only one such run is admitted at a time, and it is never postponed.
+    var isExclusive = false
+    let stop = StopRequest()
+    /// Nil until it has a thread.
+    var start: Start?
+    private(set) var interruption: Interruption?
+    private var cpuSecondsWhenInterrupted = 0
+
+    init(_ computation: Computation, isExclusive: Bool = false) {
+        self.computation = computation
+        self.isExclusive = isExclusive
+    }
+
+    /// What it has used so far; nil during its first moments, which is all that most inputs need.
+    var usage: ThreadUsage? {
+        guard let start, ContinuousClock.now - start.time > .milliseconds(50) else { return nil }
+        return ThreadUsage.of(start.thread).map { $0 - start.usage }
+    }
+
+    var cpuSecondsSinceInterruption: Int {
+        interruption == nil ? 0 : (usage?.cpuSeconds ?? 0) - cpuSecondsWhenInterrupted
+    }
+
+    var isInterruptible: Bool {
+        if case .uninterruptible = computation.kind { false } else { interruption == nil }
+    }
+
+    var isAbandoned: Bool {
+        if case .abandoned? = interruption { true } else { false }
+    }
+
+    mutating func interrupt(_ interruption: Interruption) {
+        self.interruption = interruption
+        if stop.make() { cpuSecondsWhenInterrupted = usage?.cpuSeconds ?? 0 }
+    }
+}

@@ -1,0 +1,157 @@
+import Dispatch
+import LabShell
+import Synchronization
+
+/// Runs computations within the limits for each learner, for memory and for CPU time.
+final class Computations: Sendable {
+    private struct State {
+        var waiting: [ComputationRun] = []
+        var running: [ObjectIdentifier: ComputationRun] = [:]
+        /// The number of running computations by owner.
+        var counts: [String: Int] = [:]
+        var hasExclusive = false
+        var isTimerSet = false
+        var ticks = 0
+    }
+
+    static let maxPerLearner = 2
+    static let maxCPUMinutes = 5
+    /// A single database command does not notice an interruption, but ends at the step limit well before this.
+    static let maxSecondsToStop = 60
+    /// An input can take about 50 MB in this time.
+    private static let tickMs = 25
+
+    private let pool: FairPool
+    private let cache: AttemptCache
+    private let memory: MemoryBudget
+    private let whenStuck: @Sendable () -> Void
+    private let state = Mutex(State())
+    private let timer = DispatchQueue(label: "limits")
+
+    /// `whenStuck` is called if a computation ignores its interruption.
+    init(pool: FairPool, cache: AttemptCache, memory: MemoryBudget, whenStuck: @escaping @Sendable () -> Void) {
+        self.pool = pool
+        self.cache = cache
+        self.memory = memory
+        self.whenStuck = whenStuck
+    }
+
+    func run<Value: Sendable>(
+        _ kind: Computation.Kind, for owner: String, _ body: @escaping @Sendable () -> Result<Value, HostingError>
+    ) async -> Result<Value, HostingError> {
+        await withCheckedContinuation { (continuation: CheckedContinuation<Result<Value, HostingError>, Never>) in
+            let fail: @Sendable (HostingError) -> Void = { continuation.resume(returning: .failure($0)) }
+            let computation = Computation(owner: owner, kind: kind, fail: fail) {
+                let result = body()
+                return { continuation.resume(returning: result) }
+            }
+            update { $0.waiting.append(ComputationRun(computation)) }
+        }
+    }
+
+    /// Answers the inputs whose stop was requested, without waiting for their threads.
+    func stopRequestedInputs() {
+        update { state in
+            for (id, run) in state.running where run.computation.isStopRequested && !run.isAbandoned {
+                state.running[id]?.interrupt(.abandoned)
+                run.computation.fail(.stopped)
+            }
+        }
+    }
+
+    // MARK: Admission
+
+    /// Changes the state, and starts whatever may run then.
+    private func update(_ change: (inout State) -> Void) {
+        let admitted = state.withLock { state -> [ComputationRun] in
+            change(&state)
+            return admit(&state)
+        }
+        for run in admitted { pool.enqueue(for: run.computation.owner) { [self] in execute(run) } }
+    }
+
+    private func admit(_ state: inout State) -> [ComputationRun] {
+        var admitted: [ComputationRun] = []
+        for run in exchange(&state.waiting, with: []) {
+            let owner = run.computation.owner
+            if run.computation.isStopRequested {
+                run.computation.fail(.stopped)
+            } else if state.counts[owner] == Self.maxPerLearner || run.isExclusive && state.hasExclusive {
+                state.waiting.append(run)
+            } else {
+                state.running[ObjectIdentifier(run.computation)] = run
+                state.counts[owner, default: 0] += 1
+                if run.isExclusive { state.hasExclusive = true }
+                admitted.append(run)
+            }
+        }
+        if !admitted.isEmpty, !state.isTimerSet { setTimer(&state) }
+        return admitted
+    }
+
+    private func execute(_ run: ComputationRun) {
+        let (computation, id) = (run.computation, ObjectIdentifier(run.computation))
+        let start = ComputationRun.Start()
+        state.withLock { $0.running[id]?.start = start }
+        let deliver = run.stop.watch(computation.body)
+        update { state in
+            let count = state.counts[computation.owner, default: 1] - 1
+            state.counts[computation.owner] = count > 0 ? count : nil
+            if run.isExclusive { state.hasExclusive = false }
+            switch state.running.removeValue(forKey: id)?.interruption {
+            case nil: deliver()
+            case .postponed: state.waiting.append(ComputationRun(computation, isExclusive: true))
+            case .failed(let error): computation.fail(error)
+            case .abandoned: break
+            }
+        }
+    }
+
+    // MARK: Limits
+
+    /// Interrupts the computations that have taken the most memory. Returns whether any is about to free its memory.
+    func postponeLargest() -> Bool {
+        state.withLock { state in
+            let sizes = state.running.compactMapValues { $0.usage?.touchedBytes }
+            let threshold = (sizes.values.max() ?? 0) / 8
+            var isShrinking = false
+            for (id, bytes) in sizes where bytes >= threshold {
+                guard let run = state.running[id] else { continue }
+                if run.isInterruptible, !run.isExclusive { state.running[id]?.interrupt(.postponed) }
+                if run.stop.isMade { isShrinking = true }
+            }
+            return isShrinking
+        }
+    }
+
+    func refuseExclusive() {
+        state.withLock { state in
+            for (id, run) in state.running where run.isExclusive && run.isInterruptible && run.usage != nil {
+                state.running[id]?.interrupt(.failed(.outOfMemory))
+            }
+        }
+    }
+
+    private func setTimer(_ state: inout State) {
+        state.isTimerSet = true
+        state.ticks += 1
+        timer.asyncAfter(deadline: .now() + .milliseconds(Self.tickMs)) { [self, ticks = state.ticks] in
+            // Trimming the heap and measuring threads are too slow for every tick.
+            let isThorough = ticks % 10 == 0
+            if isThorough || memory.isExceeded { memory.enforce(on: cache, self) }
+            if isThorough { enforceCPULimits() }
+            self.state.withLock { if $0.running.isEmpty { $0.isTimerSet = false } else { setTimer(&$0) } }
+        }
+    }
+
+    private func enforceCPULimits() {
+        let isStuck = state.withLock { state in
+            for (id, run) in state.running where run.isInterruptible {
+                guard let seconds = run.usage?.cpuSeconds, seconds >= Self.maxCPUMinutes * 60 else { continue }
+                state.running[id]?.interrupt(.failed(.timedOut))
+            }
+            return state.running.values.contains { $0.cpuSecondsSinceInterruption >= Self.maxSecondsToStop }
+        }
+        if isStuck { whenStuck() }
+    }
+}

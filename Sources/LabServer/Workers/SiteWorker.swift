@@ -1,0 +1,77 @@
+import Classroom
+import Foundation
+import Hummingbird
+package import LabHosting
+import Logging
+import NIOCore
+import Progress
+
+/// A worker process: it answers the requests for `SandboxRoutes` that arrive on its standard input.
+package struct SiteWorker: Sendable {
+    private let services: SiteServices
+    private let responder: RouterResponder<SiteContext>
+    private let logger = Logger.server
+
+    /// - Parameter addsLearners: true for a server with a single user.
+    package init(labs: LabProvider, addsLearners: Bool, memory: MemoryBudget) {
+        let host = LabHost(store: labs.store, source: .library(labs), addsLearners: addsLearners, memory: memory) {
+            Logger.server.error("An input does not stop, so its worker is restarted.")
+            kill(getpid(), SIGKILL)
+        }
+        services = SiteServices(host: host, forms: FormReader())
+        let router = Router(context: SiteContext.self)
+        router.add(middleware: ErrorPageMiddleware())
+        SandboxRoutes(services: services, labs: labs).add(to: router)
+        responder = router.buildResponder()
+    }
+
+    /// Call this before anything opens a file.
+    package static func prepareProcess() {
+        // The server's connections stay open as long as any process has them.
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
+        for descriptor in names.compactMap({ Int32($0) })
+        where descriptor > STDERR_FILENO && fcntl(descriptor, F_GETFD) == 0 {
+            close(descriptor)
+        }
+        // Writing a core dump of gigabytes would delay the other learners' requests.
+        var noCore = rlimit(rlim_cur: 0, rlim_max: 0)
+        setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &noCore)
+        // If the machine runs out of memory, the kernel then kills a worker and not the server.
+        try? "500".write(toFile: "/proc/self/oom_score_adj", atomically: false, encoding: .utf8)
+        try? "shardlab-worker".write(toFile: "/proc/self/comm", atomically: false, encoding: .utf8)
+    }
+
+    /// The process ends with the server. An input that is running then has not been acknowledged.
+    package func run() -> Never {
+        _ = FrameChannel(socket: STDIN_FILENO) { frame, channel in
+            Task {
+                let payload = await answer(frame.payload, from: channel)
+                Frame(number: frame.number, payload: payload).write(to: channel)
+            }
+        } whenClosed: {
+            _exit(0)
+        }
+        while true { pause() }
+    }
+
+    /// Empty if there is no response, which the server reports as its own error.
+    private func answer(_ payload: ByteBuffer, from channel: any Channel) async -> ByteBuffer {
+        do {
+            let forwarded = try WorkerRequest(decoding: payload)
+            var context = SiteContext(source: ApplicationRequestContextSource(channel: channel, logger: logger))
+            context.knownVisitor = forwarded.facts.visitor
+            context.knownMembership = try await membership(forwarded.facts)
+            context.delivery = forwarded.facts.delivery
+            let request = Request(head: forwarded.head, body: RequestBody(buffer: forwarded.body))
+            return try await responder.respond(to: request, context: context).encoded()
+        } catch {
+            logger.error("\(error)")
+            return ByteBuffer()
+        }
+    }
+
+    private func membership(_ facts: WorkerRequest.Facts) async throws -> Membership? {
+        guard let person = facts.visitor?.person, let classID = facts.classID else { return nil }
+        return try await services.query { try $0.memberships(of: person) }.first { $0.labClass.id == classID }
+    }
+}

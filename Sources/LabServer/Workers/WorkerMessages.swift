@@ -1,0 +1,90 @@
+import Foundation
+import HTTPTypes
+import Hummingbird
+import NIOCore
+
+/// A request as a worker gets it, after the server has checked who may send it.
+struct WorkerRequest: Sendable {
+    /// What the server's middleware has found out.
+    struct Facts: Sendable, Codable {
+        var visitor: Visitor?
+        var classID: Int64?
+        var delivery = Delivery.first
+    }
+
+    var head: HTTPRequest
+    var body: ByteBuffer
+    var facts: Facts
+
+    func encoded() throws -> ByteBuffer {
+        var bytes = ByteBuffer()
+        bytes.reserveCapacity(1_024 + body.readableBytes)
+        bytes.writePart(head.method.rawValue.utf8)
+        bytes.writePart((head.path ?? "/").utf8)
+        bytes.writePart(try JSONEncoder().encode(facts))
+        bytes.writeFields(head.headerFields)
+        bytes.writeImmutableBuffer(body)
+        return bytes
+    }
+}
+
+extension WorkerRequest {
+    init(decoding payload: ByteBuffer) throws {
+        var bytes = payload
+        let method = HTTPRequest.Method(String(buffer: try bytes.readPart())) ?? .get
+        let path = String(buffer: try bytes.readPart())
+        facts = try JSONDecoder().decode(Facts.self, from: Data(try bytes.readPart().readableBytesView))
+        head = HTTPRequest(
+            method: method, scheme: nil, authority: nil, path: path, headerFields: try bytes.readFields())
+        body = bytes
+    }
+}
+
+extension Response {
+    func encoded() async throws -> ByteBuffer {
+        var bytes = ByteBuffer()
+        bytes.writeInteger(UInt16(status.code))
+        bytes.writeFields(headers)
+        bytes.writeImmutableBuffer(try await body.collected())
+        return bytes
+    }
+
+    init(decoding payload: ByteBuffer) throws {
+        var bytes = payload
+        guard let code = bytes.readInteger(as: UInt16.self) else { throw TruncatedMessage() }
+        let headers = try bytes.readFields()
+        self.init(status: .init(code: Int(code)), headers: headers, body: ResponseBody(byteBuffer: bytes))
+    }
+}
+
+private struct TruncatedMessage: Error {}
+
+extension ByteBuffer {
+    fileprivate mutating func writePart(_ bytes: some Collection<UInt8>) {
+        writeInteger(UInt32(bytes.count))
+        writeBytes(bytes)
+    }
+
+    fileprivate mutating func readPart() throws -> ByteBuffer {
+        guard let part = readLengthPrefixedSlice(as: UInt32.self) else { throw TruncatedMessage() }
+        return part
+    }
+
+    fileprivate mutating func writeFields(_ fields: HTTPFields) {
+        writeInteger(UInt32(fields.count))
+        for field in fields {
+            writePart(field.name.rawName.utf8)
+            writePart(field.value.utf8)
+        }
+    }
+
+    fileprivate mutating func readFields() throws -> HTTPFields {
+        guard let count = readInteger(as: UInt32.self) else { throw TruncatedMessage() }
+        var fields = HTTPFields()
+        for _ in 0..<count {
+            let (name, value) = (String(buffer: try readPart()), String(buffer: try readPart()))
+            if let name = HTTPField.Name(name) { fields.append(HTTPField(name: name, value: value)) }
+        }
+        return fields
+    }
+}

@@ -1,0 +1,133 @@
+import Foundation
+import Logging
+import NIOCore
+import Progress
+import Synchronization
+
+/// The server's worker processes. It carries out what `WorkerSchedule` decides, and enforces the memory cap.
+package final class WorkerPool: Sendable {
+    enum Outcome: Sendable {
+        case answered(ByteBuffer)
+        case failed(WorkerFailure)
+    }
+
+    private struct Call {
+        var request: WorkerRequest
+        let continuation: CheckedContinuation<Outcome, Never>
+    }
+
+    private struct Worker {
+        let process: WorkerProcess
+        let channel: FrameChannel
+        var isRetired = false
+    }
+
+    private struct State {
+        var schedule: WorkerSchedule
+        var workers: [Int: Worker] = [:]
+        var calls: [Int: Call] = [:]
+        var lastRequest = 0
+    }
+
+    private static let memoryCheckMs = 100
+
+    private let plan: WorkerPlan
+    private let arguments: [String]
+    private let state: Mutex<State>
+    private let logger = Logger.server
+    private let queue = DispatchQueue(label: "workers")
+
+    /// Starts the workers. They run until this process ends.
+    ///
+    /// - Parameter arguments: those with which this program runs a `SiteWorker`.
+    package init(_ plan: WorkerPlan, arguments: [String]) {
+        self.plan = plan
+        self.arguments = arguments
+        state = Mutex(State(schedule: WorkerSchedule(sharedWorkers: plan.count)))
+        update { _ in }
+        watchMemory()
+    }
+
+    func send(_ request: WorkerRequest) async -> Outcome {
+        await withCheckedContinuation { continuation in
+            update { state in
+                state.lastRequest += 1
+                state.calls[state.lastRequest] = Call(request: request, continuation: continuation)
+                // Visitors who are not signed in count as one person.
+                state.schedule.add(request: state.lastRequest, of: request.facts.visitor?.person.id ?? 0, now: .now)
+            }
+        }
+    }
+
+    private func update(_ change: (inout State) -> Void) {
+        state.withLock { state in
+            change(&state)
+            for action in state.schedule.takeActions() { perform(action, &state) }
+        }
+    }
+
+    private func perform(_ action: WorkerSchedule.Action, _ state: inout State) {
+        switch action {
+        case .start(let worker):
+            state.workers[worker] = start(worker)
+        case .send(let number, let worker, let isRepeated):
+            guard var request = state.calls[number]?.request, let channel = state.workers[worker]?.channel else {
+                return
+            }
+            if isRepeated, request.facts.delivery == .first { request.facts.delivery = .repeated }
+            // A worker answers an empty frame with an error.
+            channel.send(Frame(number: number, payload: (try? request.encoded()) ?? ByteBuffer()))
+        case .retire(let worker):
+            state.workers[worker]?.isRetired = true
+            state.workers[worker]?.process.kill()
+        case .fail(let number, let failure):
+            state.calls.removeValue(forKey: number)?.continuation.resume(returning: .failed(failure))
+        }
+    }
+
+    /// Its callbacks come through other threads, since the caller holds the lock.
+    private func start(_ worker: Int) -> Worker? {
+        do {
+            let (process, socket) = try WorkerProcess.start(arguments: arguments)
+            let channel = FrameChannel(socket: socket) { [self] frame, _ in
+                receive(frame)
+            } whenClosed: { [self] in
+                queue.async { self.bury(worker, process) }
+            }
+            return Worker(process: process, channel: channel)
+        } catch {
+            logger.error("Cannot start a worker process: \(error.localizedDescription)")
+            queue.async { self.update { $0.schedule.ended(worker: worker, .unavailable, now: .now) } }
+            return nil
+        }
+    }
+
+    private func receive(_ frame: Frame) {
+        update { state in
+            state.calls.removeValue(forKey: frame.number)?.continuation.resume(returning: .answered(frame.payload))
+            state.schedule.answered(request: frame.number)
+        }
+    }
+
+    private func bury(_ worker: Int, _ process: WorkerProcess) {
+        let ending = process.reap()
+        var isRetired = false
+        update { state in
+            isRetired = state.workers.removeValue(forKey: worker)?.isRetired == true
+            state.schedule.ended(worker: worker, ending.failure, now: .now)
+        }
+        if !isRetired { logger.error("Worker process \(process.id) \(ending.description). No saved work is lost.") }
+    }
+
+    /// Workers keep to their own budgets, but cannot interrupt a single database command.
+    private func watchMemory() {
+        queue.asyncAfter(deadline: .now() + .milliseconds(Self.memoryCheckMs)) { [self] in
+            let processes: [WorkerProcess] = state.withLock { $0.workers.values.map(\.process) }
+            let sizes: [Int] = processes.map(\.memoryBytes)
+            if sizes.reduce(0, +) > plan.capBytes {
+                zip(processes, sizes).max { $0.1 < $1.1 }?.0.kill(forMemory: true)
+            }
+            watchMemory()
+        }
+    }
+}

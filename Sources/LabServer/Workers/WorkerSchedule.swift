@@ -1,0 +1,161 @@
+/// Decides which worker gets which request, and what happens when a worker ends. It does no I/O.
+///
+/// A person's requests go to the same shared worker. When that ends, everybody with a request in it is a suspect, and
+/// their requests are repeated in isolated workers, which serve one person at a time. A request that ends such a worker
+/// fails, and its sender stays out of the shared workers for a while.
+struct WorkerSchedule {
+    enum Action: Equatable {
+        case start(worker: Int)
+        case send(request: Int, worker: Int, isRepeated: Bool)
+        case retire(worker: Int)
+        case fail(request: Int, WorkerFailure)
+    }
+
+    private struct Job {
+        let person: Int64
+        /// Nil while it waits.
+        var worker: Int?
+        var isRepeated = false
+        /// How many isolated workers have ended while they had it.
+        var strikes = 0
+    }
+
+    private struct IsolatedWorker {
+        let id: Int
+        /// Whom it serves, or served last.
+        var person: Int64
+        var isBusy = true
+    }
+
+    static let maxIsolatedWorkers = 4
+    static let isolationHours = 12
+    private static let maxStrikes = 3
+
+    private var jobs: [Int: Job] = [:]
+    /// Nil for one that has ended. The next request replaces it.
+    private var shared: [Int?]
+    private var isolated: [IsolatedWorker] = []
+    /// The open requests of the people who are isolated now, oldest first.
+    private var isolatedJobs: [Int64: [Int]] = [:]
+    /// Those of them who wait for a worker.
+    private var queue: [Int64] = []
+    /// Until when each is isolated.
+    private var culprits: [Int64: ContinuousClock.Instant] = [:]
+    private var lastWorker = 0
+    private var actions: [Action] = []
+
+    init(sharedWorkers: Int) {
+        shared = Array(repeating: nil, count: sharedWorkers)
+        for index in shared.indices { shared[index] = startWorker() }
+    }
+
+    /// What has to be done since the last call, in order.
+    mutating func takeActions() -> [Action] { exchange(&actions, with: []) }
+
+    mutating func add(request: Int, of person: Int64, now: ContinuousClock.Instant) {
+        jobs[request] = Job(person: person)
+        if let until = culprits[person], until <= now { culprits[person] = nil }
+        if culprits[person] != nil || isolatedJobs[person] != nil {
+            isolate(request, of: person)
+            return advance()
+        }
+        let index = Int(person.magnitude % UInt64(shared.count))
+        let worker = shared[index] ?? startWorker()
+        shared[index] = worker
+        send(request, to: worker)
+    }
+
+    mutating func answered(request: Int) {
+        guard let person = jobs.removeValue(forKey: request)?.person, isolatedJobs[person] != nil else { return }
+        isolatedJobs[person]?.removeAll { $0 == request }
+        advance()
+    }
+
+    mutating func ended(worker: Int, _ failure: WorkerFailure, now: ContinuousClock.Instant) {
+        // The latest come first: one that has been running for long is the likely cause, and will take long again.
+        let lost = jobs.filter { $0.value.worker == worker }.sorted { $0.key > $1.key }
+        for (request, _) in lost {
+            jobs[request]?.worker = nil
+            jobs[request]?.isRepeated = true
+        }
+        if let index = shared.firstIndex(of: worker) {
+            shared[index] = nil
+            for (request, job) in lost { isolate(request, of: job.person) }
+        } else if let index = isolated.firstIndex(where: { $0.id == worker }) {
+            let person = isolated.remove(at: index).person
+            if !lost.isEmpty { strike(lost.map(\.key), of: person, failure, now: now) }
+        }
+        advance()
+    }
+
+    private mutating func strike(
+        _ requests: [Int], of person: Int64, _ failure: WorkerFailure, now: ContinuousClock.Instant
+    ) {
+        let isAtFault = failure != .unavailable
+        if isAtFault { culprits[person] = now + .seconds(Self.isolationHours * 3_600) }
+        for request in requests {
+            jobs[request]?.strikes += 1
+            guard isAtFault && requests.count == 1 || jobs[request]?.strikes == Self.maxStrikes else { continue }
+            jobs[request] = nil
+            isolatedJobs[person]?.removeAll { $0 == request }
+            actions.append(.fail(request: request, failure))
+        }
+        if isolatedJobs[person]?.isEmpty == true { isolatedJobs[person] = nil } else { queue.append(person) }
+    }
+
+    private mutating func isolate(_ request: Int, of person: Int64) {
+        if isolatedJobs[person] == nil { queue.append(person) }
+        isolatedJobs[person, default: []].append(request)
+        isolatedJobs[person]?.sort()
+    }
+
+    /// Gives free isolated workers to those who wait, and retires the ones that nobody will need.
+    private mutating func advance() {
+        for (index, worker) in isolated.enumerated() where worker.isBusy && isolatedJobs[worker.person] == [] {
+            isolatedJobs[worker.person] = nil
+            isolated[index].isBusy = false
+        }
+        while let person = queue.first, assignWorker(to: person) { queue.removeFirst() }
+        for worker in isolated where worker.isBusy { sendWaitingRequests(to: worker) }
+        let unneeded = isolated.filter { !$0.isBusy && culprits[$0.person] == nil }.map(\.id)
+        isolated.removeAll { unneeded.contains($0.id) }
+        actions += unneeded.map { .retire(worker: $0) }
+    }
+
+    private mutating func assignWorker(to person: Int64) -> Bool {
+        // A culprit's worker has their attempts in memory, so others get it last.
+        let free = isolated.indices.filter { !isolated[$0].isBusy }
+        let own = free.first { isolated[$0].person == person } ?? free.first { culprits[isolated[$0].person] == nil }
+        if own == nil, isolated.count < Self.maxIsolatedWorkers {
+            let id = startWorker()
+            isolated.append(IsolatedWorker(id: id, person: person))
+            return true
+        }
+        guard let index = own ?? free.first else { return false }
+        isolated[index].person = person
+        isolated[index].isBusy = true
+        return true
+    }
+
+    /// Requests that were in a worker when it ended go one at a time, to tell which of them is at fault.
+    private mutating func sendWaitingRequests(to worker: IsolatedWorker) {
+        let requests = isolatedJobs[worker.person] ?? []
+        var isTestingOne = requests.contains { jobs[$0]?.worker != nil && jobs[$0]?.strikes != 0 }
+        for request in requests {
+            guard let job = jobs[request], job.worker == nil, job.strikes == 0 || !isTestingOne else { continue }
+            if job.strikes > 0 { isTestingOne = true }
+            send(request, to: worker.id)
+        }
+    }
+
+    private mutating func send(_ request: Int, to worker: Int) {
+        jobs[request]?.worker = worker
+        actions.append(.send(request: request, worker: worker, isRepeated: jobs[request]?.isRepeated == true))
+    }
+
+    private mutating func startWorker() -> Int {
+        lastWorker += 1
+        actions.append(.start(worker: lastWorker))
+        return lastWorker
+    }
+}

@@ -1,0 +1,63 @@
+import ArgumentParser
+import Foundation
+import LabHosting
+import LabLibrary
+import LabServer
+import Progress
+
+/// The options of `serve` for its worker processes.
+struct WorkerOptions: ParsableArguments {
+    enum Role: String, ExpressibleByArgument {
+        case singleUser, classes
+    }
+
+    private static let memoryRange = 256...(1 << 30)
+    private static let countRange = 1...64
+
+    @Option(
+        name: .customLong("memory"),
+        help: ArgumentHelp("The memory that the server may use. (default: all available)", valueName: "MiB"))
+    var memoryMiB: Int?
+
+    @Option(
+        name: .customLong("workers"),
+        help: ArgumentHelp("The number of processes that run labs. (default: one per core)", valueName: "count"))
+    var count: Int?
+
+    /// Set in the processes that the server starts.
+    @Option(name: .customLong("worker-for"), help: .private)
+    var role: Role?
+
+    func validate() throws {
+        if let memoryMiB, !Self.memoryRange.contains(memoryMiB) {
+            throw ValidationError("--memory must be a number of MiB, at least \(Self.memoryRange.lowerBound).")
+        }
+        if let count, !Self.countRange.contains(count) {
+            throw ValidationError("--workers must be between 1 and \(Self.countRange.upperBound).")
+        }
+    }
+
+    private var plan: WorkerPlan {
+        WorkerPlan(count: count, memoryBytes: min(memoryMiB.map { $0 << 20 } ?? .max, MachineMemory.bytes))
+    }
+
+    func startWorkers(data: DataFolder, isSingleUser: Bool) -> WorkerPool {
+        let (plan, role): (WorkerPlan, Role) = (plan, isSingleUser ? .singleUser : .classes)
+        let memoryMiB = max(plan.memoryBytes >> 20, Self.memoryRange.lowerBound)
+        return WorkerPool(
+            plan,
+            arguments: [
+                "serve", "--worker-for=\(role.rawValue)", "--workers=\(plan.count)", "--memory=\(memoryMiB)",
+                "--data-dir=\(data.url.path)",
+            ])
+    }
+
+    /// Returns only if this process is the server itself.
+    func runIfWorker(data: DataFolder) throws(Problem) {
+        guard let role else { return }
+        SiteWorker.prepareProcess()
+        let store = try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: data.url) }
+        let labs = LabProvider(.current, store: store)
+        SiteWorker(labs: labs, addsLearners: role == .singleUser, memory: plan.workerBudget).run()
+    }
+}
