@@ -29,6 +29,7 @@ static const struct page_file files[] = {
         #embed "styles/class.css" suffix(,)
         #embed "styles/gradebook.css" suffix(,)
         #embed "styles/managing.css" suffix(,)
+        #embed "styles/dashboard.css" suffix(,)
     0}},
     {"preview.css", CSS, (text){
         #embed "styles/preview.css" suffix(, 0)
@@ -53,6 +54,9 @@ static const struct page_file files[] = {
     }},
     {"lab.js", JS, (text){
         #embed "scripts/lab.js" suffix(, 0)
+    }},
+    {"live.js", JS, (text){
+        #embed "scripts/live.js" suffix(, 0)
     }},
     {"managing.js", JS, (text){
         #embed "scripts/managing.js" suffix(, 0)

@@ -32,6 +32,7 @@ extension ProgressStore {
                     (header.options ?? .file).rawValue, header.behaviour, header.logic, header.text, clock, header.salt,
                 ])
             let saved = SavedAttempt(id: db.lastInsertedRowID, header: header, began: clock)
+            try Self.store(AttemptStatus(), of: saved.id, db)
             try Self.select(saved, db)
             return saved
         }

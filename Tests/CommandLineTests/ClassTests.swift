@@ -208,24 +208,26 @@ extension CommandLineTests {
             defer { shardlab.remove() }
             try makeFolder("in", in: shardlab)
             try shardlab.write(Self.submission("ann", [.hint, .check] + Self.solved), to: "in/ann.submission")
-            try shardlab.write(Self.submission("bob", [.check, .check]), to: "in/bob.submission")
+            try shardlab.write(
+                Self.submission("bob", [.check] + Array(repeating: .command("nope"), count: 5)), to: "in/bob.submission"
+            )
             let text = try shardlab("class", "in", "--plain")
             #expect(text.status == 0)
             #expect(
                 text.output == """
                     2 learners, 1 lab, 1 stuck.
 
-                    lab sample/shop, learners 2, done 1, median points 1 of 4, median time 2 min, took help 1
+                    lab sample/shop, learners 2, done 1, median points 1 of 4, median time 4 min, took help 1
 
                     Most frequently failed checks
                     lab sample/shop, step 1, check An item, learners 2, still failing 1
 
                     Stuck
-                    learner bob, lab sample/shop, step 1, check An item, failed 2 times
+                    learner bob, lab sample/shop, step 1, open task An item, inputs 6, time 5 min, errors in a row 5
 
                     All learners
                     learner ann, lab sample/shop, steps 1 of 1, points 3 of 4, time 3 min, help taken 1 hint
-                    learner bob, lab sample/shop, steps 0 of 1, points 0 of 4, time 60 s
+                    learner bob, lab sample/shop, steps 0 of 1, points 0 of 4, time 5 min
 
                     """)
             let json = try shardlab("class", "in", "--json")

@@ -41,8 +41,10 @@ package struct ClassReport: Encodable {
         let solutions: Int
         /// Help taken in other attempts and modes.
         let otherHelp: [HelpTaken]
-        /// What fails in the step that the learner has not passed.
+        /// What failed at the last check of the step that the learner has not passed.
         let stuck: [Stuck]
+        /// Where the learner's latest attempt ends; nil once any attempt is finished.
+        let openStep: OpenStep?
     }
 
     struct Stuck: Encodable {
@@ -83,6 +85,9 @@ package struct ClassReport: Encodable {
             .sorted { $0.key < $1.key }.compactMap { _, files in
                 var best = files.best(by: \.score)
                 best?.addHelp(from: files)
+                let isFinished = files.contains { $0.verification.steps?.allSatisfy(\.passed) == true }
+                let latest = files.max { $0.verification.lastInput ?? .min < $1.verification.lastInput ?? .min }
+                best?.openStep = isFinished ? nil : latest?.openStep
                 return best
             }
     }
@@ -141,6 +146,7 @@ extension ClassReport.Work {
         revealedBlanks = verification.activity?.revealedBlanks ?? 0
         solutions = verification.activity?.solutions ?? 0
         otherHelp = result.otherHelp ?? []
+        openStep = result.openStep
         stuck = (verification.activity?.failures ?? []).filter { failure in
             !failure.solved && steps.indices.contains(failure.step - 1) && !steps[failure.step - 1].passed
         }.map { ClassReport.Stuck(step: $0.step, check: $0.title, times: $0.times) }

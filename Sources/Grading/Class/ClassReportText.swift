@@ -15,7 +15,8 @@ package struct ClassReportText {
 
     package var lines: [String] {
         let sections = [
-            ("", labs), ("Most frequently failed checks", checks), ("Stuck", stuck), ("All learners", everybody),
+            ("", labs), ("Most frequently failed checks", checks), ("Stuck", openSteps(stuck: true)),
+            ("In progress", openSteps(stuck: false)), ("All learners", everybody),
         ]
         var lines = [overview]
         for (title, table) in sections where !table.rows.isEmpty {
@@ -31,7 +32,7 @@ package struct ClassReportText {
     }
 
     private var overview: String {
-        let stuck = Set(report.work.filter { !$0.stuck.isEmpty }.map(\.learner)).count
+        let stuck = Set(report.work.filter { $0.openStep?.stuck == true }.map(\.learner)).count
         let parts = [
             counted(report.learners, "learner"), counted(report.labs.count, "lab"), "\(stuck) stuck",
             report.notStarted.map { "\($0.count) not started" },
@@ -66,15 +67,21 @@ package struct ClassReportText {
         return table
     }
 
-    private var stuck: TextTable {
-        var table = TextTable([
-            .init("learner"), .init("lab", isWhole: true), .init("step", isNumeric: true), .init("check"),
-            .init("failed", isNumeric: true),
-        ])
+    private func openSteps(stuck: Bool) -> TextTable {
+        let errors: [TextTable.Column] = stuck ? [.init("errors in a row", isNumeric: true)] : []
+        var table = TextTable(
+            [
+                .init("learner"), .init("lab", isWhole: true), .init("step", isNumeric: true), .init("open task"),
+                .init("inputs", isNumeric: true), .init("time", isNumeric: true),
+            ] + errors)
         for work in report.work {
-            for stuck in work.stuck {
-                table.append([work.learner, work.lab, "\(stuck.step)", stuck.check, counted(stuck.times, "time")])
-            }
+            guard let open = work.openStep, open.stuck == stuck else { continue }
+            table.append([
+                work.learner, work.lab, "\(open.step)",
+                open.doneNotChecked ? "done, not checked" : open.openTasks.first ?? "",
+                "\(open.inputs)", Self.span(open.seconds), open.errorsInARow > 0 ? "\(open.errorsInARow)" : "",
+            ])
+            for task in open.openTasks.dropFirst() { table.append(["", "", "", task]) }
         }
         return table
     }

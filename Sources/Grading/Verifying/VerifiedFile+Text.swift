@@ -4,7 +4,7 @@ import Wording
 extension VerifiedFile {
     /// The verdict as `verify` prints it.
     package var line: String {
-        ([verdict, gradedBy.map { "Graded by \($0)." }, reached, due?.remark] + help + ignoredAttempts)
+        ([verdict, unchecked, gradedBy.map { "Graded by \($0)." }, reached, due?.remark] + help + ignoredAttempts)
             .compactMap(\.self).joined(separator: " ")
     }
 
@@ -18,6 +18,11 @@ extension VerifiedFile {
             "\(file): \(verification.learner ?? "")\(recordedAs)\(course), \(verification.lab ?? "") (\(verification.mode ?? "")\(attempt)): "
             + "\(verification.points ?? 0) of \(counted(verification.of ?? 0, "point")), "
             + "\(steps.count { $0.passed }) of \(steps.count) steps passed."
+    }
+
+    private var unchecked: String? {
+        guard verification.accepted, let openStep, openStep.doneNotChecked else { return nil }
+        return "Step \(openStep.step) is done, but was not checked."
     }
 
     private var reached: String? {

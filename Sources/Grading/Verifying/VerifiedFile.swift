@@ -13,6 +13,8 @@ package struct VerifiedFile: Codable, Sendable {
     package var otherAttempts: [Verification]?
     /// Help that the learner took in other attempts and modes, as the file states it.
     package var otherHelp: [HelpTaken]?
+    /// Nil unless the work ends in a step that has not passed.
+    package var openStep: OpenStep?
     /// What counts if there is a deadline.
     package var due: DuePoints?
     /// The learner's clock was ahead of this machine's, so no date can be trusted.
@@ -24,7 +26,7 @@ package struct VerifiedFile: Codable, Sendable {
     private var deadline: Int64?
 
     private enum CodingKeys: String, CodingKey {
-        case file, gradedBy, otherAttempts, otherHelp, due, clockAhead
+        case file, gradedBy, otherAttempts, otherHelp, openStep, due, clockAhead
         case verification = "result"
     }
 
@@ -64,9 +66,11 @@ package struct VerifiedFile: Codable, Sendable {
     }
 
     private mutating func grade(_ submission: Submission, _ editions: GradingEditions) {
-        let grading = Grading(submission, find: editions.editions)
+        var finder = OpenStepFinder(submission.lines)
+        let grading = Grading(submission, find: editions.editions) { finder.watch($0, $1) }
         (verification, gradedBy) = (grading.verification, grading.source)
         guard verification.accepted else { return }
+        openStep = finder.result
         let latest = Int64(Date().timeIntervalSince1970) + Self.clockToleranceSeconds
         if let ended = verification.activity?.ended, ended > latest { clockAhead = true }
         if !submission.otherHelp.isEmpty { otherHelp = submission.otherHelp }

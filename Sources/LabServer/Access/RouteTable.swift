@@ -77,6 +77,7 @@ enum RouteTable {
             """
             GET /classes/:class
             GET /classes/:class/view
+            GET /classes/:class/projector
             POST /classes/:class/help/:request
             GET /classes/:class/people
             GET /classes/:class/people/:person

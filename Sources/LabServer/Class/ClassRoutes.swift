@@ -14,8 +14,6 @@ struct ClassRoutes: Sendable {
         LearnerView.addRoute(to: router)
         ManagingRoutes(services: services, labs: labs).add(to: router)
         HelpRoutes(services: services, labs: labs).add(to: router)
-        router.get("\(ClassAddress.route)") { _, context in
-            Response.page(ClassFrame(membership: try context.membership, tab: .live).page("Live", "<h1>Live</h1>"))
-        }
+        DashboardRoutes(services: services, labs: labs).add(to: router)
     }
 }

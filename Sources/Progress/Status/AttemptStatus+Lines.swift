@@ -48,10 +48,11 @@ extension AttemptStatus {
         openTasks = tasks.open
         guard !completed.isEmpty, !currentStep.isPassed else { return }
         for id in completed {
+            let seconds = id == completed[0] ? secondsWithoutProgress : 0
             if let index = currentStep.tasks.firstIndex(where: { $0.id == id }) {
-                steps[current].tasks[index].seconds &+= secondsWithoutProgress
+                steps[current].tasks[index].seconds &+= seconds
             } else {
-                steps[current].tasks.append(TaskTime(id: id, seconds: secondsWithoutProgress))
+                steps[current].tasks.append(TaskTime(id: id, seconds: seconds))
             }
         }
         noteProgress()

@@ -18,7 +18,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         package var tasks: [TaskTime] = []
     }
 
-    /// The time between a task becoming true and the progress before it.
+    /// The time between a task becoming true and the progress before it. Of several at once, the first gets it.
     package struct TaskTime: Sendable, Hashable, Codable {
         /// The id of its verdict, such as `check-2`.
         package var id: String

@@ -24,7 +24,7 @@ extension ProgressStore {
         }
     }
 
-    private static func store(_ status: AttemptStatus, of attempt: Int64, _ db: Database) throws {
+    static func store(_ status: AttemptStatus, of attempt: Int64, _ db: Database) throws {
         try db.cachedStatement(sql: "UPDATE attempt SET status = ?, last_input = ? WHERE id = ?")
             .execute(arguments: [status.text, status.lastInput, attempt])
     }

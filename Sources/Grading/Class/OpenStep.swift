@@ -1,0 +1,64 @@
+import LabEngine
+import Progress
+
+/// The step in which an unfinished attempt ends, as of its last input.
+package struct OpenStep: Codable, Sendable, Hashable {
+    /// From 1.
+    package let step: Int
+    /// The titles of the required tasks that do not hold.
+    package let openTasks: [String]
+    /// Only a check is missing.
+    package let doneNotChecked: Bool
+    package let inputs: Int
+    /// Active time in the step, and since a task last became true.
+    package let seconds: Int64
+    package let secondsWithoutProgress: Int64
+    package let errorsInARow: Int
+    /// By the dashboard's rule, which needs no failed check.
+    package let stuck: Bool
+}
+
+/// Follows a replay to find the step in which it ends.
+///
+/// A check may simulate hours, so tasks are only evaluated for the last inputs, and only if their step has not passed.
+struct OpenStepFinder {
+    private static let maxEvaluatedInputs = 30
+
+    private let firstEvaluated: Int
+    private let lastStep: Int?
+    private var status = AttemptStatus()
+    private var verdicts: [Verdict] = []
+    private var previous: SessionState?
+
+    init(_ lines: [JournalLine]) {
+        firstEvaluated = lines.count - Self.maxEvaluatedInputs + 1
+        lastStep = lines.last.flatMap { $0.record.passed < $0.record.step ? $0.record.step : nil }
+    }
+
+    mutating func watch(_ session: Session, _ event: ReplayEvent) {
+        guard lastStep != nil else { return }
+        guard case .done(let line, let effects) = event else {
+            (status, verdicts, previous) = (AttemptStatus(), [], nil)
+            return
+        }
+        if line.n >= firstEvaluated, line.record.step == lastStep {
+            verdicts =
+                previous.map { session.currentVerdicts(after: effects, from: $0, known: verdicts) }
+                ?? session.currentVerdicts
+            previous = session.state
+        }
+        status.add(line, InputOutcome(session: session, effects: effects, verdicts: verdicts))
+    }
+
+    /// Nil if the attempt has no input, or its last step has passed.
+    var result: OpenStep? {
+        guard lastStep != nil else { return nil }
+        return OpenStep(
+            step: status.step,
+            openTasks: (status.openTasks ?? []).compactMap { id in verdicts.first { $0.id == id }?.title },
+            doneNotChecked: status.isDoneUnchecked, inputs: status.currentStep.inputs,
+            seconds: status.currentStep.seconds,
+            secondsWithoutProgress: status.secondsWithoutProgress, errorsInARow: status.errorsInARow,
+            stuck: status.isStuck)
+    }
+}

@@ -1,0 +1,69 @@
+import Classroom
+import Foundation
+import Grading
+import Progress
+import Synchronization
+
+/// The people of a class under the names that a dashboard shows. Nothing else on the page knows their real names.
+struct ClassPeople {
+    /// By the name that is shown.
+    let sorted: [(id: Int64, name: String)]
+    let names: [Int64: String]
+    /// The people on the roster whom no learner matches.
+    let notJoined: [String]
+
+    /// Hidden names become numbers in the order of joining, which stay the same while others join.
+    init(_ learners: [ListedLearner], notJoined: [String], hidesNames: Bool) {
+        if hidesNames {
+            let digits = max(String(learners.count + notJoined.count).count, 2)
+            let label = { (index: Int) -> String in
+                let number = String(index + 1)
+                return "Learner " + String(repeating: "0", count: digits - number.count) + number
+            }
+            sorted = learners.indices.map { (learners[$0].id, label($0)) }
+            self.notJoined = notJoined.indices.map { label(learners.count + $0) }
+        } else {
+            let keys = learners.map { Self.sortKey($0.name) }
+            sorted = learners.indices.sorted { keys[$0] < keys[$1] }.map { (learners[$0].id, learners[$0].name) }
+            self.notJoined = notJoined
+        }
+        names = Dictionary(sorted) { first, _ in first }
+    }
+
+    /// Without accents, so that É sorts among the Es. Folding is slow, and most names do not need it.
+    private static func sortKey(_ name: String) -> String {
+        let lower = name.lowercased()
+        return lower.utf8.allSatisfy { $0 < 0x80 } ? lower : lower.folding(options: .diacriticInsensitive, locale: nil)
+    }
+}
+
+/// Remembers who on a roster has not joined, because matching names takes too long to do every second.
+final class AbsenteeCache: Sendable {
+    private struct Entry {
+        let file: RosterFile
+        let learners: [ListedLearner]
+        let names: [String]
+    }
+
+    private static let maxClasses = 32
+
+    private let entries = Mutex<[Int64: Entry]>([:])
+
+    /// Empty if the class has no roster.
+    func names(in classID: Int64, learners: [ListedLearner], _ classes: ClassStore) throws -> [String] {
+        guard let file = try classes.roster(of: classID) else {
+            entries.withLock { $0[classID] = nil }
+            return []
+        }
+        if let known = entries.withLock({ $0[classID] }), known.file == file, known.learners == learners {
+            return known.names
+        }
+        let people = learners.map { RosterMatching.Person(name: $0.name, rosterKey: $0.rosterKey) }
+        let names = (try? Roster(file)).map { RosterMatching($0, people: people).absent.map(\.displayName) } ?? []
+        entries.withLock { entries in
+            if entries.count >= Self.maxClasses { entries.removeAll() }
+            entries[classID] = Entry(file: file, learners: learners, names: names)
+        }
+        return names
+    }
+}

@@ -1,0 +1,40 @@
+import Classroom
+import Hummingbird
+
+/// The dashboard's address, with what the instructor has chosen to see.
+struct DashboardAddress: Sendable {
+    let classAddress: ClassAddress
+    /// Nil for the lab that the class is working on.
+    var lab: String?
+    var hidesNames = false
+    var showsAllRows = false
+
+    var path: String {
+        var query: [(String, String)] = lab.map { [("lab", $0)] } ?? []
+        if hidesNames { query.append(("names", "hidden")) }
+        if showsAllRows { query.append(("rows", "all")) }
+        return classAddress.path("", query)
+    }
+
+    func path(changing change: (inout DashboardAddress) -> Void) -> String {
+        var changed = self
+        change(&changed)
+        return changed.path
+    }
+
+    /// A learner's read-only page, which hides the name if the dashboard does.
+    func work(of person: Int64, lab: String, attempt: Int64?) -> String {
+        var page = LabAddress(lab: lab)
+        page.review = ReviewAddress(classAddress: classAddress, person: person, attempt: attempt, hidesName: hidesNames)
+        return page.path()
+    }
+}
+
+extension DashboardAddress {
+    init(_ labClass: LabClass, _ request: Request) {
+        let query = request.query
+        self.init(
+            classAddress: ClassAddress(labClass), lab: query["lab"], hidesNames: query["names"] == "hidden",
+            showsAllRows: query["rows"] == "all")
+    }
+}

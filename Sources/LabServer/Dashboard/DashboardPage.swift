@@ -1,0 +1,82 @@
+import Classroom
+import LabFormat
+import LabViews
+import Wording
+
+/// The live view of a class's work on one lab.
+struct DashboardPage {
+    let membership: Membership
+    let address: DashboardAddress
+    let board: LabBoard
+    let chooser: LabChooser
+    let help: HelpQueue
+    let schedule: Schedule
+    let now: Int64
+
+    private var dates: ClassDate { ClassDate(timeZone: membership.labClass.timeZone) }
+    private var lab: String { board.lab.id }
+    private var needingHelp: Int { board.count(.asking, .stuck) }
+
+    /// The number shows in the browser's tab while the instructor is elsewhere.
+    var title: String { (needingHelp > 0 ? "(\(needingHelp)) " : "") + chooser.title(of: lab) }
+
+    func markup(_ live: LiveRegion) -> Markup {
+        let charts = TaskCharts(board: board)
+        return """
+            \(head(live))
+            \(chooser.hint(showing: lab, address))
+            \(counts)
+            <div class="columns" id="board">
+              \(LearnerTable(board: board, address: address, dates: dates, now: now).markup())
+              <div class="stack" id="side">\(help.markup())\(charts.places())\(charts.hardestTasks())</div>
+            </div>
+            """
+    }
+
+    private func head(_ live: LiveRegion) -> Markup {
+        let names = address.hidesNames ? "Show names" : "Hide names"
+        let grades: Markup = "<a class=\"button\" href=\"\(address.classAddress.path("grades"))\">Download grades</a>"
+        return """
+            <header class="page-head" id="live-head">
+              \(chooser.markup(showing: lab, address))
+              \(deadline)
+              <p class="buttons">
+                \(live.controls)
+                <a class="button" id="names" href="\(address.path { $0.hidesNames.toggle() })">\(names)</a>
+                \(if: membership.role >= .instructor, grades)
+              </p>
+            </header>
+            """
+    }
+
+    private var deadline: Markup? {
+        guard let due = schedule.deadlines[lab] else { return nil }
+        let extensions = schedule.extensions.values.count { $0[lab] ?? due > due }
+        let more: Markup = ", \(counted(extensions, "extension"))"
+        return
+            "<p class=\"dim\" id=\"due\">\(due < now ? "was due" : "due") \(dates.text(due))\(if: extensions > 0, more)</p>"
+    }
+
+    private var counts: Markup {
+        let (away, notJoined) = (board.count(.away), board.count(.notJoined))
+        let tiles: [Markup] = [
+            tile(needingHelp, "needs help", "need help", style: "error", isAnnounced: true),
+            tile(board.count(.working) + away, "is working", "are working", note: away > 0 ? "\(away) away" : nil),
+            tile(board.count(.finished), "has finished", "have finished", style: "done"),
+            tile(
+                board.count(.notBegun) + notJoined, "has not begun", "have not begun",
+                note: notJoined > 0 ? "\(notJoined) not joined" : nil),
+        ]
+        return "<div class=\"counts\" id=\"counts\">\(tiles)</div>"
+    }
+
+    private func tile(
+        _ count: Int, _ singular: String, _ plural: String, style: String = "", note: String? = nil,
+        isAnnounced: Bool = false
+    ) -> Markup {
+        let label = (count == 1 ? singular : plural) + (note.map { " (\($0))" } ?? "")
+        return """
+            <p class="card"\(if: isAnnounced, " role=\"status\"")><b\(class: count > 0 ? style : "")>\(count)</b> \(label)</p>
+            """
+    }
+}

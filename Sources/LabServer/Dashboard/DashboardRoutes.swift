@@ -1,0 +1,82 @@
+import Classroom
+import Hummingbird
+import LabFormat
+import LabHosting
+import LabLibrary
+import LabViews
+import Progress
+
+/// The dashboard and the projector's page. Both read stored statuses, and never replay an attempt.
+struct DashboardRoutes: Sendable {
+    let services: SiteServices
+    let labs: LabProvider
+    private let absentees = AbsenteeCache()
+
+    init(services: SiteServices, labs: LabProvider) {
+        (self.services, self.labs) = (services, labs)
+    }
+
+    func add(to router: Router<SiteContext>) {
+        router.get("\(ClassAddress.route)") { request, context in
+            let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
+            let address = DashboardAddress(joining.membership.labClass, request)
+            let page = try await services.query(for: context.visitor.person.learner) { classes in
+                try dashboard(at: address, joining, classes, now: PersistedSession.now())
+            }
+            return Response.page(page)
+        }
+        router.get("\(ClassAddress.route)/projector") { _, context in
+            let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
+            let labClass = joining.membership.labClass
+            let joined = try await services.query { try $0.learners(of: labClass.id).count }
+            let live = LiveRegion(ClassAddress(labClass).path("projector"), labClass, now: PersistedSession.now())
+            return Response.page(joining.projector(joined: joined, live: live))
+        }
+    }
+
+    /// Each read locks the store by itself, so that inputs are saved in between.
+    private func dashboard(
+        at requested: DashboardAddress, _ joining: JoinInstructions, _ classes: ClassStore, now: Int64
+    ) throws -> String {
+        let (membership, labClass) = (joining.membership, joining.membership.labClass)
+        var address = requested
+        func page(_ title: String, _ content: (LiveRegion) -> Markup) -> String {
+            let live = LiveRegion(address.path, labClass, now: now)
+            return ClassFrame(membership: membership, tab: .live)
+                .page(title, script: LiveRegion.script, live.markup(content(live)))
+        }
+        let learners = try classes.learners(of: labClass.id)
+        guard !learners.isEmpty else { return page("Live") { "\(joining.welcome())\(Self.footer($0))" } }
+        let schedule = try classes.schedule(of: labClass)
+        let chooser = LabChooser(
+            catalogue: labs.catalogue(), schedule: schedule,
+            activity: try classes.activity(in: labClass.id, since: now - LearnerRow.awaySeconds))
+        guard let lab = chooser.lab(chosen: address.lab) else { return page("Live") { _ in Self.noLabs(membership) } }
+        // Once a lab has been opened, updates stay with the lab that is shown.
+        if chooser.busiest != nil { address.lab = lab.id }
+        let people = ClassPeople(
+            learners, notJoined: try absentees.names(in: labClass.id, learners: learners, classes),
+            hidesNames: address.hidesNames)
+        let requests = try classes.openHelpRequests(in: labClass.id)
+        let board = LabBoard(
+            lab, people: people, attempts: try classes.attempts(in: labClass.id, lab: lab.id), requests: requests,
+            schedule: schedule, now: now
+        ) { try? labs.courseRules.playedLab($0) }
+        let help = HelpQueue(requests: requests, people: people, chooser: chooser, shownLab: lab.id, address: address)
+        let dashboard = DashboardPage(
+            membership: membership, address: address, board: board, chooser: chooser, help: help, schedule: schedule,
+            now: now)
+        return page(dashboard.title, dashboard.markup)
+    }
+
+    private static func footer(_ live: LiveRegion) -> Markup { "<p class=\"welcome-footer\">\(live.controls)</p>" }
+
+    private static func noLabs(_ membership: Membership) -> Markup {
+        let path = ClassAddress(membership.labClass).path("labs")
+        let remedy: Markup =
+            membership.role >= .instructor
+            ? "<a class=\"button main\" href=\"\(path)\">Choose labs</a>" : "An instructor can choose them."
+        return
+            "<section class=\"card welcome\" id=\"no-labs\"><h1>This class has no labs</h1><p>\(remedy)</p></section>"
+    }
+}

@@ -1,0 +1,52 @@
+import Classroom
+import LabEngine
+import LabFormat
+import LabLibrary
+import Progress
+
+/// A class's work on one lab, from the stored status of its attempts.
+struct LabBoard {
+    let lab: Lab
+    /// The steps of all modes.
+    let outline: LabOutline
+    /// Those who need help first.
+    let rows: [LearnerRow]
+
+    /// - Parameters:
+    ///   - requests: The open help requests of the class, on any lab.
+    ///   - played: The lab as an attempt plays it; nil if its text is lost.
+    init(
+        _ lab: Lab, people: ClassPeople, attempts: [MemberAttempt], requests: [HelpRequest], schedule: Schedule,
+        now: Int64, played: (JournalHeader) -> Lab?
+    ) {
+        self.lab = lab
+        outline = LabOutline(lab)
+        var outlines: [String: [String: LabOutline]] = [:]
+        var works: [Int64: [LearnerRow.Work]] = [:]
+        for stored in attempts {
+            let header = stored.attempt.header
+            let known = outlines[header.logic]?[header.mode]
+            let outline = known ?? LabOutline(played(header) ?? lab, mode: header.mode)
+            if known == nil { outlines[header.logic, default: [:]][header.mode] = outline }
+            works[stored.person, default: []].append(LearnerRow.Work(stored: stored, outline: outline))
+        }
+        var asked: [Int64: HelpRequest] = [:]
+        for request in requests where request.lab == lab.id { asked[request.person] = request }
+        let joined = people.sorted.map { id, name in
+            LearnerRow(
+                person: id, name: name, attempts: works[id] ?? [], request: asked[id],
+                deadline: schedule.deadline(of: lab.id, for: id), now: now)
+        }
+        let all = joined + people.notJoined.map(LearnerRow.init(notJoined:))
+        let ranks: [(LearnerRow.State, Int64, Int)] = all.indices.map { (all[$0].state, all[$0].request?.id ?? 0, $0) }
+        rows = ranks.sorted(by: <).map { all[$0.2] }
+    }
+
+    func count(_ states: LearnerRow.State...) -> Int { rows.count { states.contains($0.state) } }
+
+    /// Which of an attempt's steps a column shows; nil if its mode or edition does not have that step.
+    func stepIndex(inColumn column: Int, of work: LearnerRow.Work) -> Int? {
+        if work.outline.steps.count == outline.steps.count { return column }
+        return work.outline.steps.firstIndex { $0.id == outline.steps[column].id }
+    }
+}

@@ -1,0 +1,87 @@
+import Classroom
+import LabEngine
+import LabLibrary
+import Progress
+
+/// Where one person stands in the lab that a dashboard shows.
+struct LearnerRow {
+    /// In the order of the table.
+    enum State: Comparable {
+        case asking, stuck, working, away, finished, notBegun, notJoined
+    }
+
+    struct Work {
+        let stored: MemberAttempt
+        /// Of the edition and mode that it is played in.
+        let outline: LabOutline
+
+        var status: AttemptStatus { stored.status }
+        var isGraded: Bool { stored.attempt.header.isGraded }
+        var isFinished: Bool { status.passedSteps >= outline.steps.count }
+        var lastSeen: Int64 { status.lastInput ?? stored.attempt.began }
+
+        /// The title of the first open task; nil if there is none, or it is not known.
+        var openTask: String? { status.openTasks?.first.flatMap { outline.currentStep(of: status)?.title(ofTask: $0) } }
+    }
+
+    /// After this long without an input, a learner is no longer working, and so not stuck.
+    static let awaySeconds: Int64 = 30 * 60
+
+    /// Nil for somebody on the roster who has not joined.
+    let person: Int64?
+    let name: String
+    private(set) var state = State.notJoined
+    /// The attempt that the row shows.
+    private(set) var work: Work?
+    /// The first graded attempt in which all steps passed.
+    private(set) var finished: Work?
+    private(set) var isPresent = false
+    /// Of the attempt that counts, as of the deadline.
+    private(set) var points = 0
+    private(set) var latePoints = 0
+    /// In all attempts and modes.
+    private(set) var help = (hints: 0, revealedBlanks: 0, solutions: 0)
+    private(set) var request: HelpRequest?
+
+    init(notJoined name: String) {
+        (person, self.name) = (nil, name)
+    }
+
+    init(person: Int64, name: String, attempts: [Work], request: HelpRequest?, deadline: Int64?, now: Int64) {
+        (self.person, self.name, self.request) = (person, name, request)
+        for attempt in attempts {
+            help.hints += attempt.status.hints
+            help.revealedBlanks += attempt.status.revealedBlanks
+            help.solutions += attempt.status.solutions
+        }
+        let graded = attempts.filter(\.isGraded)
+        let best = graded.best { $0.status.score(deadline: deadline) }
+        points = best?.status.score(deadline: deadline).points ?? 0
+        if let deadline {
+            let late = graded.filter { $0.lastSeen > deadline }.map(\.status.points)
+            latePoints = max((late.max() ?? 0) - points, 0)
+        }
+        finished = graded.first(where: \.isFinished)
+        let latest = Self.latest(attempts)
+        isPresent = latest.map { !$0.isFinished && $0.lastSeen > now - Self.awaySeconds } ?? false
+        work = isPresent ? latest : (best?.isFinished == true ? best : finished) ?? Self.latest(graded) ?? latest
+        state = currentState
+    }
+
+    private var currentState: State {
+        if request != nil { return .asking }
+        guard let work else { return .notBegun }
+        if isPresent, work.status.isStuck { return .stuck }
+        if finished != nil { return .finished }
+        return isPresent ? .working : .away
+    }
+
+    /// An attempt that was only opened does not hide one with work in it.
+    private static func latest(_ attempts: [Work]) -> Work? {
+        attempts.max {
+            (min($0.status.inputs, 1), $0.lastSeen, $0.stored.attempt.id) < (
+                min($1.status.inputs, 1), $1.lastSeen, $1.stored.attempt.id
+            )
+        }
+    }
+}

@@ -1,0 +1,142 @@
+import Classroom
+import LabEngine
+import LabFormat
+import LabLibrary
+import LabTerminal
+import LabViews
+import Progress
+import Wording
+
+/// The dashboard's table of learners by steps.
+struct LearnerTable {
+    let board: LabBoard
+    let address: DashboardAddress
+    let dates: ClassDate
+    let now: Int64
+
+    /// More rows are shown on request, because the page is sent again every second.
+    static let maxRows = 200
+
+    func markup() -> Markup {
+        let shown = board.rows.prefix(address.showsAllRows ? .max : Self.maxRows)
+        let more: Markup = """
+            <p class="more"><a id="all-rows" href="\(address.path { $0.showsAllRows = true })">Show all
+              \(board.rows.count) learners</a></p>
+            """
+        return """
+            <div class="card sheet" id="learners" role="region" aria-label="Learners by steps" tabindex="0">
+              <table>
+                <thead><tr>
+                  <th scope="col">Learner</th>
+                  \(zip(1..., board.outline.steps).map(heading))
+                  <th scope="col">Open task</th>
+                  <th scope="col"><span class="visually-hidden">Remarks</span></th>
+                  <th scope="col" class="number">Points</th>
+                </tr></thead>
+                <tbody>\(shown.map(row))</tbody>
+              </table>
+              \(if: shown.count < board.rows.count, more)
+            </div>
+            """
+    }
+
+    private func heading(_ number: Int, _ step: LabOutline.Step) -> Markup {
+        let word = String(step.title.prefix { !$0.isWhitespace }.filter { $0.isLetter || $0.isNumber || $0 == "-" })
+        return """
+            <th scope="col" class="step-head" title="\(step.title)"><span aria-hidden="true">\(number) \(word)</span><span
+              class="visually-hidden">Step \(number): \(step.title)</span></th>
+            """
+    }
+
+    private func row(_ row: LearnerRow) -> Markup {
+        let id: Markup? = row.person.map { " id=\"learner-\($0)\"" }
+        var cells: Markup = ""
+        for column in board.outline.steps.indices { cells += "<td>\(pill(column, row))</td>" }
+        return """
+            <tr\(id)>
+              <th scope="row" translate="no">\(name(row))</th>
+              \(cells)
+              \(task(row))
+              <td class="remarks">\(remarks(row).joined(separator: ", "))</td>
+              <td class="number">\(row.points)</td>
+            </tr>
+            """
+    }
+
+    private func name(_ row: LearnerRow) -> Markup {
+        guard let person = row.person, let work = row.work else { return "<bdi class=\"absent\">\(row.name)</bdi>" }
+        let path = address.work(of: person, lab: board.lab.id, attempt: work.stored.attempt.id)
+        return "<a href=\"\(path)\"><bdi>\(row.name)</bdi></a>"
+    }
+
+    // MARK: Steps
+
+    private func pill(_ column: Int, _ row: LearnerRow) -> Markup {
+        guard let work = row.work else { return Self.pill("", "–", "not begun") }
+        guard let index = board.stepIndex(inColumn: column, of: work) else { return "" }
+        guard index < work.status.steps.count else { return Self.pill("", "–", "not begun") }
+        let step = work.status.steps[index]
+        if step.isPassed {
+            guard work.outline.steps[index].points > 0 else { return Self.pill("good", "✓", "passed") }
+            return Self.pill("good", "✓ \(step.points)", "passed, \(counted(step.points, "point"))")
+        }
+        let time = "\(step.seconds / 60) min"
+        return switch row.state {
+        case .asking: Self.pill("bad", "? \(time)", "asks for help, \(time)")
+        case .stuck: Self.pill("warn", "! \(time)", "stuck, \(time)")
+        default: row.isPresent ? Self.pill("on", time, "working, \(time)") : Self.pill("paused", time, "away, \(time)")
+        }
+    }
+
+    private static func pill(_ style: String, _ text: String, _ label: String) -> Markup {
+        "<span class=\"tag \(style)\" role=\"img\" aria-label=\"\(label)\">\(text)</span>"
+    }
+
+    // MARK: Tasks and remarks
+
+    private func task(_ row: LearnerRow) -> Markup {
+        guard let work = row.work, !work.isFinished else { return "<td></td>" }
+        if work.status.isDoneUnchecked { return "<td class=\"open-task\"><span>done, not checked</span></td>" }
+        guard let title = work.openTask else { return "<td></td>" }
+        return "<td class=\"open-task\" title=\"\(title)\"><span>\(Markup.prose(title))</span></td>"
+    }
+
+    private func remarks(_ row: LearnerRow) -> [String] {
+        var remarks: [String] = row.request == nil ? [] : ["asks for help"]
+        guard let work = row.work else { return remarks + [row.person == nil ? "has not joined" : "has not begun"] }
+        if let finished = row.finished { remarks.append(finishing(finished)) }
+        remarks += activity(in: work, of: row)
+        if row.help.solutions > 0 { remarks.append("saw \(counted(row.help.solutions, "solution"))") }
+        if row.help.hints > 0 { remarks.append(counted(row.help.hints, "hint")) }
+        if row.help.revealedBlanks > 0 { remarks.append(counted(row.help.revealedBlanks, "revealed blank")) }
+        if row.latePoints > 0 { remarks.append("\(counted(row.latePoints, "point")) late") }
+        let header = work.stored.attempt.header
+        if header.practice {
+            remarks.append("practice")
+        } else {
+            if header.mode != "lab" { remarks.append("\(header.mode) mode") }
+            if header.number > 1 { remarks.append("attempt \(header.number)") }
+        }
+        return remarks
+    }
+
+    private func finishing(_ work: LearnerRow.Work) -> String {
+        guard let time = work.status.lastPass else { return "finished" }
+        return now - time < 12 * 60 * 60 ? "finished at \(dates.time(time))" : "finished \(Elapsed.ago(time, now: now))"
+    }
+
+    private func activity(in work: LearnerRow.Work, of row: LearnerRow) -> [String] {
+        let status = work.status
+        if work.isFinished { return [] }
+        if status.inputs == 0 { return ["no input yet"] }
+        guard row.isPresent else { return ["last input \(Elapsed.ago(work.lastSeen, now: now))"] }
+        var remarks: [String] = []
+        if status.errorsInARow >= 3 { remarks.append("\(status.errorsInARow) errors in a row") }
+        if status.secondsWithoutProgress >= AttemptStatus.stuckSeconds {
+            let inputs = counted(status.currentStep.inputs, "input")
+            remarks += ["no progress for \(status.secondsWithoutProgress / 60) min", inputs]
+        }
+        if work.lastSeen < now - 5 * 60 { remarks.append("idle for \((now - work.lastSeen) / 60) min") }
+        return remarks
+    }
+}

@@ -1,0 +1,93 @@
+import LabLibrary
+import LabViews
+import Progress
+import Wording
+
+/// The dashboard's cards on tasks: where people are, and what takes them longest.
+struct TaskCharts {
+    private struct Task: Hashable {
+        let step: Int
+        let title: String
+    }
+
+    private struct Bar {
+        let task: Task
+        let value: Int
+        let figure: String
+        var note: String?
+    }
+
+    let board: LabBoard
+
+    private static let maxPlaces = 6
+    private static let maxHardTasks = 3
+
+    func places() -> Markup {
+        var counts: [Task: Int] = [:]
+        for row in board.rows where row.isPresent {
+            if let work = row.work { counts[Self.place(of: work), default: 0] += 1 }
+        }
+        let bars = counts.map { Bar(task: $0, value: $1, figure: String($1)) }
+        return card(
+            "places", "Where people are now", Self.largest(Self.maxPlaces, of: bars), of: counts.values.reduce(0, +),
+            empty: "Nobody is working on this lab right now.")
+    }
+
+    private static func place(of work: LearnerRow.Work) -> Task {
+        let (status, step) = (work.status, work.status.step)
+        if status.isDoneUnchecked { return Task(step: step, title: "Done, not checked") }
+        if status.currentStep.isPassed { return Task(step: step, title: "About to start the next step") }
+        return Task(step: step, title: work.openTask ?? "Reading the step")
+    }
+
+    /// By the median time that a task took. A task that is still open counts with its time so far.
+    func hardestTasks() -> Markup {
+        var times: [Task: [Int64]] = [:]
+        for work in board.rows.lazy.compactMap({ $0.finished ?? $0.work }) {
+            for (index, step) in work.status.steps.prefix(work.outline.steps.count).enumerated() {
+                for task in step.tasks {
+                    let title = work.outline.steps[index].title(ofTask: task.id)
+                    times[Task(step: index + 1, title: title), default: []].append(task.seconds)
+                }
+            }
+            if work.status.secondsWithoutProgress >= 60, let title = work.openTask {
+                times[Task(step: work.status.step, title: title), default: []].append(
+                    work.status.secondsWithoutProgress)
+            }
+        }
+        let bars = times.map { task, seconds -> Bar in
+            let median = Int(seconds.sorted()[seconds.count / 2])
+            return Bar(
+                task: task, value: median, figure: "\(median / 60) min",
+                note: "median of \(counted(seconds.count, "learner"))")
+        }
+        let hardest = Self.largest(Self.maxHardTasks, of: bars.filter { $0.value >= 60 })
+        return card(
+            "hardest", "Hardest tasks", hardest, of: hardest.first?.value ?? 0,
+            empty: "The tasks that take longest will appear here.")
+    }
+
+    private static func largest(_ count: Int, of bars: [Bar]) -> [Bar] {
+        Array(
+            bars.sorted { ($1.value, $0.task.step, $0.task.title) < ($0.value, $1.task.step, $1.task.title) }.prefix(
+                count))
+    }
+
+    private func card(_ id: String, _ title: String, _ bars: [Bar], of total: Int, empty: String) -> Markup {
+        let items: [Markup] = bars.map { bar in
+            """
+            <li>
+              <span class="label" title="\(bar.task.title)"><span class="step-number"><span
+                class="visually-hidden">Step </span>\(bar.task.step)</span> \(Markup.prose(bar.task.title))</span>
+              <span class="figure"\(bar.note.map { " title=\"\($0)\"" })>\(bar.figure)</span>
+              <progress class="meter" max="\(total)" value="\(bar.value)" aria-hidden="true"></progress>
+            </li>
+            """
+        }
+        let list: Markup =
+            bars.isEmpty ? "<p class=\"dim\">\(empty)</p>" : "<ul class=\"bars\" role=\"list\">\(items)</ul>"
+        return """
+            <section class="card box" id="\(id)" aria-labelledby="\(id)-head"><h2 id="\(id)-head">\(title)</h2>\(list)</section>
+            """
+    }
+}
