@@ -97,7 +97,7 @@ struct ExportPage {
         let uploaded = ClassDate(timeZone: membership.labClass.timeZone).text(file.uploaded)
         return """
             <h2>Export from \(roster.platform.name)</h2>
-            <p>\(file.name)<br><span class="dim">\(counted(roster.entries.count, "person", plural: "people")), uploaded \(uploaded)</span></p>
+            <p class="dim">\(file.name), \(counted(roster.entries.count, "person", plural: "people"))<br>Uploaded \(uploaded)</p>
             <p class="dim">If you have changed grades in \(roster.platform.name) since, upload a newer export so that they are kept.</p>
             """
     }

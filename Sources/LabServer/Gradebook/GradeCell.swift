@@ -10,8 +10,7 @@ struct GradeCell {
     let address: ClassAddress
 
     var markup: Markup {
-        let notes = notes
-        return "<td>\(points)\(if: !notes.isEmpty, "<span class=\"notes\">\(notes)</span>")</td>"
+        "<td><div class=\"notes\">\(points)\(notes)</div></td>"
     }
 
     private var points: Markup {

@@ -25,7 +25,7 @@ struct GradeWarnings {
             <p class="notice bad">\(differing). <a href="\(address.path("verify"))">See why</a></p>
             """
         let files: Markup = """
-            <p class="notice">\(listed(uploadCounts)). <a href="\(address.path("uploads"))">Review uploads</a></p>
+            <p class="notice">\(uploadCounts.joined(separator: ". ")). <a href="\(address.path("uploads"))">Review uploads</a></p>
             """
         return "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)"
     }

@@ -88,7 +88,7 @@ struct GradebookPage {
         let points: [Int] = grades.rows.compactMap { $0.grades[lab.id]?.work?.points }
         guard !points.isEmpty else { return "<td></td>" }
         let mean = (points.reduce(0.0) { $0 + Double($1) } / Double(points.count) * 10).rounded() / 10
-        return "<td><b>\(Points.text(mean))</b> <small>\(counted(points.count, "learner"))</small></td>"
+        return "<td><b>\(Points.text(mean))</b> <small>(\(counted(points.count, "learner")))</small></td>"
     }
 }
 

@@ -38,7 +38,7 @@ struct MatchList {
     private func remark(on match: RosterMatch, shared: Set<Roster.Entry>) -> Markup? {
         guard let entry = match.entry else {
             return match == .excluded
-                ? "<span class=\"tag\">Left out</span>" : "<span class=\"tag warn\">No match</span>"
+                ? "<span class=\"tag\">Left out</span>" : "<span class=\"tag warn\">No match: left out</span>"
         }
         if entry.identifiers.isEmpty { return "<span class=\"tag warn\">Left out: the export has no ID</span>" }
         if shared.contains(entry) { return "<span class=\"tag warn\">Matched twice: the best points count</span>" }
@@ -76,9 +76,9 @@ struct MatchList {
     private var absent: Markup? {
         let entries = platform.plan.absent
         guard !entries.isEmpty else { return nil }
-        let people = counted(entries.count, "person in the export has", plural: "people in the export have")
+        let people = counted(entries.count, "person in the export is", plural: "people in the export are")
         return """
-            <details><summary>\(people) no work, and will not be in the file</summary>
+            <details><summary>\(people) not matched to any work</summary>
               <p class="dim">\(entries.map(\.displayName).joined(separator: ", "))</p></details>
             """
     }
