@@ -37,7 +37,8 @@ import Testing
         #expect(try await graded.get(#require(page.link("4"))).body.contains("Learner 08"))
         #expect(page.link("Download grades") != nil)
 
-        let assistant = try await graded.site.get("\(graded.room.path)/gradebook", headers: graded.room.assistant.headers)
+        let assistant = try await graded.site.get(
+            "\(graded.room.path)/gradebook", headers: graded.room.assistant.headers)
         #expect(assistant.status == 200 && assistant.link("Download grades") == nil)
     }
 

@@ -69,7 +69,9 @@ struct GradedClass {
     func submission(by name: String, lab: String = "sample/shop") throws -> [UInt8] {
         let edition = try PlayableLab.edition(LabSearchPath(from: site.folder).texts(of: lab))
         var session = try Session(edition.lab, identity: SessionIdentity(lab: lab, learner: name))
-        for input in [Input.command("db.items.insertOne({ _id: 1 })"), .check] { _ = session.handle(input, clock: 1_000) }
+        for input in [Input.command("db.items.insertOne({ _id: 1 })"), .check] {
+            _ = session.handle(input, clock: 1_000)
+        }
         return Array(try Submission.text(of: session).utf8)
     }
 }

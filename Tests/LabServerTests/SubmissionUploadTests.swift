@@ -15,7 +15,8 @@ import Testing
         defer { graded.site.remove() }
         let roster = "Student,ID,Section\n\"08, Learner\",108,A\n\"Stranger, Sam\",110,A"
         try await graded.upload([("export.csv", Array(roster.utf8))], to: "grades/roster")
-        let altered = String(decoding: try graded.submission(by: "Learner 08"), as: UTF8.self).replacing("_id", with: "id")
+        let altered = String(decoding: try graded.submission(by: "Learner 08"), as: UTF8.self).replacing(
+            "_id", with: "id")
         let archive = try ZipWriter.archive { zip in
             try zip.add("08learner_108_557_work.submission", graded.submission(by: "Nickname"))
             try zip.add("08learner_108_558_copied.submission", graded.submission(by: "Sam Stranger"))
