@@ -128,7 +128,7 @@ class Person:
 
     def wait_for_present(self):
         """Until no playback is loading or running."""
-        self.page.wait_for_selector("#sandbox[data-state=now]")
+        self.page.wait_for_selector("#sandbox:not([data-state=loading], [data-state=playing])")
 
     def sees(self, part: Locator) -> bool:
         """Whether a part of the page is on the screen as a whole, and nothing covers it."""

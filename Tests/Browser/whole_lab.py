@@ -24,9 +24,15 @@ def with_keyboard(world: World):
             person.tab_to(field)
             person.page.keyboard.type(text)
 
-        Player(
-            person, press=lambda button: person.key(button, "Enter"), fill=fill,
-            tick=lambda box: person.key(box, "Space")).play()
+        def tick(option):
+            if option.get_attribute("type") == "checkbox":
+                return person.key(option, "Space")
+            # Radio buttons are one tab stop.
+            person.key(option.locator("xpath=ancestor::fieldset").get_by_role("radio").first, "Space")
+            for _ in range(option.locator("xpath=../preceding-sibling::label").count()):
+                person.page.keyboard.press("ArrowDown")
+
+        Player(person, press=lambda button: person.key(button, "Enter"), fill=fill, tick=tick).play()
         points = [file["result"]["points"] for file in site.terminal.submit("scale-out", LEARNER)]
         expect(points == [25], f"The course's submissions have {points} points.")
 
