@@ -28,7 +28,7 @@ struct ClassCatalogueTests {
         #expect(page.body.contains("Overdue: Fri 2 Oct 2020, 18:00") && page.body.contains("1 overdue"))
         #expect(page.body.contains("<h1>My class") && page.link("Dashboard") == nil)
         // Its prerequisite is not in the class.
-        #expect(page.link("Start") == "/labs/sample/three")
+        #expect(page.link("Start") == "/labs/sample/three" && !page.body.contains("locked"))
         #expect(try await site.get("/labs/sample/shop", headers: headers).status == 200)
 
         let extended = try await site.get("/", headers: site.session(of: bo)).body

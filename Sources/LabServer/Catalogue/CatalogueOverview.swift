@@ -39,7 +39,7 @@ struct CatalogueOverview {
         let started = attempts.filter { $0.attempt.header.isGraded && $0.inputs > 0 }
         let startedLabs = Set(started.map(\.attempt.header.lab))
         let others = catalogue.otherLabs.compactMap { catalogue.labs[$0] }.map { ListedLab($0, attempts: started) }
-        sections =
+        let sections: [CourseSection] =
             courses.map { CourseSection($0, catalogue: catalogue, startedLabs: startedLabs) }
             + (others.isEmpty ? [] : [CourseSection(labs: others)])
         recent = started.sorted {
@@ -47,9 +47,11 @@ struct CatalogueOverview {
         }
         self.catalogue = catalogue
         let (listed, clock) = (sections.flatMap(\.labs), PersistedSession.now())
-        self.classes = classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
+        let classSections = classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
             ClassSection($0, person: person.id, listed: listed, clock: clock)
         }
+        self.classes = classSections
+        self.sections = sections.map { $0.showing(assigned: classSections.flatMap(\.labs)) }
     }
 
     /// Nil if every lab is done.
