@@ -1,3 +1,4 @@
+import Dispatch
 package import Progress
 
 /// The attempts that learners have open in a process.
@@ -39,6 +40,14 @@ package final class LabHost: Sendable {
 
     package func attempt(_ key: AttemptKey) -> HostedAttempt {
         HostedAttempt(key: key, slot: cache.slot(for: key), host: self)
+    }
+
+    /// Deletes expired scratch work every hour. Otherwise that only happens when other scratch work is saved.
+    package func keepDeletingExpiredScratch() {
+        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(3_600)) { [self] in
+            _ = try? store.apply([], clock: PersistedSession.now())
+            keepDeletingExpiredScratch()
+        }
     }
 
     /// Runs a job that may take seconds, such as a replay. One learner's jobs wait for each other.

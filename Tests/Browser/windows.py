@@ -6,6 +6,7 @@ LAB = "scale-out/overview"
 LEARNER = "Ada"
 # Takes some seconds.
 LONG = 'traffic.service("web", { servers: 10, time: "5ms" }); traffic.start("users", { to: "web", rate: 1000 }); wait("2h")'
+ENDLESS = f'db.items.insertOne({{ stopped: true }}); {LONG}; wait("7d")'
 
 
 @ability("work in two windows without losing or repeating an input")
@@ -45,6 +46,34 @@ def reload(world: World):
         person.page.wait_for_selector("#content:not([data-running^=traffic])")
         person.page.get_by_role("log").get_by_text("requests answered").wait_for()
         expect(len(person.answers) == 1 and person.clock == "2:00:00", "The input did not run exactly once.")
+
+
+@ability("stop an input that runs for long, with and without JavaScript")
+def stop(world: World):
+    with world.site() as site:
+        person = world.person(site, LEARNER)
+        person.open(f"/labs/{LAB}")
+        expect(not person.button("Stop").is_visible(), "Stop is offered although nothing runs.")
+        person.field("Command").fill(ENDLESS)
+        person.button("Run").click()
+        person.press("Stop")
+        expect("Stopped" in person.status, f"The page does not say that the input was stopped: {person.status}")
+        expect(person.field("Command").input_value() == ENDLESS, "The stopped command is lost.")
+
+        plain = world.person(site, java_script_enabled=False)
+        plain.open(f"/labs/{LAB}")
+        other = plain.second_window()
+        other.open(f"/labs/{LAB}")
+        other.field("Command").fill(ENDLESS)
+        other.button("Run").click(no_wait_after=True)
+        for _ in range(50):
+            person.page.reload()
+            if person.button("Stop").is_visible():
+                break
+        plain.press("Stop")
+        expect("Stopped" in plain.answers[-1], f"Without a script the input is not stopped: {plain.answers}")
+        plain.type("db.items.countDocuments({ stopped: true })")
+        expect(plain.answers[-1].split()[-1] == "0" and len(plain.answers) == 1, "A stopped input has had an effect.")
 
 
 @ability("change between the browser and the terminal in the middle of a lab")

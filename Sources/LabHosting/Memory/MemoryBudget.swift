@@ -36,7 +36,8 @@ package struct MemoryBudget: Sendable {
     private func evict(_ slots: [AttemptSlot], downTo limit: Int) {
         var rest = slots[...]
         while !rest.isEmpty, case var excess = used() - limit / 10 * 9, excess > 0 {
-            while excess > 0, let slot = rest.popFirst() { excess -= slot.evict() }
+            // Their sizes are rough, so measure again halfway.
+            while excess > 0, let slot = rest.popFirst() { excess -= 2 * slot.evict() }
             ProcessMemory.trim()
         }
     }

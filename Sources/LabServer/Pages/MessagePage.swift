@@ -34,8 +34,7 @@ enum MessagePage {
         return page(
             "This attempt cannot be opened",
             """
-            <p class="lead" role="alert">\(problem)</p>
-            <p>You can also start over.\(if: isKept, " This attempt and its points stay saved.")</p>
+            <p class="lead" role="alert">\(problem)\(if: isKept, " If you start over, its points stay saved.")</p>
             <form class="buttons" method="post" action="\(address.path())">
               <button class="main" name="do" value="again">Start over</button>
               <a class="button" href="\(address.path())">Try again</a>

@@ -87,7 +87,7 @@ struct LabRoutes: Sendable {
                 page.reply = outcome.reply
                 page.exerciseAnswers = outcome.exerciseAnswers
                 page.shownStep = outcome.exerciseAnswers?.number("step")
-                if action.isStop { page.draft = draft }
+                if action.isStop { (page.draft, page.problem) = (draft, outcome.reply?.output.lines.first) }
                 if isFetched { page.knownInputs = action.shownInputs(of: outcome.live) }
             }
         } catch {

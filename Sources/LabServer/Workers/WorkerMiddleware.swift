@@ -24,7 +24,8 @@ struct WorkerMiddleware: RouterMiddleware {
         var outcome = await workers.send(forwarded)
         if case .failed(let failure) = outcome, failure != .unavailable {
             let sender = context.knownVisitor.map { "person \($0.person.id)" } ?? "a visitor"
-            context.logger.error("\(request.method) \(request.uri.path) from \(sender) has ended its worker.")
+            context.logger.error(
+                "\(request.method) \(request.uri.path) from \(sender) failed even in a worker of its own.")
             if isForm {
                 forwarded.facts.delivery = .failed(failure)
                 outcome = await workers.send(forwarded)
