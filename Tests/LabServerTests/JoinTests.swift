@@ -40,6 +40,20 @@ struct JoinTests {
         #expect(try members(of: labClass, on: site) == ["Ann"])
     }
 
+    @Test("A newcomer chooses among the open classes, and only among them")
+    func openClasses() async throws {
+        let site = try Site.shared()
+        defer { site.remove() }
+        var spring = try site.classStore.addClass(named: "Spring", clock: 0)
+        let fields = ["name": "Ann", "class": "\(spring.id)"]
+        #expect(try await site.post("/name", fields).status == 403)
+        spring.admission = .open
+        try site.classStore.update(spring)
+        #expect(try await site.get("/").body.contains("<option value=\"\(spring.id)\">Spring"))
+        #expect(try await site.post("/name", fields).status == 303)
+        #expect(try members(of: spring, on: site) == ["Ann"])
+    }
+
     @Test("A learner joins a further class as the same person, and staff keep their role")
     func furtherClass() async throws {
         let site = try Site.shared()
@@ -55,7 +69,7 @@ struct JoinTests {
         #expect(try await site.post(path, [:], headers: staff).status == 303)
         #expect(try site.classStore.members(of: spring.id).map(\.role) == [.learner, .instructor])
         let cy = try site.session(of: site.newMember("Cy", of: spring))
-        #expect(try await site.get("/join", headers: cy).body.contains("<button>Join My class"))
+        #expect(try await site.get("/join", headers: cy).body.contains(">Join My class"))
         #expect(try await site.post("/join", [:], headers: cy).status == 303)
         #expect(try members(of: site.changeFirstClass(), on: site) == ["Ann", "Bo", "Cy"])
     }

@@ -9,10 +9,9 @@ struct JoinPage: Sendable {
     enum Step: Sendable {
         /// The only user of the server enters a name.
         case owner
-        /// For the class that is open to everybody.
-        case name
-        /// An open class is offered as an alternative.
-        case code(openClass: LabClass?)
+        case name(openClasses: [LabClass])
+        /// The open classes are offered as an alternative.
+        case code(openClasses: [LabClass])
         /// The code was right.
         case invitation(LabClass)
         case roster(LabClass, [Applicant.Candidate])
@@ -81,13 +80,13 @@ struct JoinPage: Sendable {
         switch step {
         case .owner:
             "\(nameForm("/name", button: "Start"))\(Self.hint("Your name appears on the work that you submit."))"
-        case .name:
+        case .name(let classes):
             """
-            \(nameForm("/name", button: "Join"))
+            \(nameForm("/name", button: "Join", fields: Self.choice(of: classes)))
             \(Self.hint("Your instructor will see this name. You will get a personal link for returning to your work."))
             \(alternatives("<a href=\"\(JoinRoutes.path + next.query)\">Enter a join code</a>"))
             """
-        case .code(let openClass): "\(codeForm)\(alternatives(openClass.map(withoutCode)))"
+        case .code(let classes): "\(codeForm)\(alternatives(withoutCode(classes)))"
         case .invitation(let labClass): invitation(to: labClass)
         case .roster(let labClass, let candidates): roster(of: labClass, candidates)
         case .member(let labClass):
@@ -102,10 +101,10 @@ struct JoinPage: Sendable {
 
     private static func hint(_ text: String) -> Markup { "<p class=\"note\" id=\"why\">\(text)</p>" }
 
-    private func nameForm(_ action: String, button: String, isMain: Bool = true) -> Markup {
+    private func nameForm(_ action: String, button: String, isMain: Bool = true, fields: Markup? = nil) -> Markup {
         """
         <form class="join" method="post" action="\(action)">
-          \(next.hiddenField)
+          \(next.hiddenField)\(fields)
           <label for="name">Name</label>
           <input id="name" name="name" value="\(text)" autocomplete="name" required
             maxlength="\(LearnerName.maxLength)" aria-describedby="why">
@@ -127,11 +126,22 @@ struct JoinPage: Sendable {
         """
     }
 
-    private func withoutCode(_ labClass: LabClass) -> Markup {
-        guard visitor != nil else { return "<a href=\"/\(next.query)\">Join without a code</a>" }
+    private static func choice(of classes: [LabClass]) -> Markup? {
+        guard classes.count > 1 else { return nil }
+        let options: [Markup] = classes.map { "<option value=\"\($0.id)\">\($0.name)</option>" }
         return """
-            <span>One class needs no code.</span>
-            <form method="post" action="\(JoinRoutes.path)"><button>Join \(labClass.name)</button></form>
+            <label for="class">Class</label>
+            <select id="class" name="class" required><option value="">Choose your class</option>\(options)</select>
+            """
+    }
+
+    private func withoutCode(_ classes: [LabClass]) -> Markup? {
+        guard !classes.isEmpty else { return nil }
+        guard visitor != nil else { return "<a href=\"/\(next.query)\">Join without a code</a>" }
+        let buttons: [Markup] = classes.map { "<button name=\"class\" value=\"\($0.id)\">Join \($0.name)</button>" }
+        return """
+            <span>No code needed:</span>
+            <form class="buttons" method="post" action="\(JoinRoutes.path)">\(buttons)</form>
             """
     }
 

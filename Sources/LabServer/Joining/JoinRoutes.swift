@@ -29,33 +29,35 @@ struct JoinRoutes: Sendable {
 
     /// The first page of a visitor who is not signed in.
     func welcome(returningTo next: ReturnPath?, status: HTTPResponse.Status = .ok) async throws -> Response {
-        var page = JoinPage(step: firstStep(try await openClass()), next: next)
+        var page = JoinPage(step: firstStep(try await openClasses()), next: next)
         page.isInterruption = status == .unauthorized
         return await respond(page, status: status)
     }
 
-    private func firstStep(_ openClass: LabClass?) -> JoinPage.Step {
-        authenticator.isSingleUser ? .owner : openClass == nil ? .code(openClass: nil) : .name
+    private func firstStep(_ open: [LabClass]) -> JoinPage.Step {
+        authenticator.isSingleUser ? .owner : open.isEmpty ? .code(openClasses: []) : .name(openClasses: open)
     }
 
-    /// A server has at most one.
-    private func openClass() async throws -> LabClass? {
-        try await services.query { try $0.classes().first { $0.admission == .open } }
+    private func openClasses() async throws -> [LabClass] {
+        try await services.query { try $0.classes().filter { $0.admission == .open } }
     }
 
     // MARK: By name
 
     private func joinByName(_ request: Request, _ context: SiteContext, as person: Person?) async throws -> Response {
-        let (fields, labClass) = (try await services.forms.fields(of: request), try await openClass())
+        let (fields, open) = (try await services.forms.fields(of: request), try await openClasses())
         let name = person?.name ?? fields["name"] ?? ""
-        var page = JoinPage(step: firstStep(labClass), next: ReturnPath(in: fields))
+        var page = JoinPage(step: firstStep(open), next: ReturnPath(in: fields))
         do {
             if authenticator.isSingleUser {
                 let name = try Applicant.validName(name)
                 try await authenticator.change { try $0.progress.remember(name: $0.progress.knownName(name)) }
                 return .seeOther(page.next.pathOrHome)
             }
-            guard let labClass else { throw SiteError(.forbidden, "Enter the join code of your class.") }
+            let chosen: Int64? = fields["class"].flatMap { Int64($0) } ?? open.first?.id
+            guard let labClass = open.first(where: { $0.id == chosen }) else {
+                throw SiteError(.forbidden, "Enter the join code of your class.")
+            }
             page.text = name
             let applicant = Applicant(person: person, name: name, hasCode: false, choice: nil)
             return try await join(applicant, labClass, page, request, context)
@@ -73,9 +75,9 @@ struct JoinRoutes: Sendable {
 
     private func askForCode(_ request: Request, _ context: SiteContext) async throws -> Response {
         if let text = request.query["code"] { return try await joinByCode(text, request, context) }
-        let other = try await openClass().flatMap { Self.isMember(context, of: $0) ? nil : $0 }
+        let others = try await openClasses().filter { !Self.isMember(context, of: $0) }
         let next = ReturnPath(in: request.query)
-        return await respond(JoinPage(step: .code(openClass: other), next: next, visitor: context.knownVisitor))
+        return await respond(JoinPage(step: .code(openClasses: others), next: next, visitor: context.knownVisitor))
     }
 
     private static func isMember(_ context: SiteContext, of labClass: LabClass) -> Bool {
@@ -85,7 +87,7 @@ struct JoinRoutes: Sendable {
     private func joinByCode(_ text: String, _ request: Request, _ context: SiteContext) async throws -> Response {
         let fields = request.isReadOnly ? request.query : try await services.forms.fields(of: request)
         let (account, code) = (context.knownAccount, JoinCode(text))
-        var page = JoinPage(step: .code(openClass: nil), next: ReturnPath(in: fields), visitor: context.knownVisitor)
+        var page = JoinPage(step: .code(openClasses: []), next: ReturnPath(in: fields), visitor: context.knownVisitor)
         let found = try await services.query { try $0.labClass(code: code) }
         let knownBrowser = request.cookies[Self.browserCookie].map { String($0.value.prefix(32)) }
         let browser = knownBrowser ?? Token.random()
