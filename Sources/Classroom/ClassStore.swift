@@ -36,18 +36,10 @@ package struct ClassStore: Sendable {
     }
 
     /// Changes some settings, and keeps the others as they are stored.
-    ///
-    /// - Throws: `ProgressError.rejected` if two classes would be open: a name alone must say which one to join.
     package func changeClass(_ id: Int64, _ change: (inout LabClass) -> Void) throws(ProgressError) {
         try progress.write { db in
             guard var labClass = try Self.labClass(id: id, db) else { return }
             change(&labClass)
-            let open = try Int64.fetchAll(
-                db, sql: "SELECT id FROM class WHERE admission = ?", arguments: [LabClass.Admission.open.rawValue])
-            if labClass.admission == .open, !open.isEmpty, !open.contains(id) {
-                throw ProgressError.rejected(
-                    "Only one class can be joined without a code, and another class already is.")
-            }
             try Self.update(labClass, db)
         }
     }

@@ -40,8 +40,8 @@ struct SettingsPage {
               <fieldset><legend>Who can join</legend>\(admissions)</fieldset>
               <fieldset><legend>Uploaded submissions</legend>
                 <label class="choice"><input type="checkbox" name="home-work"\(if: countsHomeWork, " checked")>
-                  <span>Count work from home<span class="dim">Work from a learner's own computer does not use this
-                    class's secret values, so it can be rehearsed.</span></span>
+                  <span>Count work from home<span class="dim">It was not started in this class, so learners
+                    could have known its values in advance.</span></span>
                 </label>
               </fieldset>
               <p class="buttons">\(Markup.submit(Action.save, "Save", style: "main"))</p>

@@ -1,0 +1,61 @@
+import Classroom
+import Progress
+import Testing
+
+@Suite struct ScheduleTests {
+    private let classes: ClassStore
+    private let id: Int64
+    private let ada: Person
+
+    init() throws {
+        classes = ClassStore(try ProgressStore())
+        id = try classes.addClass(named: "Databases", clock: 1).id
+        ada = try #require(try classes.addMember(named: "Ada", to: id, clock: 1))
+    }
+
+    private func schedule() throws -> Schedule { try classes.schedule(of: #require(try classes.labClass(id: id))) }
+
+    @Test("A new class has all labs, until some are chosen")
+    func labs() throws {
+        #expect(try schedule().contains("t/any"))
+        try classes.setAssignments(["t/a": nil, "t/b": 100], of: id, hasAllLabs: false)
+        #expect(try schedule().contains("t/a") && !schedule().contains("t/any"))
+        #expect(try schedule().deadlines == ["t/b": 100])
+    }
+
+    @Test("An extension is for one person, and never shortens the time")
+    func extensions() throws {
+        try classes.setAssignments(["t/a": 100, "t/b": 300, "t/c": nil], of: id)
+        try classes.setExtensions(["t/a": 200, "t/b": 200, "t/c": 200], for: [ada.id], in: id)
+        #expect(try ["t/a", "t/b", "t/c"].map { try schedule().deadline(of: $0, for: ada.id) } == [200, 300, nil])
+        #expect(try schedule().deadline(of: "t/a", for: ada.id + 1) == 100)
+        try classes.setExtension(nil, of: "t/a", for: ada.id, in: id)
+        #expect(try schedule().deadline(of: "t/a", for: ada.id) == 100)
+    }
+
+    @Test("A person works on a lab for the newest of their classes that has it")
+    func enrolment() throws {
+        let newer = try classes.addClass(named: "Advanced", clock: 2).id
+        try classes.set(.learner, of: ada.id, in: newer, clock: 2)
+        try classes.setAssignments(["t/a": 100, "t/b": 100], of: id, hasAllLabs: false)
+        try classes.setAssignments(["t/b": nil], of: newer, hasAllLabs: false)
+        try classes.setExtension(150, of: "t/a", for: ada.id, in: id)
+        let found: [Enrolment?] = try ["t/a", "t/b", "t/c"].map { try classes.enrolment(of: ada, lab: $0) }
+        #expect(found.map { $0?.classID } == [id, newer, nil])
+        #expect(found.map { $0?.deadline } == [150, nil, nil])
+    }
+
+    @Test("A salt depends on the class, the person and the lab, and survives a rename and a new join code")
+    func salt() throws {
+        let (first, second) = (try #require(try classes.labClass(id: id)), try classes.addClass(named: "B", clock: 2))
+        let salt = first.salt(learner: "Ada", lab: "t/a")
+        let others = [
+            second.salt(learner: "Ada", lab: "t/a"), first.salt(learner: "Bo", lab: "t/a"),
+            first.salt(learner: "Ada", lab: "t/b"),
+        ]
+        #expect(!others.contains(salt))
+        try classes.progress.rename(person: ada.id, to: "Ada L")
+        try classes.replaceCode(of: id)
+        #expect(try classes.enrolment(of: #require(try classes.progress.person(id: ada.id)), lab: "t/a")?.salt == salt)
+    }
+}
