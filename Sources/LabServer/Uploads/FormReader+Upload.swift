@@ -8,13 +8,17 @@ extension FormReader {
     private static let envelopeBytes = 16 << 10
     /// An upload gets the time of one form for each of these, which is about 1 Mbit/s.
     private static let bytesPerTimeout = 4 << 20
+    private static let discardSeconds = 2.0
 
     /// Reads a form with files. If it declares more than `maxBytes`, it is refused without being read.
     func upload(of request: Request, maxBytes: Int) async throws -> MultipartForm {
         let limit = maxBytes + Self.envelopeBytes
         let tooLarge = SiteError(.contentTooLarge, UploadLimit(bytes: maxBytes).refusal)
         let declared: Int? = request.headers[.contentLength].map { Int($0) ?? .max }
-        guard declared ?? 0 <= limit else { throw tooLarge }
+        guard declared ?? 0 <= limit else {
+            await Self.discardBeforeClosing(request)
+            throw tooLarge
+        }
         guard let boundary = MultipartForm.boundary(in: request.headers[.contentType] ?? "") else {
             throw SiteError(.badRequest, "This form must be sent with a file.")
         }
@@ -32,6 +36,14 @@ extension FormReader {
         let form = try bytes.withUnsafeReadableBytes { try MultipartForm($0, boundary: boundary) }
         guard form.files.reduce(0, { $0 + $1.bytes.count }) <= maxBytes else { throw tooLarge }
         return form
+    }
+
+    /// Closing a connection with unread data resets it, and the client would miss the response. On a connection that
+    /// stays open, Hummingbird discards the body after responding.
+    private static func discardBeforeClosing(_ request: Request) async {
+        guard request.headers[.connection]?.lowercased() == "close" else { return }
+        let body = request.body
+        try? await Deadline.within(seconds: discardSeconds) { for try await _ in body {} }
     }
 
     /// Nil as soon as there is too much.

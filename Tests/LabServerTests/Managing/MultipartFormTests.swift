@@ -73,6 +73,19 @@ struct MultipartFormTests {
         #expect(try await FormReader().upload(of: file(1_024), maxBytes: 1 << 10).files.count == 1)
     }
 
+    @Test("A refused upload is read to its end if the connection will close, so that the response arrives")
+    func closing() async throws {
+        let (stream, sender) = AsyncStream.makeStream(of: ByteBuffer.self)
+        sender.yield(ByteBuffer(repeating: 0, count: 1 << 20))
+        sender.finish()
+        var head = request(RequestBody(buffer: ByteBuffer()), length: 1 << 20).head
+        head.headerFields[.connection] = "close"
+        #expect(
+            await refusal(of: Request(head: head, body: RequestBody(asyncSequence: stream)))?.status == .contentTooLarge
+        )
+        #expect(await stream.first { _ in true } == nil)
+    }
+
     @Test func timeout() async {
         let (stream, sender) = AsyncStream.makeStream(of: ByteBuffer.self)
         #expect(

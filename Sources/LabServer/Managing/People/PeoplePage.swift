@@ -110,8 +110,8 @@ struct PeoplePage {
     private var invitation: Markup {
         guard request.labClass.admission != .closed else { return "This class has no learners, and joining is closed." }
         return """
-            No learner has joined yet. They open <b>\(request.context.absoluteURL("/join"))</b> and enter the code
-            <b class="join-code" translate="no">\(request.labClass.code.description)</b>
+            No learner has joined yet. They open <b>\(request.context.absoluteURL("/join"))</b> and enter the code <b
+            class="join-code" translate="no">\(request.labClass.code.description)</b>
             """
     }
 
