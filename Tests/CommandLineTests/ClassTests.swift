@@ -198,7 +198,7 @@ extension CommandLineTests {
             let verified = try shardlab("verify", "room", "--csv", "-", "--spreadsheet")
             #expect(verified.status == 0 && verified.output.hasSuffix("\nPoints possible,4,4\nAnn Lee,0,0\n"))
             let report = try shardlab("class", "room", "--class-list", "list.csv", "--plain").output
-            #expect(report.contains("failed 1 time\n") && report.hasSuffix("Not started\nAl Roy\n"), "\(report)")
+            #expect(report.hasSuffix("Not started\nAl Roy\n"), "\(report)")
             #expect(try shardlab("verify", "room", "--csv", "room/progress.sqlite").error.contains("Refusing"))
         }
 

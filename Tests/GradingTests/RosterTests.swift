@@ -26,6 +26,23 @@ struct RosterTests {
         #expect(try plan(text).table().rows.dropFirst() == [["Bo", "Chen", "s1", "Bo@example.org", "2"]])
     }
 
+    @Test("An export in an unknown language survives moved columns, added rows and formatted numbers")
+    func edited() throws {
+        let text = """
+            Adres e-mail;Instytucja;Nazwisko;Imię;Ostatnio pobrane;t/base (Rzeczywista)
+            bo@example.org;Uni;Chen;Bo;1.790.582.400;-
+            al@example.org;Uni;Roy;Al;1.790.582.400;1,00
+            ;;Razem;;;1,00
+            """
+        #expect(try plan(text).table().rows[1] == ["bo@example.org", "Chen", "Bo", "2", "1790582400"])
+    }
+
+    @Test("Canvas's maximum is found whatever its row is called")
+    func maximum() throws {
+        let text = "Student,ID,Section,t/base (1)\n,,,Manual Posting\nMögliche Punkte,,,30\nBo Chen,1,A,"
+        #expect(try plan(text).table().rows.dropFirst().map(\.last) == ["30", "20"])
+    }
+
     @Test("Cells may be separated by colons")
     func colons() throws {
         let text =

@@ -27,7 +27,7 @@ struct StoredAttempts: WorkSource {
     ) -> VerifiedBatch {
         let chosen = attempts.filter { $0.header.lab == lab ?? $0.header.lab }
         let results = grader.map(chosen, progress: progress) { attempt, worker in
-            worker.grade(SubmittedFile(attempt, named: attempt.label(in: folder), in: store))
+            worker.grade(SubmittedFile(attempt, named: folder, in: store))
                 .attributed(to: names[attempt.owner] ?? attempt.owner)
         }
         return VerifiedBatch(results, deadlines: deadlines)
@@ -39,11 +39,6 @@ struct StoredAttempts: WorkSource {
         gradebook.rows += idle.map { Gradebook.Row(id: $0, name: $0, scores: [:]) }
         return gradebook.notStarted(on: roster)
     }
-}
-
-extension SavedAttempt {
-    /// What stands for a file name in verdicts, such as `class#12`.
-    func label(in folder: String) -> String { "\(folder)#\(id)" }
 }
 
 extension VerifiedFile {

@@ -66,7 +66,7 @@ struct StoredClass: WorkSource {
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
             var result = replayed.attributed(to: name)
-            if case .attempt(let stored, _) = item { result.file = stored.attempt.label(in: folder) }
+            if case .attempt = item { result.file = folder }
             return deadline(of: Self.lab(of: item), person: person, deadlines).map(result.applying) ?? result
         }
         return VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)

@@ -124,7 +124,8 @@ package struct ImportPlan: Sendable {
         let points = included.compactMap { cells[$0.lab.id] }
         for (index, person) in graded.enumerated() {
             let copied = { (column: Roster.Column) in CSVText.plain(person.entry.cell(column.index)) }
-            rows.append(identity.map(copied) + points.map { $0[index] } + exportTime.map(copied))
+            let time = exportTime.map { GradeColumns.time(in: person.entry.cell($0.index))?.description ?? copied($0) }
+            rows.append(identity.map(copied) + points.map { $0[index] } + time)
         }
         return GradebookTable(rows: rows)
     }

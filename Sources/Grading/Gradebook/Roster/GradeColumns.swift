@@ -42,11 +42,18 @@ struct GradeColumns: Sendable {
 
     private static func exportTime(among columns: [Roster.Column], _ entries: [Roster.Entry]) -> Roster.Column? {
         if let known = columns.first(where: { key($0.title) == "last downloaded from this course" }) { return known }
-        guard let last = columns.last, !entries.isEmpty else { return nil }
-        let isTime = { (entry: Roster.Entry) in
-            (1_000_000_000..<3_000_000_000).contains(Int(entry.cell(last.index)) ?? 0)
+        return columns.last { column in
+            guard !column.title.hasSuffix(")") else { return false }
+            // All rows have the same time, which tells it from a long ID.
+            let times = entries.compactMap { time(in: $0.cell(column.index)) }
+            return 2 * times.count { $0 == times[0] } > entries.count
         }
-        return entries.allSatisfy(isTime) ? last : nil
+    }
+
+    /// Seconds since 1970, also where a spreadsheet has formatted them as 1,790,582,400 or 1.79E+09.
+    static func time(in cell: String) -> Int? {
+        let number = Double(cell) ?? Points.value(cell) ?? Points.value(cell.replacing(".", with: "")) ?? 0
+        return (1e9..<3e9).contains(number) ? Int(number) : nil
     }
 
     /// Moodle may export an item as points, percentage, letter and feedback, in this order.

@@ -81,18 +81,22 @@ struct RosterHeader {
         }
         guard let address else { return }
         identifiers = [address] + identifiers.filter { $0 != address }
-        let needsNames = names.count < 2 && !meanings.contains(.fullName)
-        for column in 0..<address where meanings[column] == nil && !titles[column].isEmpty {
+        let hasDigits = { (column: Int) in cells(column).allSatisfy { $0.contains(where: \.isNumber) } }
+        let others = unknown.filter { $0 != address && !cells($0).isEmpty }
+        if names.count < 2, !meanings.contains(.fullName) {
+            // If the columns were moved, the names are the texts that vary most.
+            let rank = { (column: Int) in column < min(address, 2) ? Int.max : Set(cells(column)).count }
+            let texts = others.filter { !hasDigits($0) }.sorted { rank($0) > rank($1) }
+            names = (names + texts.prefix(2 - names.count)).sorted()
+        }
+        guard meanings[address] == nil else { return }
+        for column in unknown where column < address && !names.contains(column) {
             let values = cells(column)
-            let hasDigits = !values.isEmpty && values.allSatisfy { $0.contains(where: \.isNumber) }
-            if needsNames, names.count < 2, column < 2 || names.isEmpty || names == [column - 1], !hasDigits,
-                !values.isEmpty
-            {
-                names = (names + [column]).sorted()
-            } else if meanings[address] == nil {
-                let isIdentifier =
-                    hasDigits && Set(values).count == values.count && !values.contains { $0.contains(" ") }
-                if isIdentifier { identifiers.append(column) } else { profile.append(column) }
+            let isUnique = !values.isEmpty && Set(values).count == values.count
+            if isUnique, hasDigits(column), !values.contains(where: { $0.contains(" ") }) {
+                identifiers.append(column)
+            } else {
+                profile.append(column)
             }
         }
     }
@@ -108,9 +112,14 @@ struct RosterHeader {
         return signs == 1 && hasDomain && !cell.hasPrefix("@")
     }
 
-    /// Whether this is Canvas's row of each assignment's maximum.
+    /// Whether this is Canvas's row of each assignment's maximum: whatever its label, it has numbers but no ID.
     func isPointsPossible(_ cells: [String]) -> Bool {
-        platform == .canvas && cells.contains { $0.utf8.count < 60 && ColumnTitle.key($0).hasPrefix("points possible") }
+        guard platform == .canvas, identifiers.allSatisfy({ $0 >= cells.count || cells[$0].isEmpty }) else {
+            return false
+        }
+        if cells.contains(where: { ColumnTitle.key($0).hasPrefix("points possible") }) { return true }
+        let hasNoSection = canvasColumns.last.map { $0.index >= cells.count || cells[$0.index].isEmpty } == true
+        return hasNoSection && cells.contains { Points.value($0) != nil }
     }
 
     /// The given name, then the family name, from the filled cells of the name columns.
