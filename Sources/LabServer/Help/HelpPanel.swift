@@ -18,7 +18,7 @@ struct HelpPanel {
     private var who: String { name ?? "A learner" }
 
     func markup() -> Markup {
-        let place = [labTitle, "step \(request.step)"].compactMap(\.self).joined(separator: ", ")
+        let place = [labTitle, "step\u{A0}\(request.step)"].compactMap(\.self).joined(separator: ", ")
         return """
             <section id="\(id)" class="card box help-panel" aria-labelledby="\(id)-head">
               <h2 id="\(id)-head"><span\(if: name != nil, " translate=\"no\"")>\(who)</span> <span
