@@ -1,0 +1,167 @@
+"""A lesson with an instructor and four learners, from the join code to the downloaded grades."""
+
+import csv
+from pathlib import Path
+
+from playwright.sync_api import expect as eventually
+
+from abilities import Ability, World, expect
+from accessibility import findings
+from browser import Person
+from first_lab import PATH, Player
+
+TITLE = "Add a shard under load"
+QUESTION = "Why is <b>nothing</b> moving?"
+REPLY = "Run line 3, <i>then</i> look again."
+CANVAS_EXPORT = f"""Student,ID,SIS Login ID,Section,{TITLE} (71)
+    Points Possible,,,,50
+Learner 01,101,l01,A,
+Learner 02,102,l02,A,30
+Learner 03,103,l03,A,
+Learner 04,104,l04,A,
+Learner 05,105,l05,A,
+"""
+
+
+class Lesson:
+    def __init__(self, world: World, site, screenshots: Path | None):
+        self.world, self.site, self.screenshots = world, site, screenshots
+        self.instructor = self.person()
+        self.problems: list[str] = []
+
+    def person(self) -> Person:
+        return self.world.person(self.site, width=1366, height=768, reduced_motion="reduce")
+
+    def examine(self, person: Person, name: str):
+        person.page.wait_for_load_state()
+        self.problems += [f"{name}: {finding}" for finding in findings(person)]
+        if self.screenshots:
+            person.page.screenshot(path=self.screenshots / f"lesson-{name}.png")
+
+    def follow(self, name: str):
+        self.instructor.page.get_by_role("link", name=name, exact=True).first.click()
+        self.instructor.page.wait_for_load_state()
+
+    def row(self, name: str):
+        return self.instructor.page.get_by_role("row").filter(has_text=name)
+
+    def prepare(self) -> str:
+        """Returns the join code."""
+        instructor, page = self.instructor, self.instructor.page
+        instructor.open(self.site.instructor_link())
+        self.examine(instructor, "empty-dashboard")
+        self.follow("Settings")
+        page.locator("input[name=admission][value=code]").check()
+        instructor.press("Save")
+        self.examine(instructor, "settings")
+        self.follow("Labs and deadlines")
+        page.get_by_label(f"Deadline of {TITLE}").fill("2099-06-01T18:00")
+        instructor.button("Save").first.click()
+        self.examine(instructor, "labs")
+        self.follow("People")
+        export = {"name": "grades.csv", "mimeType": "text/csv", "buffer": CANVAS_EXPORT.encode()}
+        page.locator("input[type=file]").set_input_files(export)
+        instructor.press("Upload")
+        self.follow("Show on the projector")
+        self.examine(instructor, "projector")
+        code = page.locator(".join-code").first.inner_text()
+        page.go_back()
+        self.follow("Live")
+        return code
+
+    def join(self, name: str, code: str, is_examined: bool = False) -> Person:
+        learner = self.person()
+        learner.open("/")
+        if is_examined:
+            self.examine(learner, "join")
+        learner.field("Join code").fill(code)
+        learner.press("Continue")
+        learner.field("Name").fill(name)
+        learner.press("Join")
+        expect("1 Jun 2099" in learner.text, f"{name} does not see the deadline.")
+        if is_examined:
+            self.examine(learner, "catalogue")
+        return learner
+
+    def work(self, code: str):
+        first = self.join("Learner 01", code, is_examined=True)
+        asking, stuck, _ = (self.join(f"Learner 0{number}", code) for number in (2, 3, 4))
+        for learner in (first, asking, stuck):
+            learner.open(PATH)
+
+        def press(button):
+            button.click()
+            first.wait()
+
+        Player(first, press, lambda field, text: field.fill(text), lambda option: option.check()).play()
+        self.examine(first, "results")
+        for _ in range(5):
+            stuck.type("sh.shardColection()")
+        asking.press("Run line 1")
+        asking.page.get_by_text("Ask for help").click()
+        asking.field("What do you need help with?").fill(QUESTION)
+        asking.press("Send")
+
+        # The dashboard has not been reloaded since before anybody joined.
+        for name, remark in (
+            ("Learner 01", "finished"), ("Learner 02", "asks for help"), ("Learner 03", "5 errors in a row"),
+            ("Learner 04", "has not begun"), ("Learner 05", "has not joined"),
+        ):
+            eventually(self.row(name)).to_contain_text(remark, timeout=30_000)
+        expect(QUESTION in self.instructor.text, "The dashboard does not show the question as it was typed.")
+        self.examine(self.instructor, "dashboard")
+        self.instructor.field("Reply to Learner 02").fill(REPLY)
+        self.instructor.press("Reply")
+        asking.page.get_by_text(REPLY).first.wait_for()
+        self.examine(asking, "reply")
+        for line in (":solution run", ":check"):
+            asking.type(line)
+        expect(not asking.faults + stuck.faults, f"The browser reports {asking.faults + stuck.faults}.")
+
+    def review(self):
+        self.follow("Hide names")
+        expect("Learner 03" not in self.instructor.page.content(), "Hide names leaves a name on the page.")
+        self.follow("Show names")
+        self.follow("Learner 01")
+        expect("25 of 25 points" in self.instructor.text, "The read-only page does not show the learner's work.")
+        self.follow("Start")
+        eventually(self.instructor.page.locator("#bar")).to_contain_text("0 of 25 points", timeout=30_000)
+        self.examine(self.instructor, "read-only")
+        self.follow("Back to the dashboard")
+        self.follow("People")
+        self.examine(self.instructor, "people")
+        self.follow("Learner 02")
+        self.examine(self.instructor, "person")
+
+    def grades(self) -> dict[str, str]:
+        instructor = self.instructor
+        self.follow("Gradebook")
+        self.follow("Verify")
+        instructor.press("Verify now")
+        instructor.button("Verify again").wait_for()
+        expect("Attempts that differ" not in instructor.text, "Verify rejects honest work.")
+        self.examine(instructor, "verify")
+        self.follow("Gradebook")
+        self.examine(instructor, "gradebook")
+        self.follow("Download grades")
+        self.examine(instructor, "preview")
+        with instructor.page.expect_download() as download:
+            instructor.button("Download CSV").click()
+        with open(download.value.path(), encoding="utf-8-sig", newline="") as file:
+            return {row["Student"].strip(): row[f"{TITLE} (71)"] for row in csv.DictReader(file)}
+
+
+def whole_lesson(screenshots: Path | None) -> Ability:
+    def prove(world: World):
+        with world.site("--host", "127.0.0.1") as site:
+            lesson = Lesson(world, site, screenshots)
+            lesson.work(lesson.prepare())
+            lesson.review()
+            grades = lesson.grades()
+            # Points are scaled to the column's maximum, and the higher grade in the export stays.
+            wanted = {"Points Possible": "50", "Learner 01": "50", "Learner 02": "30", "Learner 03": "0"}
+            expect(grades == wanted, f"The downloaded grades are {grades}.")
+            problems = lesson.problems + lesson.instructor.faults
+            expect(not problems, "\n".join(problems))
+
+    return Ability("take part in a whole lesson, get help, and be graded", prove)
