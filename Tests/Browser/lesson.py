@@ -1,6 +1,7 @@
 """A lesson with an instructor and four learners, from the join code to the downloaded grades."""
 
 import csv
+import re
 from pathlib import Path
 
 from playwright.sync_api import expect as eventually
@@ -15,11 +16,11 @@ QUESTION = "Why is <b>nothing</b> moving?"
 REPLY = "Run line 3, <i>then</i> look again."
 CANVAS_EXPORT = f"""Student,ID,SIS Login ID,Section,{TITLE} (71)
     Points Possible,,,,50
-Learner 01,101,l01,A,
-Learner 02,102,l02,A,30
-Learner 03,103,l03,A,
-Learner 04,104,l04,A,
-Learner 05,105,l05,A,
+Participant 01,101,l01,A,
+Participant 02,102,l02,A,30
+Participant 03,103,l03,A,
+Participant 04,104,l04,A,
+Participant 05,105,l05,A,
 """
 
 
@@ -64,7 +65,7 @@ class Lesson:
         instructor.press("Upload")
         self.follow("Show on the projector")
         self.examine(instructor, "projector")
-        code = page.locator(".join-code").first.inner_text()
+        code = re.search(r"\b\w{3}-\w{3}\b", instructor.text)[0]
         page.go_back()
         self.follow("Live")
         return code
@@ -84,8 +85,8 @@ class Lesson:
         return learner
 
     def work(self, code: str):
-        first = self.join("Learner 01", code, is_examined=True)
-        asking, stuck, _ = (self.join(f"Learner 0{number}", code) for number in (2, 3, 4))
+        first = self.join("Participant 01", code, is_examined=True)
+        asking, stuck, _ = (self.join(f"Participant 0{number}", code) for number in (2, 3, 4))
         for learner in (first, asking, stuck):
             learner.open(PATH)
 
@@ -104,13 +105,13 @@ class Lesson:
 
         # The dashboard has not been reloaded since before anybody joined.
         for name, remark in (
-            ("Learner 01", "finished"), ("Learner 02", "asks for help"), ("Learner 03", "5 errors in a row"),
-            ("Learner 04", "has not begun"), ("Learner 05", "has not joined"),
+            ("Participant 01", "finished"), ("Participant 02", "asks for help"), ("Participant 03", "5 errors in a row"),
+            ("Participant 04", "has not begun"), ("Participant 05", "has not joined"),
         ):
             eventually(self.row(name)).to_contain_text(remark, timeout=30_000)
         expect(QUESTION in self.instructor.text, "The dashboard does not show the question as it was typed.")
         self.examine(self.instructor, "dashboard")
-        self.instructor.field("Reply to Learner 02").fill(REPLY)
+        self.instructor.field("Reply to Participant 02").fill(REPLY)
         self.instructor.press("Reply")
         asking.page.get_by_text(REPLY).first.wait_for()
         self.examine(asking, "reply")
@@ -120,9 +121,9 @@ class Lesson:
 
     def review(self):
         self.follow("Hide names")
-        expect("Learner 03" not in self.instructor.page.content(), "Hide names leaves a name on the page.")
+        expect("Participant 03" not in self.instructor.page.content(), "Hide names leaves a name on the page.")
         self.follow("Show names")
-        self.follow("Learner 01")
+        self.follow("Participant 01")
         expect("25 of 25 points" in self.instructor.text, "The read-only page does not show the learner's work.")
         self.follow("Start")
         eventually(self.instructor.page.locator("#bar")).to_contain_text("0 of 25 points", timeout=30_000)
@@ -130,7 +131,7 @@ class Lesson:
         self.follow("Back to the dashboard")
         self.follow("People")
         self.examine(self.instructor, "people")
-        self.follow("Learner 02")
+        self.follow("Participant 02")
         self.examine(self.instructor, "person")
 
     def grades(self) -> dict[str, str]:
@@ -159,7 +160,7 @@ def whole_lesson(screenshots: Path | None) -> Ability:
             lesson.review()
             grades = lesson.grades()
             # Points are scaled to the column's maximum, and the higher grade in the export stays.
-            wanted = {"Points Possible": "50", "Learner 01": "50", "Learner 02": "30", "Learner 03": "0"}
+            wanted = {"Points Possible": "50", "Participant 01": "50", "Participant 02": "30", "Participant 03": "0"}
             expect(grades == wanted, f"The downloaded grades are {grades}.")
             problems = lesson.problems + lesson.instructor.faults
             expect(not problems, "\n".join(problems))
