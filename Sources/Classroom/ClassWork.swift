@@ -11,9 +11,12 @@ package struct MemberAttempt: Sendable, Hashable {
 
 /// How much a class has worked on a lab.
 package struct LabActivity: Sendable, Hashable {
+    /// After this long without an input, a learner is no longer working, and so not stuck.
+    package static let awaySeconds: Int64 = 30 * 60
+
     /// The learners who have opened it.
     package let started: Int
-    /// Those of them with a recent input.
+    /// Those of them who have entered something and are not away.
     package let active: Int
     /// When somebody last opened it or entered something, in seconds since 1970.
     package let last: Int64
@@ -59,8 +62,8 @@ extension ClassStore {
         }
     }
 
-    /// By lab. An input is recent if it arrived after `since`.
-    package func activity(in classID: Int64, since: Int64) throws(ProgressError) -> [String: LabActivity] {
+    /// By lab.
+    package func activity(in classID: Int64, now: Int64) throws(ProgressError) -> [String: LabActivity] {
         try progress.read { db in
             let query = try db.cachedStatement(
                 sql: """
@@ -70,7 +73,7 @@ extension ClassStore {
                     \(Self.learnersAttempts) GROUP BY attempt.lab
                     """)
             var labs: [String: LabActivity] = [:]
-            for row in try Row.fetchAll(query, arguments: [since, classID]) {
+            for row in try Row.fetchAll(query, arguments: [now - LabActivity.awaySeconds, classID]) {
                 labs[try row.decode(forColumn: "lab")] = LabActivity(
                     started: try row.decode(forColumn: "started"), active: try row.decode(forColumn: "active"),
                     last: try row.decode(forColumn: "last"))

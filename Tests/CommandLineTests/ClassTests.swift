@@ -223,7 +223,8 @@ extension CommandLineTests {
                     lab sample/shop, step 1, check An item, learners 2, still failing 1
 
                     Stuck
-                    learner bob, lab sample/shop, step 1, open task An item, inputs 6, time 5 min, errors in a row 5
+                    bob, sample/shop, step 1: 6 inputs in 5 min, 5 errors in a row
+                      [ ] An item
 
                     All learners
                     learner ann, lab sample/shop, steps 1 of 1, points 3 of 4, time 3 min, help taken 1 hint

@@ -58,7 +58,7 @@ extension CommandLineTests {
             #expect(
                 Shardlab.untimed(named.output).hasSuffix(
                     "4 of 4 points, 1 of 1 steps passed. Graded by own/sample/shop.md.\n"))
-            #expect(try shardlab("progress", "--plain").output.hasSuffix("inputs 1, another edition of the lab\n"))
+            #expect(try shardlab("progress", "--plain").output.contains("inputs 1, another edition of the lab\n"))
             #expect(try shardlab("report", "sample/shop", "--learner", "ann", "-o", "evidence").status == 0)
             #expect(
                 try shardlab.read("evidence/report.html").contains("This work was done in another edition of the lab"))

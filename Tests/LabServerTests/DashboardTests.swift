@@ -20,7 +20,10 @@ struct DashboardTests {
         try await group.site.type("a", "b", "c", "d", at: lab, headers: group.second.headers)
         var page = try await group.dashboard()
         #expect(page.counts == [0, 1, 0, 1])
-        #expect(page.rows == ["Learner 08|0 min|An item|4 errors in a row|0", "Learner &lt;i&gt;07&lt;/i&gt;|–|has not begun|0"])
+        #expect(
+            page.rows == [
+                "Learner 08|0 min|An item|4 errors in a row|0", "Learner &lt;i&gt;07&lt;/i&gt;|–|has not begun|0",
+            ])
 
         try await group.site.type("e", at: lab, headers: group.second.headers)
         page = try await group.dashboard()
@@ -45,10 +48,10 @@ struct DashboardTests {
         try group.play(inputs, by: group.second, endingSecondsAgo: 0, pause: 400)
         let page = try await group.dashboard()
         #expect(page.counts == [1, 1, 0, 0] && page.body.contains("(1 away)"))
-        #expect(page.rows[0] == "Learner 08|! 13 min|An item|no progress for 13 min, 3 inputs|0")
+        #expect(page.rows[0] == "Learner 08|! 13 min|An item|no progress for 13 min|0")
         #expect(page.rows[1].hasSuffix("|13 min|An item|last input 24 hours ago|0"))
-        #expect(page.card("places") == "Where people are now|Step|1|An item|1")
-        #expect(page.card("hardest") == "Hardest tasks|Step|1|An item|13 min")
+        #expect(page.card("places") == "Where people are now|An item|1")
+        #expect(page.card("hardest") == "Hardest tasks|An item|13 min")
     }
 
     @Test("Help in other attempts and modes is named, and late points do not count")
@@ -60,7 +63,8 @@ struct DashboardTests {
         try group.play(solved, by: group.second, endingSecondsAgo: 100)
         #expect(try await group.dashboard().rows[0].hasSuffix("saw 1 solution, 4 points late|0"))
 
-        try group.classes.setExtension(PersistedSession.now(), of: "sample/shop", for: group.second.id, in: group.labClass.id)
+        try group.classes.setExtension(
+            PersistedSession.now(), of: "sample/shop", for: group.second.id, in: group.labClass.id)
         let page = try await group.dashboard()
         #expect(page.rows[0].hasSuffix("saw 1 solution|4") && page.body.contains("1 extension"))
     }
@@ -87,7 +91,8 @@ struct DashboardTests {
         let group = try await SmallClass()
         defer { group.site.remove() }
         let export = "First name,Last name,Email address\nLearner,08,a@example.org\nAbsent,Person,b@example.org\n"
-        try group.classes.setRoster(RosterFile(name: "a.csv", bytes: Array(export.utf8), uploaded: 0), of: group.labClass.id)
+        try group.classes.setRoster(
+            RosterFile(name: "a.csv", bytes: Array(export.utf8), uploaded: 0), of: group.labClass.id)
         try await group.site.type("'Signed'", at: lab, headers: group.second.headers)
         try await group.ask("It is me, Signed", by: group.second)
         let shown = try await group.dashboard()
@@ -175,7 +180,9 @@ extension Site.Answer {
     fileprivate var rows: [String] { body.matches(of: /<th scope="row".*?<\/tr>/).map { Self.texts(in: $0.0) } }
 
     fileprivate func card(_ id: String) -> String? {
-        body.matches(of: /<section class="card box" id="(\w+)".*?<\/section>/).first { $0.1 == id }.map { Self.texts(in: $0.0) }
+        body.matches(of: /<section class="card box" id="(\w+)".*?<\/section>/).first { $0.1 == id }.map {
+            Self.texts(in: $0.0)
+        }
     }
 
     private static func texts(in html: Substring) -> String {

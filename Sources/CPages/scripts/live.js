@@ -103,7 +103,7 @@ live.addEventListener('submit', async (event) => {
   if (!response) return report('Your reply was not sent: the connection to the server is lost.')
   if (response.type === 'opaqueredirect') {
     form.reset()
-    if (form.contains(document.activeElement)) document.getElementById('learners').focus({ preventScroll: true })
+    if (form.contains(document.activeElement)) document.getElementById('learners')?.focus({ preventScroll: true })
     return update()
   }
   // The server's own page says what is wrong.

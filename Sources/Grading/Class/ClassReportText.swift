@@ -14,15 +14,16 @@ package struct ClassReportText {
     private static let maxListedChecks = 10
 
     package var lines: [String] {
-        let sections = [
-            ("", labs), ("Most frequently failed checks", checks), ("Stuck", openSteps(stuck: true)),
-            ("In progress", openSteps(stuck: false)), ("All learners", everybody),
+        let sections: [(String, [String])] = [
+            ("", text(of: labs)), ("Most frequently failed checks", text(of: checks)),
+            ("Stuck", openSteps(stuck: true)), ("In progress", openSteps(stuck: false)),
+            ("All learners", text(of: everybody)),
         ]
         var lines = [overview]
-        for (title, table) in sections where !table.rows.isEmpty {
+        for (title, section) in sections where !section.isEmpty {
             lines.append("")
             if !title.isEmpty { lines.append(surface.paint(title, .bold)) }
-            lines += table.lines(on: surface)
+            lines += section
         }
         if let names = report.notStarted, !names.isEmpty {
             lines += ["", surface.paint("Not started", .bold)] + names.map { TerminalText.cleanLine($0) }
@@ -67,23 +68,21 @@ package struct ClassReportText {
         return table
     }
 
-    private func openSteps(stuck: Bool) -> TextTable {
-        let errors: [TextTable.Column] = stuck ? [.init("errors in a row", isNumeric: true)] : []
-        var table = TextTable(
-            [
-                .init("learner"), .init("lab", isWhole: true), .init("step", isNumeric: true), .init("open task"),
-                .init("inputs", isNumeric: true), .init("time", isNumeric: true),
-            ] + errors)
-        for work in report.work {
-            guard let open = work.openStep, open.stuck == stuck else { continue }
-            table.append([
-                work.learner, work.lab, "\(open.step)",
-                open.doneNotChecked ? "done, not checked" : open.openTasks.first ?? "",
-                "\(open.inputs)", Self.span(open.seconds), open.errorsInARow > 0 ? "\(open.errorsInARow)" : "",
-            ])
-            for task in open.openTasks.dropFirst() { table.append(["", "", "", task]) }
+    private func text(of table: TextTable) -> [String] { table.rows.isEmpty ? [] : table.lines(on: surface) }
+
+    /// A line for each learner, and below it the open tasks.
+    private func openSteps(stuck: Bool) -> [String] {
+        report.work.flatMap { work -> [String] in
+            guard let open = work.openStep, open.stuck == stuck else { return [] }
+            let facts: [String?] = [
+                open.doneNotChecked ? "done, not checked" : nil, open.asksForHelp ? "asks for help" : nil,
+                counted(open.inputs, "input") + (open.seconds > 0 ? " in \(Self.span(open.seconds))" : ""),
+                open.errorsInARow > 1 ? "\(open.errorsInARow) errors in a row" : nil,
+            ]
+            let head =
+                "\(work.learner), \(work.lab), step \(open.step): \(facts.compactMap(\.self).joined(separator: ", "))"
+            return [TerminalText.cleanLine(head)] + open.openTasks.map { "  [ ] " + TerminalText.cleanLine($0) }
         }
-        return table
     }
 
     private var everybody: TextTable {

@@ -10,19 +10,22 @@ package struct OpenStep: Codable, Sendable, Hashable {
     /// Only a check is missing.
     package let doneNotChecked: Bool
     package let inputs: Int
-    /// Active time in the step, and since a task last became true.
+    /// Active time in the step.
     package let seconds: Int64
+    /// Since a task last became true. Beyond ten minutes it is a lower bound.
     package let secondsWithoutProgress: Int64
     package let errorsInARow: Int
     /// By the dashboard's rule, which needs no failed check.
-    package let stuck: Bool
+    package var stuck: Bool
+    /// Only a data folder knows of requests.
+    package var asksForHelp = false
 }
 
 /// Follows a replay to find the step in which it ends.
 ///
 /// A check may simulate hours, so tasks are only evaluated for the last inputs, and only if their step has not passed.
 struct OpenStepFinder {
-    private static let maxEvaluatedInputs = 30
+    private static let maxEvaluatedInputs = 200
 
     private let firstEvaluated: Int
     private let lastStep: Int?
@@ -31,7 +34,14 @@ struct OpenStepFinder {
     private var previous: SessionState?
 
     init(_ lines: [JournalLine]) {
-        firstEvaluated = lines.count - Self.maxEvaluatedInputs + 1
+        // Progress that lies further back than this does not change whether the learner is stuck.
+        var (first, seconds) = (lines.count, Int64(0))
+        while first > max(lines.count - Self.maxEvaluatedInputs, 1), seconds < AttemptStatus.stuckSeconds {
+            let pause = (lines[first - 1].clock ?? 0) &- (lines[first - 2].clock ?? 0)
+            if (0...Activity.maxPauseSeconds).contains(pause) { seconds += pause }
+            first -= 1
+        }
+        firstEvaluated = first
         lastStep = lines.last.flatMap { $0.record.passed < $0.record.step ? $0.record.step : nil }
     }
 

@@ -9,6 +9,7 @@ struct StoredAttempts: WorkSource {
     private let attempts: [SavedAttempt]
     /// Current names, by `SavedAttempt.owner`.
     private let names: [String: String]
+    private let context: StoredContext
 
     init(in store: ProgressStore, folder: String) throws {
         (self.store, self.folder) = (store, folder)
@@ -16,6 +17,7 @@ struct StoredAttempts: WorkSource {
         var names = Dictionary(uniqueKeysWithValues: try store.learners().map { ($0.id, $0.name) })
         names[SessionIdentity.unnamed] = try store.claimant().map { names[$0] ?? $0 }
         self.names = names
+        context = try StoredContext(store)
     }
 
     var count: Int { attempts.count }
@@ -27,8 +29,8 @@ struct StoredAttempts: WorkSource {
     ) -> VerifiedBatch {
         let chosen = attempts.filter { $0.header.lab == lab ?? $0.header.lab }
         let results = grader.map(chosen, progress: progress) { attempt, worker in
-            worker.grade(SubmittedFile(attempt, named: folder, in: store))
-                .attributed(to: names[attempt.owner] ?? attempt.owner)
+            let replayed = worker.grade(SubmittedFile(attempt, named: folder, in: store))
+            return context.completing(replayed, of: attempt).attributed(to: names[attempt.owner] ?? attempt.owner)
         }
         return VerifiedBatch(results, deadlines: deadlines)
     }

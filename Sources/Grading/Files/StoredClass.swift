@@ -14,6 +14,7 @@ struct StoredClass: WorkSource {
     /// The attempts, and the uploads that count.
     private let items: [ReplayItem]
     private let rosterFile: RosterFile?
+    private let context: StoredContext
     let remarks: [String]
 
     init(_ labClass: LabClass, in store: ClassStore, folder: String, library: LabSearchPath) throws {
@@ -22,6 +23,7 @@ struct StoredClass: WorkSource {
         let schedule = try store.schedule(of: labClass)
         self.schedule = schedule
         rosterFile = try store.roster(of: labClass.id)
+        context = try StoredContext(store.progress, requests: store.openHelpRequests(in: labClass.id))
         let members = try store.members(of: labClass.id)
         names = Dictionary(uniqueKeysWithValues: members.map { ($0.person.id, $0.person.name) })
         var (items, skipped) = ([ReplayItem](), [String]())
@@ -66,7 +68,10 @@ struct StoredClass: WorkSource {
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
             var result = replayed.attributed(to: name)
-            if case .attempt = item { result.file = folder }
+            if case .attempt(let stored, _) = item {
+                result = context.completing(result, of: stored.attempt)
+                result.file = folder
+            }
             return deadline(of: Self.lab(of: item), person: person, deadlines).map(result.applying) ?? result
         }
         return VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)

@@ -50,7 +50,7 @@ struct DashboardRoutes: Sendable {
         let schedule = try classes.schedule(of: labClass)
         let chooser = LabChooser(
             catalogue: labs.catalogue(), schedule: schedule,
-            activity: try classes.activity(in: labClass.id, since: now - LearnerRow.awaySeconds))
+            activity: try classes.activity(in: labClass.id, now: now))
         guard let lab = chooser.lab(chosen: address.lab) else { return page("Live") { _ in Self.noLabs(membership) } }
         // Once a lab has been opened, updates stay with the lab that is shown.
         if chooser.busiest != nil { address.lab = lab.id }

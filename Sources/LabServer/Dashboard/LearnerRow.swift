@@ -24,9 +24,6 @@ struct LearnerRow {
         var openTask: String? { status.openTasks?.first.flatMap { outline.currentStep(of: status)?.title(ofTask: $0) } }
     }
 
-    /// After this long without an input, a learner is no longer working, and so not stuck.
-    static let awaySeconds: Int64 = 30 * 60
-
     /// Nil for somebody on the roster who has not joined.
     let person: Int64?
     let name: String
@@ -63,7 +60,7 @@ struct LearnerRow {
         }
         finished = graded.first(where: \.isFinished)
         let latest = Self.latest(attempts)
-        isPresent = latest.map { !$0.isFinished && $0.lastSeen > now - Self.awaySeconds } ?? false
+        isPresent = latest.map { !$0.isFinished && $0.lastSeen > now - LabActivity.awaySeconds } ?? false
         work = isPresent ? latest : (best?.isFinished == true ? best : finished) ?? Self.latest(graded) ?? latest
         state = currentState
     }

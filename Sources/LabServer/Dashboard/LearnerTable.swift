@@ -81,15 +81,17 @@ struct LearnerTable {
             return Self.pill("good", "✓ \(step.points)", "passed, \(counted(step.points, "point"))")
         }
         let time = "\(step.seconds / 60) min"
+        let effort = "\(time), \(counted(step.inputs, "input"))"
         return switch row.state {
-        case .asking: Self.pill("bad", "? \(time)", "asks for help, \(time)")
-        case .stuck: Self.pill("warn", "! \(time)", "stuck, \(time)")
-        default: row.isPresent ? Self.pill("on", time, "working, \(time)") : Self.pill("paused", time, "away, \(time)")
+        case .asking: Self.pill("bad", "? \(time)", "asks for help, \(effort)")
+        case .stuck: Self.pill("warn", "! \(time)", "stuck, \(effort)")
+        default:
+            row.isPresent ? Self.pill("on", time, "working, \(effort)") : Self.pill("paused", time, "away, \(effort)")
         }
     }
 
     private static func pill(_ style: String, _ text: String, _ label: String) -> Markup {
-        "<span class=\"tag \(style)\" role=\"img\" aria-label=\"\(label)\">\(text)</span>"
+        "<span class=\"tag \(style)\" role=\"img\" title=\"\(label)\">\(text)</span>"
     }
 
     // MARK: Tasks and remarks
@@ -122,7 +124,7 @@ struct LearnerTable {
 
     private func finishing(_ work: LearnerRow.Work) -> String {
         guard let time = work.status.lastPass else { return "finished" }
-        return now - time < 12 * 60 * 60 ? "finished at \(dates.time(time))" : "finished \(Elapsed.ago(time, now: now))"
+        return time > now - 12 * 60 * 60 ? "finished at \(dates.time(time))" : "finished \(Elapsed.ago(time, now: now))"
     }
 
     private func activity(in work: LearnerRow.Work, of row: LearnerRow) -> [String] {
@@ -130,13 +132,9 @@ struct LearnerTable {
         if work.isFinished { return [] }
         if status.inputs == 0 { return ["no input yet"] }
         guard row.isPresent else { return ["last input \(Elapsed.ago(work.lastSeen, now: now))"] }
-        var remarks: [String] = []
-        if status.errorsInARow >= 3 { remarks.append("\(status.errorsInARow) errors in a row") }
-        if status.secondsWithoutProgress >= AttemptStatus.stuckSeconds {
-            let inputs = counted(status.currentStep.inputs, "input")
-            remarks += ["no progress for \(status.secondsWithoutProgress / 60) min", inputs]
-        }
-        if work.lastSeen < now - 5 * 60 { remarks.append("idle for \((now - work.lastSeen) / 60) min") }
-        return remarks
+        if status.errorsInARow >= 3 { return ["\(status.errorsInARow) errors in a row"] }
+        if status.isStuck { return ["no progress for \(status.secondsWithoutProgress / 60) min"] }
+        let isIdle = work.lastSeen < now - Activity.maxPauseSeconds
+        return isIdle ? ["last input \(Elapsed.ago(work.lastSeen, now: now))"] : []
     }
 }

@@ -6,8 +6,11 @@ import Wording
 /// The dashboard's cards on tasks: where people are, and what takes them longest.
 struct TaskCharts {
     private struct Task: Hashable {
+        /// 0 for what applies to any step.
         let step: Int
         let title: String
+
+        var label: String { step > 0 ? "Step \(step): \(title)" : title }
     }
 
     private struct Bar {
@@ -19,7 +22,7 @@ struct TaskCharts {
 
     let board: LabBoard
 
-    private static let maxPlaces = 6
+    private static let maxPlaces = 5
     private static let maxHardTasks = 3
 
     func places() -> Markup {
@@ -35,9 +38,9 @@ struct TaskCharts {
 
     private static func place(of work: LearnerRow.Work) -> Task {
         let (status, step) = (work.status, work.status.step)
-        if status.isDoneUnchecked { return Task(step: step, title: "Done, not checked") }
-        if status.currentStep.isPassed { return Task(step: step, title: "About to start the next step") }
-        return Task(step: step, title: work.openTask ?? "Reading the step")
+        if status.isDoneUnchecked { return Task(step: 0, title: "Done, not checked") }
+        if status.currentStep.isPassed { return Task(step: 0, title: "Between steps") }
+        return work.openTask.map { Task(step: step, title: $0) } ?? Task(step: 0, title: "Reading step \(step)")
     }
 
     /// By the median time that a task took. A task that is still open counts with its time so far.
@@ -77,8 +80,7 @@ struct TaskCharts {
         let items: [Markup] = bars.map { bar in
             """
             <li>
-              <span class="label" title="\(bar.task.title)"><span class="step-number"><span
-                class="visually-hidden">Step </span>\(bar.task.step)</span> \(Markup.prose(bar.task.title))</span>
+              <span class="label" title="\(bar.task.label)">\(Markup.prose(bar.task.title))</span>
               <span class="figure"\(bar.note.map { " title=\"\($0)\"" })>\(bar.figure)</span>
               <progress class="meter" max="\(total)" value="\(bar.value)" aria-hidden="true"></progress>
             </li>
