@@ -38,12 +38,12 @@ struct OpenStepTests {
     @Test("Help in an earlier attempt is named, and finished work has no open step")
     func finished() throws {
         let room = try Classroom()
-        try room.play("ann", [.solution(run: false)] + Self.mistakes)
+        try room.play("ann", [.hint] + Self.mistakes)
         try room.play("ann")
         try room.submit("ann")
         let lines = try report(room)
         #expect(lines[0].hasSuffix("0 stuck.") && !lines.contains("In progress"))
-        #expect(lines.last?.hasSuffix("help taken 1 solution (lab mode, attempt 1)") == true)
+        #expect(lines.last?.hasSuffix("help taken 1 hint (lab mode, attempt 1)") == true)
     }
 
     @Test("In a data folder, a request for help is stuck, and somebody who left long ago is not")
