@@ -33,10 +33,11 @@ extension ClassStore {
     ///
     /// An attempt whose journal is damaged and that has no status is left out.
     package func attempts(in classID: Int64, lab: String? = nil) throws(ProgressError) -> [MemberAttempt] {
+        // With a plain `lab = ?`, SQLite would go through all attempts on the lab for each member.
         let rows = try progress.read { db in
             let query = try db.cachedStatement(
                 sql: "SELECT \(PackedRow.column(MemberAttempt.columns)) \(Self.learnersAttempts)"
-                    + (lab == nil ? "" : " AND attempt.lab = ?"))
+                    + (lab == nil ? "" : " AND attempt.lab || '' = ?"))
             return try String.fetchAll(query, arguments: lab.map { [classID, $0] } ?? [classID])
         }
         var attempts: [MemberAttempt] = []
