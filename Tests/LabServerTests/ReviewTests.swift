@@ -51,6 +51,7 @@ struct ReviewTests {
         try await site.type("'challenged'", at: lab + "?mode=challenge", headers: learner.headers)
         let latest = try await group.work(of: learner)
         #expect(latest.body.contains("challenged") && latest.body.contains("action=\"\(group.path)/help/"))
+        #expect(try await !group.work(of: learner, "?names=hidden").body.contains("Where do I start?"))
         let other = try #require(latest.link("Lab mode, attempt 1 "))
         #expect(try await site.get(other, headers: group.assistant.headers).body.contains("'graded'"))
     }

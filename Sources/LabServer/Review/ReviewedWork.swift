@@ -37,7 +37,8 @@ struct ReviewedWork: Sendable {
             classAddress: ClassAddress(labClass), person: id, attempt: attempt?.id, input: query.number("input"),
             hidesName: query["names"] == "hidden")
         name = address.hidesName ? nil : member.person.name
-        helpRequest = try classes.helpRequest(of: id, lab: lab, in: labClass.id)
+        // A question can contain names.
+        helpRequest = address.hidesName ? nil : try classes.helpRequest(of: id, lab: lab, in: labClass.id)
     }
 
     /// By default the one with the latest input.
