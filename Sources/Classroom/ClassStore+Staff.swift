@@ -37,7 +37,7 @@ extension ClassStore {
         try progress.write { db in try Self.setAdministrator(false, person, db) }
     }
 
-    /// Gives a person a role in a class, and adds them to it if necessary. Any other role ends that of administrator.
+    /// Gives a person a role in a class, and adds them to it if necessary. Any other role revokes administrator access.
     ///
     /// - Throws: `ProgressError.rejected` for the last administrator, or if somebody in the class has the same name.
     package func appoint(_ person: Person, as role: Role, in classID: Int64, clock: Int64) throws(ProgressError) {

@@ -65,7 +65,7 @@ final class Connection: @unchecked Sendable {
         guard present != file || seemedDamaged else { return }
         database = try ProgressFile.open(path, in: folder, creates: false)
         AttemptLock.markAllChanged(in: folder)
-        if present != file { report("\(path) was replaced, and has been opened again.") }
+        if present != file { report("\(path) was replaced and has been reopened.") }
         (file, seemedDamaged) = (present, false)
     }
 }

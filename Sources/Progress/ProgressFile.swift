@@ -97,7 +97,7 @@ enum ProgressFile {
         if isSuperseded { throw ProgressError.newer(path: path) }
         guard !isComplete else { return }
         try migrator.migrate(database)
-        // Version 0.2.0 stored the tokens of links in clear.
+        // Version 0.2.0 stored the tokens of links in plain text.
         compact(database)
     }
 

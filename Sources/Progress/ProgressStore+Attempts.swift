@@ -2,7 +2,7 @@ package import GRDB
 package import LabEngine
 
 extension ProgressStore {
-    /// The attempt with this recorded name, course, lab, mode and seed; nil if it has not begun.
+    /// The attempt with this recorded name, course, lab, mode and seed; nil if it has not started.
     package func attempt(like header: JournalHeader) throws(ProgressError) -> SavedAttempt? {
         try read { db in try Self.attempt(like: header, db) }
     }

@@ -24,7 +24,7 @@ package struct SavedLearner: Sendable, Hashable, Codable {
 }
 
 extension ProgressStore {
-    /// Everybody but staff without attempts, sorted by name.
+    /// Everybody except staff who have no attempts, sorted by name.
     package func learners() throws(ProgressError) -> [SavedLearner] {
         try read { db in
             try Row.fetchAll(

@@ -6,7 +6,7 @@ package struct PendingLine: Sendable {
     let line: JournalLine
     let previous: JournalLine?
     let attempt: SavedAttempt
-    /// Without it, the attempt's status only gets what the line tells.
+    /// Without it, the attempt's status is updated from the line alone.
     package var outcome: InputOutcome?
     /// The two lines as JSON, if they have already been encoded.
     fileprivate var json: (line: String?, previous: String?)

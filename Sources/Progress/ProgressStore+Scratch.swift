@@ -43,7 +43,7 @@ extension ProgressStore {
         try read { db in try Self.row(of: scratch, db)?.decode(Int.self, forColumn: "length") }
     }
 
-    /// Applies changes in one transaction; returns for each change what prevented it.
+    /// Applies changes in one transaction; returns the error, if any, for each change.
     package func apply(_ changes: [(Scratch, Scratch.Change)], clock: Int64) throws(ProgressError) -> [ProgressError?] {
         try write(savesInput: true) { db in
             let expiry = clock - Int64(Scratch.lifetimeHours) * 3_600

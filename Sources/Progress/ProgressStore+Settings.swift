@@ -1,11 +1,11 @@
 import GRDB
 import LabEngine
 
-/// A value that a data folder has once.
+/// A setting that applies to the whole data folder.
 enum Setting: String {
-    /// The `Person.learner` of whoever uses the terminal.
+    /// The `Person.learner` of the person who uses the terminal.
     case learner
-    /// The `Person.learner` of whoever has claimed the work without a name.
+    /// The `Person.learner` of the person who has claimed the work without a name.
     case claimant
     case serverAddress = "address"
 

@@ -49,7 +49,7 @@ struct GradebookExportTests {
         try handIn("Laptop Lou", as: "a.submission", hints: 1)
         try handIn("Laptop Lou 2", as: "b.submission")
         let list = "\"Lou, Laptop\",7,A"
-        #expect(try export(list).remarks.contains("Say who is who with --match 'Laptop Lou 2=7'."))
+        #expect(try export(list).remarks.contains("Match them manually with --match 'Laptop Lou 2=7'."))
         let confirmed = try export(list, GradebookOptions(matches: ["laptop lou 2=7"]))
         #expect(confirmed.table.rows.last == ["Lou, Laptop", "7", "A", "3"])
         #expect(confirmed.remarks.contains { $0.hasPrefix("Combined into one row") })

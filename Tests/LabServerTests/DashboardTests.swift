@@ -22,7 +22,7 @@ struct DashboardTests {
         #expect(page.counts == [0, 1, 0, 1])
         #expect(
             page.rows == [
-                "Learner 08|0 min|An item|4 errors in a row|0", "Learner &lt;i&gt;07&lt;/i&gt;|–|has not begun|0",
+                "Learner 08|0 min|An item|4 errors in a row|0", "Learner &lt;i&gt;07&lt;/i&gt;|–|has not started|0",
             ])
 
         try await group.site.type("e", at: lab, headers: group.second.headers)
@@ -173,7 +173,7 @@ extension SmallClass {
 }
 
 extension Site.Answer {
-    /// Need help, working, finished, not begun.
+    /// Need help, working, finished, not started.
     fileprivate var counts: [Int] { body.matches(of: /<p class="card"[^>]*><b[^>]*>(\d+)/).compactMap { Int($0.1) } }
 
     /// The texts in each row of the table, separated by bars.

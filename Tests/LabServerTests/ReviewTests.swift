@@ -44,7 +44,7 @@ struct ReviewTests {
         let (site, learner) = (group.site, group.first)
         try await group.ask("Where do I start?")
         let empty = try await group.work(of: learner).body
-        #expect(empty.contains("has not begun") && empty.contains("Where do I start?"))
+        #expect(empty.contains("has not started") && empty.contains("Where do I start?"))
         #expect(try site.host.store.summaries().isEmpty)
 
         try await site.type("'graded'", at: lab, headers: learner.headers)

@@ -51,6 +51,6 @@ final class ReplacedFileTests {
         #expect(!store.isUntouched(attempt))
         try store.append(Samples.line(1, input: .hint), after: nil, to: attempt)
         #expect(try ProgressStore(existing: folder).lines(of: attempt).map(\.input) == [.hint])
-        #expect(log.withLock { $0 } == ["\(file.path) was replaced, and has been opened again."])
+        #expect(log.withLock { $0 } == ["\(file.path) was replaced and has been reopened."])
     }
 }

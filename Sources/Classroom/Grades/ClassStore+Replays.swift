@@ -14,7 +14,7 @@ package struct AttemptCheck: Sendable, Hashable {
     }
 }
 
-/// How far the replays of a class are.
+/// The progress of a class's replays.
 package struct ReplayProgress: Sendable, Hashable {
     package let done: Int
     package let total: Int

@@ -77,7 +77,7 @@ extension ClassStore {
         }
     }
 
-    /// Says whose work the uploads are. The person must be a member of their class.
+    /// Assigns the uploads to a person. The person must be a member of their class.
     package func assign(_ uploads: [Upload], to person: Int64) throws(ProgressError) {
         try progress.write { db in
             for upload in uploads {

@@ -19,7 +19,7 @@ package struct ClassGrades: Sendable {
 
     package struct Row: Sendable {
         package let member: Member
-        /// By lab; without the labs that the learner has not begun.
+        /// By lab; without the labs that the learner has not started.
         package let grades: [String: LabGrade]
 
         package var total: Int { grades.values.reduce(0) { $0 + ($1.work?.points ?? 0) } }

@@ -43,7 +43,7 @@ package final class ClassReplayer: Sendable {
     }
 
     private func work(on classID: Int64) {
-        while takeTurn(classID) {
+        while claimQueuedWork(classID) {
             do {
                 try QueuedReplays(of: classID, in: classes)?.run(with: grader) {
                     threads.withLock { $0[classID] == true }
@@ -55,7 +55,7 @@ package final class ClassReplayer: Sendable {
     }
 
     /// False if there is nothing new, and the thread must end.
-    private func takeTurn(_ classID: Int64) -> Bool {
+    private func claimQueuedWork(_ classID: Int64) -> Bool {
         threads.withLock { threads in
             let hasMore = threads[classID] == true
             threads[classID] = hasMore ? false : nil

@@ -66,7 +66,7 @@ struct QueuedReplays: Sendable {
         }
         let (then, now) = (AttemptStatus(Array(lines.prefix(max(status.lines, 0)))), AttemptStatus(lines))
         let isSame = then.lines == status.lines && then.points == status.points && then.history == status.history
-        let problem = "Its stored points, or their times, are not those of its journal, which replays to \(now.points)."
+        let problem = "Its stored points or their times do not match its journal. A replay gives \(now.points)."
         return AttemptCheck(inputs: now.inputs, points: now.points, problem: isSame ? nil : problem)
     }
 }

@@ -39,7 +39,7 @@ struct UploadMatching: Sendable {
 
     /// Nil unless exactly one learner fits. The name in the file wins over the uploader in the file's name.
     func person(of work: Verification, fileName: String) -> Int64? {
-        if work.wasBegun(in: labClass), let person = recorded[work.recordedLearner] { return person }
+        if work.wasStarted(in: labClass), let person = recorded[work.recordedLearner] { return person }
         let name = work.learner.flatMap { LearnerName.isReserved($0) ? nil : LearnerName.normalized($0) } ?? ""
         let unique = { (people: Set<Int64>?) -> Int64? in people?.count == 1 ? people?.first : nil }
         let submitter = RosterMatching.Person(name: name, uploader: Uploader(path: fileName))

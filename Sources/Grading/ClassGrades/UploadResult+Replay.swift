@@ -11,7 +11,7 @@ extension UploadResult {
             Attempt(
                 maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
                 history: attempt.activity?.history ?? [],
-                isFromHome: !attempt.wasBegun(in: labClass))
+                isFromHome: !attempt.wasStarted(in: labClass))
         }
         help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
             .filter { !$0.isEmpty }
@@ -28,7 +28,7 @@ extension Verification {
     /// The name in the journal, on which the seed depends.
     var recordedLearner: String { recordedAs ?? learner ?? "" }
 
-    func wasBegun(in labClass: LabClass) -> Bool { salt == labClass.salt(learner: recordedLearner, lab: lab ?? "") }
+    func wasStarted(in labClass: LabClass) -> Bool { salt == labClass.salt(learner: recordedLearner, lab: lab ?? "") }
 
     /// The reason for a refusal, without the advice that is meant for a learner or for the command line.
     var cause: String? {

@@ -122,7 +122,7 @@ struct StoredClass: WorkSource {
             row.grades.filter { $0.value.omissions.contains { if case .modifiedCopy = $0 { true } else { false } } }
                 .keys.sorted().map { "\(row.member.person.name) (\($0))" }
         }
-        let refused = "The gradebook has the recorded points, also where the replay was refused."
+        let refused = "The gradebook has the recorded points, even where the replay was refused."
         return remark("Not counted, done in a modified copy of the lab. If it is your lab, use --labs", modified)
             + (batch.refused.isEmpty ? [] : [refused])
     }

@@ -108,7 +108,8 @@ package struct HostedAttempt: Sendable {
         guard await slot.lock.acquire() else { throw .busy }
     }
 
-    /// The attempt as it is stored. If it is in memory, this waits for nobody's inputs. The caller holds the slot's lock.
+    /// The attempt as it is stored. If it is in memory, this does not wait for inputs.
+    /// The caller holds the slot's lock.
     func current(_ opening: Opening = .current) async throws(HostingError) -> LiveAttempt {
         if let live = try await host.pages.run(for: key.learner, { () throws(HostingError) in try cached() }) {
             return live

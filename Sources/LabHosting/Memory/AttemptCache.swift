@@ -37,7 +37,7 @@ final class AttemptCache: Sendable {
         }
     }
 
-    /// The open attempts, those first that are large and have been idle for long.
+    /// The open attempts, with the largest and longest idle first.
     ///
     /// - Parameter sparingActive: leaves out what was used in the last minute, except large attempts before the latest.
     func evictionOrder(sparingActive: Bool) -> [AttemptSlot] {

@@ -14,7 +14,7 @@ struct SteppedReplay: Sendable {
     }
 
     private static let maxCheckpoints = 32
-    /// So many checkpoints are kept before the input that is shown, for stepping back.
+    /// The number of checkpoints kept before the input that is shown, for stepping back.
     private static let recentCheckpoints = 8
 
     /// The inputs that have been replayed.

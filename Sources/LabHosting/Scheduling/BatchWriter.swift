@@ -4,7 +4,7 @@ import Synchronization
 
 /// Stores the inputs of many learners: those that arrive while the disk is busy share the next transaction.
 final class BatchWriter<Item: Sendable>: Sendable {
-    /// Writes one transaction, and returns for each item what kept it out.
+    /// Writes one transaction, and returns the error, if any, for each item.
     typealias Transaction = @Sendable ([Item]) -> Result<[ProgressError?], ProgressError>
 
     private struct Waiting {

@@ -8,7 +8,7 @@ package struct CourseGuide {
     package let progress: CourseProgress
     /// The `--data-dir` to repeat in suggested commands.
     private let dataPath: String?
-    /// Likewise the `--learner`.
+    /// The `--learner` for suggested commands.
     private let learnerArgument: String
     private let library: LabSearchPath
     private var course: Course { progress.course }

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Remembers what the store has answered, for a few seconds.
+/// Caches results from the store for a few seconds.
 final class ExpiringCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private struct State {
         var entries: [Key: (value: Value, loaded: ContinuousClock.Instant)] = [:]
@@ -16,7 +16,7 @@ final class ExpiringCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
         (self.lifetime, self.capacity) = (lifetime, capacity)
     }
 
-    /// Nil is not remembered, so unknown keys cannot fill the cache.
+    /// Nil is not cached, so unknown keys cannot fill the cache.
     func value(for key: Key, load: () async throws -> Value?) async throws -> Value? {
         let now = ContinuousClock.now
         let (entry, generation) = state.withLock { ($0.entries[key], $0.generation) }

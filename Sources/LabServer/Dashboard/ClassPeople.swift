@@ -37,7 +37,7 @@ struct ClassPeople {
     }
 }
 
-/// Remembers who on a roster has not joined, because matching names takes too long to do every second.
+/// Caches who on a roster has not joined, because matching names takes too long to do every second.
 final class AbsenteeCache: Sendable {
     private struct Entry {
         let file: RosterFile

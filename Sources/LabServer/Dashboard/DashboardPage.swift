@@ -64,7 +64,7 @@ struct DashboardPage {
             tile(board.count(.working) + away, "is working", "are working", note: away > 0 ? "\(away) away" : nil),
             tile(board.count(.finished), "has finished", "have finished", style: "done"),
             tile(
-                board.count(.notBegun) + notJoined, "has not begun", "have not begun",
+                board.count(.notStarted) + notJoined, "has not started", "have not started",
                 note: notJoined > 0 ? "\(notJoined) not joined" : nil),
         ]
         return "<div class=\"counts\" id=\"counts\">\(tiles)</div>"

@@ -7,7 +7,7 @@ import Progress
 struct LearnerRow {
     /// In the order of the table.
     enum State: Comparable {
-        case asking, stuck, working, away, finished, notBegun, notJoined
+        case asking, stuck, working, away, finished, notStarted, notJoined
     }
 
     struct Work {
@@ -67,7 +67,7 @@ struct LearnerRow {
 
     private var currentState: State {
         if request != nil { return .asking }
-        guard let work else { return .notBegun }
+        guard let work else { return .notStarted }
         if isPresent, work.status.isStuck { return .stuck }
         if finished != nil { return .finished }
         return isPresent ? .working : .away

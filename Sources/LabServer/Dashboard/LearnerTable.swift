@@ -72,9 +72,9 @@ struct LearnerTable {
     // MARK: Steps
 
     private func pill(_ column: Int, _ row: LearnerRow) -> Markup {
-        guard let work = row.work else { return Self.pill("", "–", "not begun") }
+        guard let work = row.work else { return Self.pill("", "–", "not started") }
         guard let index = board.stepIndex(inColumn: column, of: work) else { return "" }
-        guard index < work.status.steps.count else { return Self.pill("", "–", "not begun") }
+        guard index < work.status.steps.count else { return Self.pill("", "–", "not started") }
         let step = work.status.steps[index]
         if step.isPassed {
             guard work.outline.steps[index].points > 0 else { return Self.pill("good", "✓", "passed") }
@@ -105,7 +105,7 @@ struct LearnerTable {
 
     private func remarks(_ row: LearnerRow) -> [String] {
         var remarks: [String] = row.request == nil ? [] : ["asks for help"]
-        guard let work = row.work else { return remarks + [row.person == nil ? "has not joined" : "has not begun"] }
+        guard let work = row.work else { return remarks + [row.person == nil ? "has not joined" : "has not started"] }
         if let finished = row.finished { remarks.append(finishing(finished)) }
         remarks += activity(in: work, of: row)
         if row.help.solutions > 0 { remarks.append("saw \(counted(row.help.solutions, "solution"))") }

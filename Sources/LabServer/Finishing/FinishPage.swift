@@ -84,7 +84,7 @@ struct FinishPage {
             return "Your work is already handed in. Only the points that you had on \(date) count."
         }
         if let best, best.points > session.points {
-            let holder = enrolment == nil ? "The file holds" : "Your work is already handed in. What counts is"
+            let holder = enrolment == nil ? "The file holds" : "Your work is already handed in. You are graded on"
             return "\(holder) your best attempt, which has \(counted(best.points, "point"))."
         }
         let tasks = live.currentVerdicts.filter { $0.part != .goal }

@@ -29,7 +29,7 @@ struct ColumnForm {
                 "If a lab already has an assignment, choose it here: mapping it during the import can delete grades.")
         }
         if columns.contains(where: { $0.existing != nil && $0.maximum == nil }) {
-            sentences.append("The export states no maximum. Enter it if an assignment has another one than its lab.")
+            sentences.append("The export has no maximum points. Enter the maximum if it differs from the lab's.")
         }
         return sentences.joined(separator: " ")
     }

@@ -63,7 +63,7 @@ struct ExportRoutes: Sendable {
             let problem =
                 digest == nil
                 ? "Choose a column for every lab first."
-                : "The grades have changed since your preview. Check this one, then download."
+                : "The grades have changed since your preview. Check the new preview, then download."
             return try await preview(membership, isPlain: isPlain, Notice(problem: problem), status: .conflict)
         }
         return .download(Array(text.utf8), named: "\(labClass.name) grades.csv", type: "text/csv; charset=utf-8")

@@ -3,7 +3,7 @@ import Grading
 import LabViews
 import Wording
 
-/// What may make the grades wrong or incomplete, with links to where it is put right.
+/// What may make the grades wrong or incomplete, with links to the pages that fix it.
 struct GradeWarnings {
     let grades: ClassGrades
     let labClass: LabClass
@@ -13,7 +13,7 @@ struct GradeWarnings {
         let states = grades.uploads.map { UploadState($0, in: labClass, schedule: grades.schedule) }
         let uploadCounts: [String] = [
             (UploadState.waiting, "is being replayed", "are being replayed"),
-            (.unmatched, "has no learner", "have no learner"),
+            (.unmatched, "is not matched to a learner", "are not matched to a learner"),
             (.fromHome, "is work from home and does not count", "are work from home and do not count"),
         ].compactMap { (state: UploadState, one: String, many: String) in
             let count = states.count { $0 == state }

@@ -43,7 +43,7 @@ struct GradebookPage {
         let text: Markup =
             grades.rows.isEmpty
             ? "Nobody has joined yet. <a href=\"\(address.path("projector"))\">Show the join code</a>"
-            : "Nobody has begun a lab yet. Points appear here as learners work, with nothing to submit."
+            : "Nobody has started a lab yet. Points appear here as learners work, with nothing to submit."
         return "<div class=\"card empty\"><h2>No grades yet</h2><p>\(text)</p></div>"
     }
 

@@ -4,7 +4,7 @@ import LabViews
 import Progress
 import Wording
 
-/// Who each learner is in the platform's export. Those who need a look are listed first, and the rest is folded.
+/// Who each learner is in the platform's export. Uncertain matches are listed first, and the rest are collapsed.
 struct MatchList {
     let platform: ClassImport
     let address: ClassAddress

@@ -54,7 +54,7 @@ struct UploadPage {
             facts += [
                 ("Points", "\(best.points) of \(best.maxPoints)"), ("Reached", reached),
                 ("Before the deadline", pointsInTime(result)), ("Help taken", help.isEmpty ? "None" : help),
-                ("Begun", best.isFromHome ? "At home, not in this class" : "In this class"),
+                ("Started", best.isFromHome ? "At home, not in this class" : "In this class"),
             ]
         }
         return facts.compactMap { term, value in value.map { (term, $0) } }

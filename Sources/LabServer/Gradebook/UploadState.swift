@@ -1,7 +1,7 @@
 import Classroom
 import LabViews
 
-/// What has become of an upload. Those that need the instructor come first.
+/// The status of an upload. Those that need the instructor come first.
 enum UploadState: Comparable {
     case unmatched, fromHome, refused, otherLab, waiting, excluded, counted
 

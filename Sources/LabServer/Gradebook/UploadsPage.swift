@@ -38,7 +38,8 @@ struct UploadsPage {
               <label class="field"><span>Submissions or archives</span>
                 <input type="file" name="files" multiple required aria-describedby="limits"\(limit.attributes)></label>
               <button class="main">Upload</button>
-              <p class="dim" id="limits">Also the zip file from Canvas or Moodle. One upload can have \(limit.description)
+              <p class="dim" id="limits">You can also upload the zip file from Canvas or Moodle.
+                An upload is limited to \(limit.description)
                 (\(UploadUnpacker.maxUnpackedBytes >> 20) MiB unpacked) and \(UploadUnpacker.maxFiles) files.</p>
             </form>
             """
@@ -52,8 +53,9 @@ struct UploadsPage {
               <button class="small danger">Delete refused files</button></form>
             """
         let setting: Markup = """
-            <p class="dim">Work from home was not begun in this class, so its values could be known in advance. Count single
-              files here, or all of it in <a href="\(address.path("settings"))">Settings</a>.</p>
+            <p class="dim">Work from home was not started in this class, so learners could have known its values in
+              advance. Count individual files here, or all of them in
+              <a href="\(address.path("settings"))">Settings</a>.</p>
             """
         let has = { (state: UploadState) in membership.canGrade && rows.contains { $0.state == state } }
         return """

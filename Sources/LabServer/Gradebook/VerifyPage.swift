@@ -75,7 +75,7 @@ struct VerifyPage {
 
     private var results: Markup {
         guard hasWork else {
-            return "<div class=\"card empty\"><h2>Nothing to verify</h2><p>Nobody has begun a lab yet.</p></div>"
+            return "<div class=\"card empty\"><h2>Nothing to verify</h2><p>Nobody has started a lab yet.</p></div>"
         }
         let refused: Markup = """
             <p class="notice">\(counted(refusedUploads, "upload was", plural: "uploads were")) refused. <a
@@ -84,7 +84,7 @@ struct VerifyPage {
         return """
             <ul class="tallies" role="list">
               \(Markup.tally(verified, "verified", style: "done"))
-              \(Markup.tally(waiting, progress.verified == nil ? "not verified yet" : "new or changed since"))
+              \(Markup.tally(waiting, progress.verified == nil ? "not verified yet" : "new or changed"))
               \(Markup.tally(differences.count, inflected("differs", for: differences.count, plural: "differ"), style: "error"))
             </ul>
             \(if: refusedUploads > 0, refused)

@@ -3,7 +3,7 @@ import Synchronization
 
 /// Limits wrong join codes for each browser, for each network address and in total.
 ///
-/// While a limit is reached the right code is refused too, or guessing would lose nothing. But a classroom often shares
+/// While a limit is reached the right code is refused too, or guessing could continue. But a classroom often shares
 /// one address, so one learner must not be able to use up the allowance of all: a browser that is over its own limit is
 /// not counted against its address, and a code that is already in use at an address has a far higher limit there.
 final class JoinLimiter: Sendable {

@@ -24,7 +24,7 @@ struct IssuedLink {
           <h1>\(title)</h1>
           <p>Send it privately. Anyone who opens it is signed in as this person.</p>
           \(Markup.copyable(url, label: "Personal link"))
-          <p class="dim">The link is only shown now. You can create another one at any time.</p>
+          <p class="dim">The link is only shown once. You can create another one at any time.</p>
           <p class="buttons"><a class="button main" href="\(back)">Done</a></p>
         </section>
         """

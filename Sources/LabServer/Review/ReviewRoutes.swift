@@ -43,7 +43,7 @@ struct ReviewRoutes: Sendable {
         let (visitor, query) = (try context.visitor, request.query)
         let work = try await work(request, context)
         guard work.attempt != nil else {
-            return .page(try await host.pages.run(for: visitor.person.learner) { try notBegun(work) })
+            return .page(try await host.pages.run(for: visitor.person.learner) { try notStarted(work) })
         }
         let review = Review(work: work, replay: try await replay(work, context))
         let live = review.replay.live
@@ -83,12 +83,12 @@ struct ReviewRoutes: Sendable {
         query["scene"].flatMap { SceneRegistry.scene(named: $0)?.kind }
     }
 
-    private func notBegun(_ work: ReviewedWork) throws -> String {
+    private func notStarted(_ work: ReviewedWork) throws -> String {
         _ = try labs.edition(of: work.lab)
         let title = labs.catalogue().title(ofLab: work.lab)
         let message: Markup = """
             <section class="card empty">
-              <h1>\(work.who) has not begun this lab</h1>
+              <h1>\(work.who) has not started this lab</h1>
               <p>Their work on \u{201C}\(title)\u{201D} will appear here. Demonstrations are not shown.</p>
               <a class="button main" href="\(work.dashboardPath)">Back to the dashboard</a>
             </section>

@@ -5,7 +5,7 @@ import LabFormat
 import LabHosting
 import Progress
 
-/// The catalogue and its courses, and the ways in and out.
+/// The catalogue and its courses, and signing in and out.
 struct HomeRoutes: Sendable {
     let host: LabHost
     let labs: LabProvider

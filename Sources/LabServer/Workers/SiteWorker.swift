@@ -15,7 +15,7 @@ package struct SiteWorker: Sendable {
     /// - Parameter addsLearners: true for a server with a single user.
     package init(labs: LabProvider, addsLearners: Bool, memory: MemoryBudget) {
         let host = LabHost(store: labs.store, source: .library(labs), addsLearners: addsLearners, memory: memory) {
-            Logger.server.error("An input does not stop, so its worker is restarted.")
+            Logger.server.error("An input could not be stopped. Restarting its worker.")
             kill(getpid(), SIGKILL)
         }
         services = SiteServices(host: host, forms: FormReader())

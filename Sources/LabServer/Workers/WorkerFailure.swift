@@ -4,7 +4,7 @@ import HTTPTypes
 enum WorkerFailure: Sendable, Hashable, Codable {
     /// A trap, a stack overflow or a failed allocation.
     case crashed
-    /// The server ended it to stay within its memory.
+    /// The server killed it to stay within its memory.
     case outOfMemory
     /// It got SIGKILL from elsewhere, or could not start. Its requests may have nothing to do with that.
     case unavailable
@@ -15,7 +15,7 @@ enum Delivery: Sendable, Hashable, Codable {
     case first
     /// A worker ended while it had the request, and may have carried it out.
     case repeated
-    /// The request has ended a worker that served nobody else. The handler reports this instead of trying again.
+    /// The request has crashed an isolated worker. The handler reports this instead of trying again.
     case failed(WorkerFailure)
 }
 

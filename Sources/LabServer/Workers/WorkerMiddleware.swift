@@ -25,7 +25,7 @@ struct WorkerMiddleware: RouterMiddleware {
         if case .failed(let failure) = outcome, failure != .unavailable {
             let sender = context.knownVisitor.map { "person \($0.person.id)" } ?? "a visitor"
             context.logger.error(
-                "\(request.method) \(request.uri.path) from \(sender) failed even in a worker of its own.")
+                "\(request.method) \(request.uri.path) from \(sender) failed even in an isolated worker.")
             if isForm {
                 forwarded.facts.delivery = .failed(failure)
                 outcome = await workers.send(forwarded)
@@ -37,7 +37,7 @@ struct WorkerMiddleware: RouterMiddleware {
         }
     }
 
-    /// The lab's page cannot be shown at all, so this one has to offer the way out.
+    /// The lab's page cannot be shown at all, so the error page has to offer starting over.
     private func response(to request: Request, _ context: Context, after failure: WorkerFailure) throws -> Response {
         guard failure != .unavailable else { throw SiteError(failure) }
         let problem = failure == .outOfMemory ? MessagePage.tooLarge : MessagePage.crashes

@@ -18,9 +18,9 @@ package struct WorkerPlan: Sendable {
         self.memoryBytes = memoryBytes
     }
 
-    /// What each worker keeps to by itself.
+    /// The limit that each worker enforces itself.
     package var workerBudget: MemoryBudget { MemoryBudget(sharing: memoryBytes, among: count) }
 
-    /// The server ends the largest worker when all of them together take more.
+    /// The server kills the largest worker when all of them together take more.
     var capBytes: Int { memoryBytes / 8 * 7 }
 }

@@ -92,7 +92,7 @@ package final class WorkerPool: Sendable {
             let channel = FrameChannel(socket: socket) { [self] frame, _ in
                 receive(frame)
             } whenClosed: { [self] in
-                queue.async { self.bury(worker, process) }
+                queue.async { self.handleExit(worker, process) }
             }
             return Worker(process: process, channel: channel)
         } catch {
@@ -109,7 +109,7 @@ package final class WorkerPool: Sendable {
         }
     }
 
-    private func bury(_ worker: Int, _ process: WorkerProcess) {
+    private func handleExit(_ worker: Int, _ process: WorkerProcess) {
         let ending = process.reap()
         var isRetired = false
         update { state in
@@ -119,7 +119,7 @@ package final class WorkerPool: Sendable {
         if !isRetired { logger.error("Worker process \(process.id) \(ending.description). No saved work is lost.") }
     }
 
-    /// Workers keep to their own budgets, but cannot interrupt a single database command.
+    /// Workers enforce their own budgets, but cannot interrupt a single database command.
     private func watchMemory() {
         queue.asyncAfter(deadline: .now() + .milliseconds(Self.memoryCheckMs)) { [self] in
             let processes: [WorkerProcess] = state.withLock { $0.workers.values.map(\.process) }

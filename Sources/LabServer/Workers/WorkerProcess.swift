@@ -57,7 +57,7 @@ final class WorkerProcess: Sendable {
         }
         var status: Int32 = 0
         while waitpid(id, &status, 0) < 0, errno == EINTR {}
-        if isOutOfMemory { return Ending(failure: .outOfMemory, description: "was ended because memory ran out") }
+        if isOutOfMemory { return Ending(failure: .outOfMemory, description: "was killed because memory ran out") }
         switch status & 0x7F {
         case 0: return Ending(failure: .unavailable, description: "exited with code \(status >> 8)")
         case SIGKILL: return Ending(failure: .unavailable, description: "was killed")

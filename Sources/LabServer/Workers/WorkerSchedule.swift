@@ -22,7 +22,7 @@ struct WorkerSchedule {
 
     private struct IsolatedWorker {
         let id: Int
-        /// Whom it serves, or served last.
+        /// The person it is serving, or served last.
         var person: Int64
         var isBusy = true
     }
@@ -37,9 +37,9 @@ struct WorkerSchedule {
     private var isolated: [IsolatedWorker] = []
     /// The open requests of the people who are isolated now, oldest first.
     private var isolatedJobs: [Int64: [Int]] = [:]
-    /// Those of them who wait for a worker.
+    /// The isolated people who are waiting for a worker.
     private var queue: [Int64] = []
-    /// Until when each is isolated.
+    /// When each person's isolation ends.
     private var culprits: [Int64: ContinuousClock.Instant] = [:]
     private var lastWorker = 0
     private var actions: [Action] = []
@@ -72,7 +72,7 @@ struct WorkerSchedule {
     }
 
     mutating func ended(worker: Int, _ failure: WorkerFailure, now: ContinuousClock.Instant) {
-        // The latest come first: one that has been running for long is the likely cause, and will take long again.
+        // The latest come first: a long-running request is the likely cause, and will be slow again.
         let lost = jobs.filter { $0.value.worker == worker }.sorted { $0.key > $1.key }
         for (request, _) in lost {
             jobs[request]?.worker = nil

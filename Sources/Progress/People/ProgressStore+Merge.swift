@@ -11,7 +11,7 @@ extension ProgressStore {
             let (old, new) = (try Self.existingPerson(id: source, db), try Self.existingPerson(id: target, db))
             guard source != target else { throw ProgressError.rejected("Choose two different people to merge.") }
             guard new.name != SessionIdentity.unnamed else {
-                throw ProgressError.rejected("Nobody can be merged into the work without a name.")
+                throw ProgressError.rejected("Cannot merge a person into the work without a name.")
             }
             guard try Self.highestRole(of: old, db) == Self.highestRole(of: new, db) else {
                 throw ProgressError.rejected(

@@ -49,7 +49,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
 
     package init() {}
 
-    /// What the journal alone tells: it records tasks only at a check, and no errors.
+    /// Derived from the journal alone, which records tasks only at a check, and no errors.
     package init(_ lines: [JournalLine]) {
         for line in lines { add(line, nil) }
     }

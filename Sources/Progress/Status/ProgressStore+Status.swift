@@ -2,7 +2,7 @@ package import GRDB
 import LabEngine
 
 extension ProgressStore {
-    /// The status of an attempt, given its column `status`. Without a usable one, it is what the journal tells.
+    /// The status of an attempt, given its column `status`. Without a usable one, it is derived from the journal.
     package static func status(of attempt: Int64, stored: String?, _ db: Database) throws -> AttemptStatus {
         try stored.flatMap(AttemptStatus.init(stored:)) ?? AttemptStatus(lines(of: attempt, db))
     }

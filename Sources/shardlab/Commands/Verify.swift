@@ -40,7 +40,7 @@ struct Verify: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Say who a learner, or the author of a file, is on the class list. Repeatable.", valueName: "name=id"))
+            "Match a learner or a file to a person on the class list. Repeatable.", valueName: "name=id"))
     var match: [String] = []
 
     @Flag(help: "Write the gradebook for Excel: with totals, maximum points and a byte order mark.")

@@ -27,12 +27,12 @@ struct Lesson {
         learners = try join(Self.learners, server)
         outcome = try Self.work(learners, at: server)
         guard !outcome.times.isEmpty else {
-            throw BenchError("The benchmarked server answered no request.", kind: .bug)
+            throw BenchError("The benchmarked server did not answer any requests.", kind: .bug)
         }
     }
 
     private static func work(_ learners: [BenchLearner], at server: ServeProcess) throws -> Outcome {
-        // The server closes idle connections, so these are only opened when every lab is.
+        // The server closes idle connections, so these are opened after all labs are open.
         for learner in learners { _ = try learner.client(of: server) }
         let clients = try learners.map { try $0.client(of: server) }
         let total = Mutex(Outcome())

@@ -37,11 +37,11 @@ final class ServeClient {
     deinit { close(descriptor) }
 
     /// Returns the value of the new learner's cookie.
-    func join(_ name: String) throws(BenchError) -> String { try keepCookie(of: post("/name", [("name", name)])) }
+    func join(_ name: String) throws(BenchError) -> String { try saveCookie(of: post("/name", [("name", name)])) }
 
-    func openLink(_ path: String) throws(BenchError) { _ = try keepCookie(of: get(path)) }
+    func openLink(_ path: String) throws(BenchError) { _ = try saveCookie(of: get(path)) }
 
-    private func keepCookie(of answer: Answer) throws(BenchError) -> String {
+    private func saveCookie(of answer: Answer) throws(BenchError) -> String {
         guard let cookie = answer.head.firstMatch(of: /[Ss]et-[Cc]ookie: shardlab-\d+=([^;]+)/) else {
             throw BenchError("Cannot sign in to the benchmarked server.", kind: .bug)
         }

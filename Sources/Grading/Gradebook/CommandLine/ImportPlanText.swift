@@ -60,7 +60,7 @@ struct ImportPlanText {
                 examples.append(shellQuoted("\(person.row.name)=\(identifier)"))
             }
         }
-        let advice = "Say who is who with --match \(examples.first ?? "'NAME=ID'")."
+        let advice = "Match them manually with --match \(examples.first ?? "'NAME=ID'")."
         return remark("Skipped, not on the class list", missing)
             + remark("Skipped, several people on the class list have this name", ambiguous)
             + (missing.isEmpty && ambiguous.isEmpty ? [] : [advice])

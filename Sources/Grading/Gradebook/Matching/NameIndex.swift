@@ -2,7 +2,7 @@
 ///
 /// Each index is built on first use, so a class whose names match exactly pays for nothing else.
 final class NameIndex {
-    /// Further words of a name are ignored where the work would grow with their square.
+    /// Further words of a name are ignored where the cost would be quadratic.
     private static let maxWords = 8
     /// A pair of words that more people share identifies nobody.
     private static let maxNamesakes = 32

@@ -45,8 +45,8 @@ struct Appointment {
         Confirmation(
             title: "Make \(person.name) \(role == .learner ? "a" : "an") \(role.rawValue)?",
             details: """
-                <p>Another instructor may have one of their personal links. So they will be signed out, their links will
-                  stop working, and you will get a new one to hand over.</p>
+                <p>Another instructor may have one of their personal links. They will be signed out, their links will
+                  stop working, and you will get a new one to give them.</p>
                 """,
             button: "Replace links and continue", action: path,
             fields: [("do", action), ("person", String(person.id)), ("role", role.rawValue)])

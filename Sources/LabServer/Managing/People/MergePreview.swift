@@ -26,7 +26,7 @@ struct MergePreview {
         markup = """
             <ul>
               <li>One person remains, named <b>\(target.name)</b>.</li>
-              <li>The attempts, extensions, help requests and uploads of \(source.name) move there.</li>
+              <li>The attempts, extensions, help requests and uploads of \(source.name) move to that person.</li>
               <li>The links of both people sign in as \(target.name).</li>
             </ul>
             \(if: !rows.isEmpty, table)

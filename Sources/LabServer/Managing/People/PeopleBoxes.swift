@@ -20,7 +20,7 @@ struct PeopleBoxes {
               \(Markup.nameField(value: request.fields["name"] ?? ""))
               <div class="field-row">\(roleField)\(Markup.submit(Action.add, "Add", style: "main"))</div>
             </form>
-            <p class="dim">You get a personal link to hand over.</p>
+            <p class="dim">You will get a personal link to give them.</p>
             \(try existing())
             """)
     }

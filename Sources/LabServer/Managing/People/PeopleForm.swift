@@ -28,7 +28,8 @@ struct PeopleForm {
         case .addEntry: return try addEntry()
         case .addExisting: return try addExisting()
         case .match:
-            try classes.setRosterKey(request.rosterEntry().key, of: request.member(request.staff.id("person")).person.id, in: classID)
+            try classes.setRosterKey(
+                request.rosterEntry().key, of: request.member(request.staff.id("person")).person.id, in: classID)
             return .seeOther(list(request.fields["show"].flatMap(PeoplePage.View.init)), notice: Change.matched)
         case .removeRoster: return try removeRoster()
         }
@@ -62,8 +63,9 @@ struct PeopleForm {
             throw SiteError(.conflict, "\(entry.displayName) has already joined.")
         }
         let isTaken = members.contains { LearnerName.key($0.person.name) == LearnerName.key(entry.displayName) }
-        let name = LearnerName.normalized(String((isTaken ? entry.label : entry.displayName).prefix(LearnerName.maxLength)))
-        guard let name else { throw SiteError(.badRequest, "This entry of the roster has no name.") }
+        let name = LearnerName.normalized(
+            String((isTaken ? entry.label : entry.displayName).prefix(LearnerName.maxLength)))
+        guard let name else { throw SiteError(.badRequest, "This roster entry has no name.") }
         let person = try add(named: name, as: .learner)
         try classes.setRosterKey(entry.key, of: person.id, in: classID)
         return try IssuedLink(for: person, request.staff).response(to: request, back: list(.absent))
@@ -78,7 +80,7 @@ struct PeopleForm {
         guard let person = candidates.first(where: { $0.id == id }) else {
             throw SiteError(.notFound, "This person is no longer in the list.")
         }
-        // Being added to a class does not end the role of administrator.
+        // Being added to a class does not revoke administrator access.
         let role: Role = person.isAdministrator ? .administrator : try request.grantedRole()
         let appointment = Appointment(request: request, person: person, former: nil, role: role, path: path)
         return try appointment.perform(Action.addExisting, notice: .added)
@@ -89,7 +91,8 @@ struct PeopleForm {
             return request.frame(.people).ask(
                 Confirmation(
                     title: "Remove the roster?",
-                    details: "<p>The file and the matches that you confirmed are deleted. People and their work stay.</p>",
+                    details:
+                        "<p>The file and the matches that you confirmed are deleted. People and their work stay.</p>",
                     button: "Remove roster", action: path, fields: [("do", Action.removeRoster.rawValue)]))
         }
         try classes.eraseRoster(of: classID)

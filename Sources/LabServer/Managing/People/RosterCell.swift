@@ -3,7 +3,7 @@ import Grading
 import LabViews
 import Progress
 
-/// Who a member is on the roster, or the quickest way to settle that.
+/// Who a member is on the roster, or the quickest way to match them.
 struct RosterCell {
     let request: ClassRequest
     let roster: ClassRoster

@@ -81,10 +81,10 @@ struct MergeLearners: ParsableCommand {
         commandName: "merge", abstract: "Merge two learners who are the same person. This cannot be undone.",
         discussion: "All attempts, classes and links of the first learner move to the second.")
 
-    @Argument(help: "The learner who goes away.")
+    @Argument(help: "The learner to merge and remove.")
     var from: String
 
-    @Argument(help: "The learner who stays.")
+    @Argument(help: "The learner to keep.")
     var into: String
 
     @OptionGroup var data: DataFolder
