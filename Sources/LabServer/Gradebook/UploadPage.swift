@@ -99,7 +99,7 @@ struct UploadPage {
         let choices: [(value: String, decision: Bool?, label: String)] =
             best.isFromHome
             ? [
-                ("default", nil, "As the class's setting says (\(bySetting))"), ("yes", true, "Yes"),
+                ("default", nil, "Use the class setting (\(bySetting))"), ("yes", true, "Yes"),
                 ("no", false, "No"),
             ]
             : [("default", upload.decision == true ? true : nil, "Yes"), ("no", false, "No")]
