@@ -28,7 +28,7 @@ struct DashboardPage {
             \(counts)
             <div class="columns" id="board">
               \(LearnerTable(board: board, address: address, dates: dates, now: now).markup())
-              <div class="stack" id="side">\(help.markup())\(charts.places())\(charts.hardestTasks())</div>
+              <div class="stack" id="board-side">\(help.markup())\(charts.places())\(charts.hardestTasks())</div>
             </div>
             """
     }
