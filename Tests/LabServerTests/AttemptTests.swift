@@ -38,7 +38,8 @@ struct AttemptTests {
     }
 
     private func overview(_ site: Site) throws -> CatalogueOverview {
-        try CatalogueOverview(LabProvider(LabSearchPath(from: site.folder), store: site.host.store), learner: "Ann")
+        try CatalogueOverview(
+            LabProvider(LabSearchPath(from: site.folder), store: site.host.store), visitor: .owner("Ann"))
     }
 
     @Test("A lab has one attempt, with or without its course", arguments: [("", "retail"), ("retail", "")])
