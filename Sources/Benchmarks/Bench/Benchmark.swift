@@ -1,6 +1,6 @@
 package import LabLibrary
 
-/// A named measurement; running it takes seconds, never minutes.
+/// A named measurement.
 package struct Benchmark: Sendable {
     package let name: String
     package let run: @Sendable (LabSearchPath) throws -> [BenchResult]

@@ -48,7 +48,11 @@ struct Bench: ParsableCommand {
     @Option(help: "With serve: measure this shardlab executable instead, such as an earlier version.")
     var server: String?
 
+    @Option(help: "With serve: run only this part.")
+    var part: ServePart?
+
     func validate() throws {
+        if part != nil, names != ["serve"] { throw ValidationError("--part can only be used with serve.") }
         if server != nil, names != ["serve"] { throw ValidationError("--server can only be used with serve.") }
         guard let from else { return }
         guard let seeds else {
@@ -62,7 +66,10 @@ struct Bench: ParsableCommand {
     func run() throws {
         if seed != nil || seeds != nil { return try runSwarm() }
         var chosen = try names.isEmpty ? Benchmark.all : names.map(Self.benchmark)
-        if let server { chosen = [.serve(program: URL(filePath: server).absoluteURL)] }
+        if names == ["serve"] {
+            let program = server.map { URL(filePath: $0).absoluteURL }
+            chosen = [.serve(program: program, parts: part.map { [$0] } ?? ServePart.allCases)]
+        }
         let results = try chosen.flatMap { try $0.run(.current) }
         if json {
             try Console.print(try JSONText.pretty(results))
@@ -117,3 +124,5 @@ struct Bench: ParsableCommand {
         throw Problem("Unknown benchmark \"\(name)\". Did you mean \(nearest)? \(known)")
     }
 }
+
+extension ServePart: ExpressibleByArgument {}

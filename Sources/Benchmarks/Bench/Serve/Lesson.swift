@@ -1,4 +1,5 @@
 import Foundation
+import LabEngine
 import Synchronization
 import SystemIO
 
@@ -20,11 +21,11 @@ struct Lesson {
     private let program: URL
     private let data: URL
 
-    init(program: URL, data: URL, join: (Int, ServeProcess) throws -> [BenchLearner]) throws {
+    init(program: URL, data: URL, lines: (Session) throws -> [String]) throws {
         let server = try ServeProcess(program: program, data: data)
         defer { server.stop() }
         (self.program, self.data) = (program, data)
-        learners = try join(Self.learners, server)
+        learners = try BenchLearner.join(Self.learners, at: server, lines: lines)
         outcome = try Self.work(learners, at: server)
         guard !outcome.times.isEmpty else {
             throw BenchError("The benchmarked server did not answer any requests.", kind: .bug)

@@ -1,33 +1,43 @@
 package import Foundation
 import LabLibrary
 
+/// The parts of the benchmark `serve`, which takes about ten minutes as a whole.
+package enum ServePart: String, CaseIterable, Sendable {
+    case lesson, solving, pages, costs
+}
+
 extension Benchmark {
     /// A class in its browsers: `shardlab serve` in a process of its own, and learners in all labs.
     ///
     /// - Parameter program: the server; this program by default.
-    package static func serve(program: URL = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()) -> Benchmark {
+    package static func serve(program: URL? = nil, parts: [ServePart] = ServePart.allCases) -> Benchmark {
         Benchmark(
             name: "serve",
             figures: {
+                let program = program ?? URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
                 let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
                 defer { try? FileManager.default.removeItem(at: folder) }
-                return try latencies(of: program, in: folder) + classPages(of: program) + costs(of: program, in: folder)
+                return try parts.flatMap { try figures(of: $0, program, data: folder.appending(path: $0.rawValue)) }
             })
     }
 
-    private static func latencies(of program: URL, in folder: URL) throws -> [BenchResult] {
-        let ordinary = try Lesson(program: program, data: folder.appending(path: "ordinary")) {
-            try BenchLearner.join($0, at: $1, lines: BenchLearner.ordinary)
+    private static func figures(of part: ServePart, _ program: URL, data: URL) throws -> [BenchResult] {
+        switch part {
+        case .lesson:
+            let lesson = try Lesson(program: program, data: data, lines: BenchLearner.ordinary)
+            return [
+                .p90("serve-p90", lesson.outcome, of: "inserts, queries, short waits and checks", wanted: 0.05),
+                .replay("serve-return", try lesson.returnTimes(), wanted: 0.05),
+            ]
+        case .solving:
+            let lesson = try Lesson(program: program, data: data, lines: BenchLearner.solution)
+            return [
+                .p90("serve-solving", lesson.outcome, of: "the labs' solutions, with their long waits", wanted: nil),
+                .replay("serve-solved", try lesson.returnTimes(), wanted: 0.05),
+            ]
+        case .pages: return try classPages(of: program)
+        case .costs: return try costs(of: program, in: data)
         }
-        let solving = try Lesson(program: program, data: folder.appending(path: "solving")) {
-            try BenchLearner.join($0, at: $1, lines: BenchLearner.solution)
-        }
-        return [
-            .p90("serve-p90", ordinary.outcome, of: "inserts, queries, short waits and checks", wanted: 0.05),
-            .replay("serve-return", try ordinary.returnTimes(), wanted: 0.05),
-            .p90("serve-solving", solving.outcome, of: "the labs' solutions, with their long waits", wanted: nil),
-            .replay("serve-solved", try solving.returnTimes(), wanted: 0.05),
-        ]
     }
 
     private static func classPages(of program: URL) throws -> [BenchResult] {
