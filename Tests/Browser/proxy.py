@@ -12,7 +12,9 @@ from urllib.parse import urlsplit
 from abilities import World, ability, expect
 from browser import PROXY_HOST
 
-DOC = Path(__file__).resolve().parent.parent.parent / "Docs/Instructors.md"
+ROOT = Path(__file__).resolve().parent.parent.parent
+DOC = ROOT / "Docs/Instructors.md"
+NGINX = ROOT / ".build/tools/nginx/usr/sbin/nginx"
 LAB = "labs/scale-out/overview"
 
 
@@ -45,7 +47,7 @@ def nginx(folder: Path, port: int, upstream: str):
     paths = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     settings = f"daemon off; master_process off; pid nginx.pid; events {{}} http {{ access_log off; {paths}\n{server}}}"
     (folder / "nginx.conf").write_text(settings)
-    process = subprocess.Popen(["/usr/sbin/nginx", "-p", folder, "-c", "nginx.conf", "-e", "stderr"])
+    process = subprocess.Popen([NGINX, "-p", folder, "-c", "nginx.conf", "-e", "stderr"])
     try:
         while not (folder / "nginx.pid").exists():
             expect(process.poll() is None, "nginx does not accept the example.")
