@@ -18,20 +18,15 @@ struct ComputationTests {
             started.add(1, ordering: .relaxed)
             running.add(1, ordering: .relaxed)
             defer { running.subtract(1, ordering: .relaxed) }
-            let deadline = ContinuousClock.now + .seconds(60)
-            while !isReleased.load(ordering: .relaxed), !StopRequest.current.isMade, ContinuousClock.now < deadline {
-                usleep(1_000)
-            }
+            while !isReleased.load(ordering: .relaxed), !StopRequest.current.isMade { usleep(10_000) }
             return .success(!StopRequest.current.isMade)
         }
     }
 
-    private func wait(until condition: () async throws -> Bool) async throws {
-        let deadline = ContinuousClock.now + .seconds(60)
-        while try await !condition() {
-            try #require(ContinuousClock.now < deadline)
-            try await Task.sleep(for: .milliseconds(2))
-        }
+    /// It counts polls instead of time, because other tests can occupy all threads for minutes.
+    private func wait(until condition: () -> Bool) async throws {
+        for _ in 0..<30_000 where !condition() { try await Task.sleep(for: .milliseconds(2)) }
+        try #require(condition())
     }
 
     /// `used` is a share of the budget.
