@@ -20,20 +20,30 @@ struct ManagingRoutes: Sendable {
     func add(to router: Router<SiteContext>) {
         let base = ClassAddress.route
         let people: Page = { try PeoplePage(ClassRequest($0)).html(notice: $1) }
-        add(ClassAddress.list, to: router, page: { try ClassListPage($0).html(notice: $1) }) {
+        add(ClassAddress.list, to: router) {
+            try ClassListPage($0).html(notice: $1)
+        } form: {
             try ClassListForm(request: $0).perform()
         }
         add("\(base)/people", to: router, page: people) { try PeopleForm(request: ClassRequest($0)).perform() }
-        add("\(base)/people/:person", to: router, page: { try PersonPage(ClassRequest($0)).html(notice: $1) }) {
+        add("\(base)/people/:person", to: router) {
+            try PersonPage(ClassRequest($0)).html(notice: $1)
+        } form: {
             try PersonForm(ClassRequest($0)).perform()
         }
-        add("\(base)/labs", to: router, page: { try LabsPage(ClassRequest($0)).html(notice: $1) }) {
+        add("\(base)/labs", to: router) {
+            try LabsPage(ClassRequest($0)).html(notice: $1)
+        } form: {
             try LabsForm(request: ClassRequest($0)).perform()
         }
-        add("\(base)/extensions", to: router, page: { try ExtensionsPage(ClassRequest($0)).html(notice: $1) }) {
+        add("\(base)/extensions", to: router) {
+            try ExtensionsPage(ClassRequest($0)).html(notice: $1)
+        } form: {
             try ExtensionsForm(request: ClassRequest($0)).perform()
         }
-        add("\(base)/settings", to: router, page: { try SettingsPage(request: ClassRequest($0)).html(notice: $1) }) {
+        add("\(base)/settings", to: router) {
+            try SettingsPage(request: ClassRequest($0)).html(notice: $1)
+        } form: {
             try SettingsForm(request: ClassRequest($0)).perform()
         }
         router.post("\(base)/roster") { request, context in try await uploadRoster(request, context, page: people) }

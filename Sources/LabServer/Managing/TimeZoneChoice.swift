@@ -4,7 +4,8 @@ import LabViews
 
 /// The time zones that a class can have.
 enum TimeZoneChoice {
-    private static let listed: [String] = ["UTC"] + TimeZone.knownTimeZoneIdentifiers.filter { $0.contains("/") }.sorted()
+    private static let listed: [String] =
+        ["UTC"] + TimeZone.knownTimeZoneIdentifiers.filter { $0.contains("/") }.sorted()
 
     /// Browsers also use older names that are not listed, such as Asia/Calcutta.
     static func isValid(_ name: String) -> Bool {

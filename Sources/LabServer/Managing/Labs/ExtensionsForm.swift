@@ -29,7 +29,9 @@ struct ExtensionsForm {
         let people: [Int64] = try request.classes.members(of: classID).map(\.person.id).filter { chosen.contains($0) }
         guard people.count == chosen.count else { throw SiteError(.notFound, "This person is not in the class.") }
         let lab: String = request.fields["lab"] ?? ""
-        let deadlines = try request.classes.schedule(of: request.labClass).deadlines.filter { lab.isEmpty || $0.key == lab }
+        let deadlines = try request.classes.schedule(of: request.labClass).deadlines.filter {
+            lab.isEmpty || $0.key == lab
+        }
         guard !deadlines.isEmpty else { throw SiteError(.badRequest, "Choose a lab that has a deadline.") }
         try request.classes.setExtensions(extended(deadlines), for: people, in: classID)
         return .seeOther(path, notice: Change.extended)
