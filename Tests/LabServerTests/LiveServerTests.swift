@@ -32,7 +32,8 @@ private final class Connection {
     private let socket: Int32
     private let port: Int
 
-    init(port: Int, timeoutMs: Int = 30_000) throws {
+    /// The timeout is long because other tests can keep the server from running for minutes.
+    init(port: Int, timeoutMs: Int = 600_000) throws {
         self.port = port
         socket = Foundation.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         var address = sockaddr_in()
