@@ -57,7 +57,7 @@ private final class Connection {
         let request = Array("GET \(path) HTTP/1.1\r\nHost: 127.0.0.1:\(port)\r\n\r\n".utf8)
         guard write(socket, request, request.count) == request.count else { throw POSIXError(.EPIPE) }
         var answer = ""
-        while !answer.hasSuffix("</html>\n"), let part = read() { answer += part }
+        while !answer.contains("</html>"), let part = read() { answer += part }
         return answer
     }
 
