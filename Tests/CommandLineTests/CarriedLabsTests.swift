@@ -7,10 +7,10 @@ extension CommandLineTests {
     struct CarriedLabsTests {
         private static let list = Recording.project.appending(path: "Sources/CLabs/carried_files.c")
 
-        /// The Markdown files in a folder of the project, with their topics, sorted.
+        /// The files in a folder of the project, with their topics, sorted.
         private func files(in folder: String) throws -> [String] {
             let found = FileManager.default.enumerator(atPath: Recording.project.appending(path: folder).path)
-            return (found?.allObjects ?? []).compactMap { $0 as? String }.filter { $0.hasSuffix(".md") }.sorted()
+            return (found?.allObjects ?? []).compactMap { $0 as? String }.filter { $0.contains(/\w\.\w+$/) }.sorted()
         }
 
         private func source() throws -> String {

@@ -2,18 +2,24 @@ import Foundation
 
 @testable import LabFormat
 
-/// Docs/LabFormat.md with its examples, found by the same parser that reads labs.
+/// A page of the reference with its examples, found by the same parser that reads labs.
 struct Specification {
-    static let file = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent().appending(path: "Docs/LabFormat.md")
+    static let pages = ["LabFormat.md", "Markdown.md", "Courses.md", rulesPage]
+    /// Ends with the table of rules.
+    static let rulesPage = "Lint.md"
 
+    private static let docs = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        .deletingLastPathComponent().appending(path: "Docs")
+
+    let page: String
     let lines: [String]
     let examples: [SpecificationExample]
 
-    init() throws {
-        let text = try String(contentsOf: Self.file, encoding: .utf8)
+    init(_ page: String) throws {
+        self.page = page
+        let text = try String(contentsOf: Self.docs.appending(path: page), encoding: .utf8)
         lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-        let source = LabSource(path: "LabFormat.md", bytes: Array(text.utf8))
+        let source = LabSource(path: page, bytes: Array(text.utf8))
         let fences = MarkdownParser.parse(source, from: 1).blocks.filter { $0.kind == .fence }.map {
             Fence($0, in: source)
         }
@@ -27,7 +33,7 @@ struct Specification {
             let expected = under.map { $0.content.text.split(separator: "\n").map(String.init) } ?? []
             examples.append(
                 SpecificationExample(
-                    isGood: first == "good", scope: scope, text: fence.content.text, line: fence.firstLine,
+                    isGood: first == "good", scope: scope, text: fence.content.text, page: page, line: fence.firstLine,
                     expected: expected, expectedLines: under.map { $0.firstLine..<($0.lastLine - 1) } ?? 0..<0))
         }
         self.examples = examples
@@ -45,11 +51,13 @@ struct Specification {
     /// Writes what lint says today under each bad example, and the table of rules.
     func record() throws {
         var lines = self.lines
-        let head = (lines.lastIndex { $0.hasPrefix("|---") } ?? 0) + 1
-        lines.replaceSubrange(head..<lines.count, with: Self.wantedRuleRows + [""])
+        if page == Self.rulesPage {
+            let head = (lines.lastIndex { $0.hasPrefix("|---") } ?? 0) + 1
+            lines.replaceSubrange(head..<lines.count, with: Self.wantedRuleRows + [""])
+        }
         for example in examples.reversed() where !example.isGood {
             lines.replaceSubrange(example.expectedLines, with: example.diagnostics())
         }
-        try lines.joined(separator: "\n").write(to: Self.file, atomically: true, encoding: .utf8)
+        try lines.joined(separator: "\n").write(to: Self.docs.appending(path: page), atomically: true, encoding: .utf8)
     }
 }

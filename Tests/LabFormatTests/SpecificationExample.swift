@@ -3,7 +3,7 @@ import Testing
 
 @testable import LabFormat
 
-/// An example of Docs/LabFormat.md with the diagnostics that stand under it.
+/// An example from the reference, with the diagnostics printed below it.
 struct SpecificationExample: CustomTestStringConvertible {
     enum Scope: String {
         case file
@@ -16,13 +16,14 @@ struct SpecificationExample: CustomTestStringConvertible {
     let isGood: Bool
     let scope: Scope
     let text: String
-    /// The line in the specification.
+    let page: String
+    /// The line in the page.
     let line: Int
     let expected: [String]
     /// The lines of the specification that hold `expected`, from 0.
     let expectedLines: Range<Int>
 
-    var testDescription: String { "line \(line)" }
+    var testDescription: String { "\(page):\(line)" }
 
     /// What stands before and behind the example in the file that is linted.
     private var surroundings: (before: String, after: String) {

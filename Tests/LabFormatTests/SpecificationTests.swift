@@ -3,30 +3,29 @@ import Testing
 
 @testable import LabFormat
 
-/// Docs/LabFormat.md tells the truth: its examples, good and bad, and its table of rules.
+/// Runs the good and bad examples of the lab format's reference, and checks its table of rules.
 ///
-/// With SHARDLAB_RECORD=1 in the environment the diagnostics under the bad examples are written anew, to be read
-/// before they are kept.
+/// SHARDLAB_RECORD=1 rewrites the diagnostics below the bad examples. Review them before you commit.
 struct SpecificationTests {
-    private static let specification: Specification = {
+    private static let pages: [Specification] = Specification.pages.map { page in
         do {
-            let read = try Specification()
-            guard ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] == "1" else { return read }
-            try read.record()
-            return try Specification()
+            if ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] == "1" { try Specification(page).record() }
+            return try Specification(page)
         } catch {
-            preconditionFailure("Docs/LabFormat.md cannot be read: \(error)")
+            preconditionFailure("Cannot read Docs/\(page): \(error)")
         }
-    }()
+    }
 
-    @Test(arguments: specification.examples)
+    private static let examples = pages.flatMap(\.examples)
+
+    @Test(arguments: examples)
     func exampleGivesExactlyItsDiagnostics(_ example: SpecificationExample) {
         if !example.isGood { #expect(!example.expected.isEmpty) }
         #expect(example.diagnostics() == example.expected)
     }
 
     @Test func tableOfRulesIsTheRules() {
-        #expect(Self.specification.ruleRows == Specification.wantedRuleRows)
+        #expect(Self.pages.first { $0.page == Specification.rulesPage }?.ruleRows == Specification.wantedRuleRows)
         #expect(Set(Rule.all.map(\.name)).count == Rule.all.count)
     }
 
@@ -34,7 +33,7 @@ struct SpecificationTests {
     private static let shownElsewhere: Set<String> = ["file-size", "file-encoding", "control-character"]
 
     @Test func everyRuleHasABadExample() {
-        let shown = Self.specification.examples.flatMap(\.expected).compactMap { line in
+        let shown = Self.examples.flatMap(\.expected).compactMap { line in
             line.split(separator: "[").last.map { String($0.dropLast()) }
         }
         let missing = Rule.all.map(\.name).filter { !shown.contains($0) && !Self.shownElsewhere.contains($0) }
@@ -42,7 +41,7 @@ struct SpecificationTests {
     }
 
     @Test func theWholeLabIsReadAsItStands() throws {
-        let example = try #require(Self.specification.examples.first)
+        let example = try #require(Self.examples.first)
         let lab = try #require(parseLab(text: example.text, path: "labs/sharding/joins.md").lab)
         #expect(lab.id == "sharding/joins")
         #expect(lab.points == 10)
