@@ -20,10 +20,13 @@ package struct Library: Sendable {
         package let path: String
         package let bytes: [UInt8]
         package let kind: Kind
+        /// Images, data files and scripts in its folder.
+        package let files: LabFiles
 
-        package init(path: String, bytes: [UInt8]) {
+        package init(path: String, bytes: [UInt8], files: LabFiles = .empty) {
             self.path = path
             self.bytes = bytes
+            self.files = files
             let parts = path.split(separator: "/")
             if parts.last == "enhancements.md" {
                 kind = .enhancements
@@ -38,9 +41,9 @@ package struct Library: Sendable {
     package init(_ files: [File], unreadable: [Diagnostic] = [], isFolder: Bool = false) {
         let files = files.sorted { $0.path < $1.path }
         func of(_ kind: File.Kind) -> [File] { files.filter { $0.kind == kind } }
-        labs = of(.lab).map { parseLab(bytes: $0.bytes, path: $0.path) }
-        enhancementFiles = of(.enhancements).map { parseEnhancements(bytes: $0.bytes, path: $0.path) }
-        courses = of(.course).map { parseCourse(bytes: $0.bytes, path: $0.path) }
+        labs = of(.lab).map { parseLab(bytes: $0.bytes, path: $0.path, files: $0.files) }
+        enhancementFiles = of(.enhancements).map { parseEnhancements(bytes: $0.bytes, path: $0.path, files: $0.files) }
+        courses = of(.course).map { parseCourse(bytes: $0.bytes, path: $0.path, files: $0.files) }
         self.unreadable = unreadable.sorted()
         self.isFolder = isFolder
     }

@@ -27,7 +27,7 @@ extension Library {
             let handle = try FileHandle(forReadingFrom: URL(filePath: path))
             defer { try? handle.close() }
             let data = try handle.read(upToCount: LabSource.maximumBytes + 1) ?? Data()
-            return .success(File(path: path, bytes: Array(data)))
+            return .success(File(path: path, bytes: Array(data), files: LabFiles(besideFile: path)))
         } catch {
             return .failure(
                 .at(

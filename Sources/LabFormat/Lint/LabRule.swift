@@ -18,6 +18,7 @@ struct LintedLab {
     let sandboxKeys: [String]?
     /// The names of the scenes; nil leaves them unchecked.
     var scenes: [String]?
+    var files = LabFiles.empty
 
     var source: LabSource { findings.source }
 }

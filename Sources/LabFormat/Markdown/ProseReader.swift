@@ -7,6 +7,14 @@ extension ProseBlock {
     }
 }
 
+extension ProseText {
+    /// Parses a short text, such as a title or an option, in which no block can start.
+    package static func texts(of markdown: String) -> [ProseText] {
+        let line = markdown.split(whereSeparator: \.isNewline).joined(separator: " ")
+        return ProseReader.inlines([line], in: "").first ?? []
+    }
+}
+
 /// Converts libcmark's tree into prose.
 private struct ProseReader {
     /// Deeper nesting is dropped, so that no text can exhaust the stack.
@@ -36,7 +44,7 @@ private struct ProseReader {
     /// Parses each source as a paragraph of its own, so that emphasis and code cannot span cells.
     ///
     /// A prefix keeps `# x` or `- x` from starting a block. The whole text follows for its link definitions.
-    private static func inlines(_ sources: [String], in markdown: String) -> [[ProseText]] {
+    static func inlines(_ sources: [String], in markdown: String) -> [[ProseText]] {
         let prefix = "| "
         var parsed: [[ProseText]] = []
         CommonMark.parse(Array((sources.map { "\(prefix)\($0)\n\n" }.joined() + markdown).utf8)) { document in

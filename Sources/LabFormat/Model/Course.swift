@@ -25,6 +25,11 @@ package struct Course: Sendable, Hashable {
     package let path: String
     package var title: String = ""
     package var subtitle: String = ""
+    /// One line for the catalogue.
+    package var description: String?
+    /// The language of the text, as a BCP 47 tag.
+    package var language: String?
+    package var author: String?
     package var labs: [Entry] = []
     package var modes: [Mode] = []
     package var audience: String = ""

@@ -10,6 +10,9 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var title: String = ""
     /// One line for the catalogue.
     package internal(set) var description: String?
+    /// The language of the text, as a BCP 47 tag such as `de` or `pt-BR`.
+    package internal(set) var language: String?
+    package internal(set) var author: String?
     /// The scene of the steps that name none.
     package internal(set) var scene: LabReference?
     package internal(set) var difficulty: Difficulty = .beginner

@@ -3,7 +3,8 @@ import Wording
 /// Reads a document into a course.
 enum CourseReader {
     private static let keys = [
-        "title", "subtitle", "labs", "modes", "audience", "story", "resources", "questions", "place",
+        "title", "subtitle", "labs", "modes", "audience", "story", "resources", "questions", "place", "description",
+        "language", "author",
     ]
 
     static func read(_ document: Document, id: String) -> Course {
@@ -19,6 +20,9 @@ enum CourseReader {
         }
         course.place = fields.count("place", atLeast: 1)
         course.subtitle = fields.text("subtitle")?.text ?? ""
+        course.description = fields.text("description")?.text
+        course.language = fields.text("language")?.text
+        course.author = fields.text("author")?.text
         course.audience = fields.text("audience")?.text ?? ""
         course.story = fields.text("story")?.text ?? ""
         if let entry = fields.entry("resources") {

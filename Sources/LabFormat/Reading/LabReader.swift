@@ -20,7 +20,7 @@ struct LabReader {
 
     static let keys = [
         "title", "difficulty", "minutes", "tags", "capability", "source", "modes", "sandbox", "database", "variables",
-        "concepts", "prerequisites", "description", "scene",
+        "concepts", "prerequisites", "description", "scene", "language", "author",
     ]
 
     private mutating func readFrontMatter() {
@@ -40,6 +40,8 @@ struct LabReader {
             lab.modes = fields.choices("modes", of: Mode.self) ?? []
         }
         lab.description = fields.text("description").map(description)
+        lab.language = fields.text("language")?.text
+        lab.author = fields.text("author")?.text
         lab.scene = fields.text("scene").map(document.reference)
         lab.tags = fields.texts("tags")?.map(\.text) ?? []
         lab.capability = fields.text("capability")?.text

@@ -5,6 +5,7 @@ package struct ParsedLab: Sendable {
     package let diagnostics: [Diagnostic]
     /// Nil where `lab` is.
     let source: LabSource?
+    var files = LabFiles.empty
 
     package var isPlayable: Bool { lab != nil && !diagnostics.contains { $0.severity == .error } }
 }
@@ -14,6 +15,7 @@ package struct ParsedEnhancements: Sendable {
     package let file: EnhancementFile?
     package let diagnostics: [Diagnostic]
     let source: LabSource?
+    var files = LabFiles.empty
 }
 
 /// A course as far as it could be parsed.
@@ -21,42 +23,43 @@ package struct ParsedCourse: Sendable {
     package let course: Course?
     package let diagnostics: [Diagnostic]
     let source: LabSource?
+    var files = LabFiles.empty
 }
 
 /// Reads a lab; the id is `topic/name` by its path. Linear in the text's size.
-package func parseLab(bytes: [UInt8], path: String) -> ParsedLab {
+package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedLab {
     switch LabSource.read(bytes, path: path) {
     case .failure(let diagnostic): return ParsedLab(lab: nil, diagnostics: [diagnostic], source: nil)
     case .success(let source):
         let findings = Findings(source: source)
         let lab = Document(source, findings: findings).map { LabReader.read($0, id: LabPath.id(of: path)) }
-        return ParsedLab(lab: lab, diagnostics: findings.diagnostics.sorted(), source: source)
+        return ParsedLab(lab: lab, diagnostics: findings.diagnostics.sorted(), source: source, files: files)
     }
 }
 
-package func parseLab(text: String, path: String) -> ParsedLab {
-    parseLab(bytes: Array(text.utf8), path: path)
+package func parseLab(text: String, path: String, files: LabFiles = .empty) -> ParsedLab {
+    parseLab(bytes: Array(text.utf8), path: path, files: files)
 }
 
 /// Reads a topic's enhancements.
-package func parseEnhancements(bytes: [UInt8], path: String) -> ParsedEnhancements {
+package func parseEnhancements(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedEnhancements {
     switch LabSource.read(bytes, path: path) {
     case .failure(let diagnostic): return ParsedEnhancements(file: nil, diagnostics: [diagnostic], source: nil)
     case .success(let source):
         let findings = Findings(source: source)
         let file = Document(source, findings: findings).map(EnhancementReader.read)
-        return ParsedEnhancements(file: file, diagnostics: findings.diagnostics.sorted(), source: source)
+        return ParsedEnhancements(file: file, diagnostics: findings.diagnostics.sorted(), source: source, files: files)
     }
 }
 
 /// Reads a course.
-package func parseCourse(bytes: [UInt8], path: String) -> ParsedCourse {
+package func parseCourse(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedCourse {
     switch LabSource.read(bytes, path: path) {
     case .failure(let diagnostic): return ParsedCourse(course: nil, diagnostics: [diagnostic], source: nil)
     case .success(let source):
         let findings = Findings(source: source)
         let course = Document(source, findings: findings).map { CourseReader.read($0, id: LabPath.name(of: path)) }
-        return ParsedCourse(course: course, diagnostics: findings.diagnostics.sorted(), source: source)
+        return ParsedCourse(course: course, diagnostics: findings.diagnostics.sorted(), source: source, files: files)
     }
 }
 

@@ -5,14 +5,22 @@ import ShellSyntax
 
 /// The folders in which labs and courses are looked up by name: the nearest folder `labs`, then the bundled labs.
 package struct LabSearchPath: Sendable {
+    /// In the order in which they are searched; the bundled labs are last.
+    package let folders: [LabsFolder]
+
     /// The folder that is searched first.
-    package let nearest: LabsFolder
+    package var nearest: LabsFolder { folders[0] }
 
     /// Only the labs that are part of the program.
     package static let bundled = LabSearchPath(nearest: .bundled)
 
     package init(nearest: LabsFolder) {
-        self.nearest = nearest
+        self.init([nearest])
+    }
+
+    /// `own` is searched before the bundled labs.
+    package init(_ own: [LabsFolder]) {
+        folders = own.filter { !$0.isBundled } + [.bundled]
     }
 
     /// Starts with the first folder `labs` that has Markdown files, in `directory` or above it.
@@ -22,15 +30,12 @@ package struct LabSearchPath: Sendable {
             let labs = LabsFolder(root: folder.appending(path: "labs", directoryHint: .isDirectory))
             let above = folder.deletingLastPathComponent()
             if !labs.topics.isEmpty || above.path == folder.path {
-                nearest = labs.topics.isEmpty ? .bundled : labs
+                self.init(labs.topics.isEmpty ? [] : [labs])
                 return
             }
             folder = above
         }
     }
-
-    /// In the order in which they are searched.
-    package var folders: [LabsFolder] { nearest.isBundled ? [nearest] : [nearest, .bundled] }
 
     /// The first folder that has a lab.
     package func folder(ofLab id: String) -> LabsFolder? {

@@ -2,12 +2,21 @@ package import Foundation
 package import LabEngine
 package import LabFormat
 
-/// Labs, enhancements and courses with a folder for each topic: on disk, or part of the program.
+/// Labs, enhancements and courses with a folder for each topic: on disk, in memory, or part of the program.
 package struct LabsFolder: Sendable {
     private enum Place: Sendable {
         case disk(URL)
-        /// The beginning of the paths in `BundledFiles`.
-        case program(String)
+        case memory(Contents)
+    }
+
+    /// Files that are not in a folder on disk.
+    private struct Contents: Sendable {
+        /// What messages put before a file's path.
+        let prefix: String
+        /// Sorted, and relative to the folder.
+        let paths: [String]
+        let isBundled: Bool
+        let bytes: @Sendable (String) -> [UInt8]?
     }
 
     private let place: Place
@@ -17,7 +26,13 @@ package struct LabsFolder: Sendable {
     }
 
     private init(bundled folder: String) {
-        place = .program(folder)
+        let paths = BundledFiles.paths.filter { $0.hasPrefix(folder) }.map { String($0.dropFirst(folder.count)) }
+        place = .memory(Contents(prefix: folder, paths: paths, isBundled: true) { BundledFiles.bytes(folder + $0) })
+    }
+
+    /// Files by their path in the folder, such as `topic/name.md`. Messages call that file `name/topic/name.md`.
+    package init(name: String, files: [String: [UInt8]]) {
+        place = .memory(Contents(prefix: name + "/", paths: files.keys.sorted(), isBundled: false) { files[$0] })
     }
 
     /// The labs that the program carries.
@@ -32,9 +47,9 @@ package struct LabsFolder: Sendable {
         }
     }()
 
-    package var isBundled: Bool { if case .program = place { true } else { false } }
+    package var isBundled: Bool { if case .memory(let contents) = place { contents.isBundled } else { false } }
 
-    /// The folder on disk; nil for labs that the program carries.
+    /// The folder on disk; nil for files in memory.
     package var diskPath: String? { if case .disk(let root) = place { root.relativePath } else { nil } }
 
     /// The ids of all labs, sorted, without enhancements and courses.
@@ -50,10 +65,8 @@ package struct LabsFolder: Sendable {
     /// The folders that hold Markdown files.
     var topics: [String] {
         switch place {
-        case .program(let start):
-            let files = BundledFiles.paths.filter { $0.hasPrefix(start) }
-            return Set(files.compactMap { $0.dropFirst(start.count).split(separator: "/").first.map(String.init) })
-                .sorted()
+        case .memory(let contents):
+            return Set(contents.paths.filter(Self.isMarkdownInTopic).map { String($0.prefix { $0 != "/" }) }).sorted()
         case .disk(let root):
             let found = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
             return found.filter { !$0.hasPrefix(".") && !names(in: $0).isEmpty }.sorted()
@@ -64,9 +77,10 @@ package struct LabsFolder: Sendable {
     package func names(in topic: String) -> [String] {
         let files: [String]
         switch place {
-        case .program(let start):
-            let folder = "\(start)\(topic)/"
-            files = BundledFiles.paths.filter { $0.hasPrefix(folder) }.map { String($0.dropFirst(folder.count)) }
+        case .memory(let contents):
+            let folder = topic + "/"
+            files = contents.paths.filter { $0.hasPrefix(folder) && Self.isMarkdownInTopic($0) }
+                .map { String($0.dropFirst(folder.count)) }
         case .disk(let root):
             files = (try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: topic).path)) ?? []
         }
@@ -76,7 +90,7 @@ package struct LabsFolder: Sendable {
     /// The path that messages name, of a file such as `topic/name.md`.
     package func path(_ file: String) -> String {
         switch place {
-        case .program(let start): start + file
+        case .memory(let contents): contents.prefix + file
         case .disk(let root): root.appending(path: file).relativePath
         }
     }
@@ -84,17 +98,30 @@ package struct LabsFolder: Sendable {
     /// Nil if there is no such file.
     package func bytes(_ file: String) -> [UInt8]? {
         switch place {
-        case .program(let start): BundledFiles.bytes(start + file)
+        case .memory(let contents): contents.bytes(file)
         case .disk(let root): FileManager.default.contents(atPath: root.appending(path: file).path).map(Array.init)
         }
+    }
+
+    /// The images, data files and scripts that a file such as `topic/name.md`, or a lab with that id, can refer to.
+    package func files(besideFile file: String) -> LabFiles {
+        let topic = file.contains("/") ? file.prefix { $0 != "/" } + "/" : ""
+        switch place {
+        case .memory(let contents): return LabFiles { contents.bytes(topic + $0) }
+        case .disk(let root): return LabFiles(folder: root.appending(path: topic).path)
+        }
+    }
+
+    private static func isMarkdownInTopic(_ path: String) -> Bool {
+        path.hasSuffix(".md") && path.utf8.count { $0 == UInt8(ascii: "/") } == 1
     }
 
     /// All files, for lint.
     package func library() throws(LibraryError) -> Library {
         switch place {
-        case .program(let start):
-            let files = BundledFiles.paths.filter { $0.hasPrefix(start) }.map { path in
-                Library.File(path: path, bytes: BundledFiles.bytes(path) ?? [])
+        case .memory(let contents):
+            let files = contents.paths.filter(Self.isMarkdownInTopic).map { file in
+                Library.File(path: path(file), bytes: bytes(file) ?? [], files: self.files(besideFile: file))
             }
             return Library(files, isFolder: true)
         case .disk(let root): return try Library.load(folder: root.relativePath)

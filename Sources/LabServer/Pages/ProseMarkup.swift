@@ -18,6 +18,11 @@ struct ProseMarkup {
         case .heading(_, let texts): "<h4>\(texts.map(inline))</h4>"
         case .code(_, let text): Self.code(substitute(text))
         case .quote(let inner): "<blockquote>\(inner.map(self.block))</blockquote>"
+        case .alert(let kind, let inner):
+            "<blockquote><p><strong>\(kind.rawValue)</strong></p>\(inner.map(self.block))</blockquote>"
+        case .details(let summary, _, let inner):
+            "<details><summary>\(summary.map(inline))</summary>\(inner.map(self.block))</details>"
+        case .footnotes(let notes): "<ol>\(notes.map { item($0.blocks, isTight: true) })</ol>"
         case .rule: "<hr>"
         case .list(nil, let isTight, let items): "<ul>\(items.map { item($0, isTight: isTight) })</ul>"
         case .list(let start?, let isTight, let items):
@@ -65,6 +70,10 @@ struct ProseMarkup {
         case .lineBreak: "<br>"
         case .emphasis(let inner): "<em>\(inner.map(inline))</em>"
         case .strong(let inner): "<strong>\(inner.map(inline))</strong>"
+        case .strikethrough(let inner): "<del>\(inner.map(inline))</del>"
+        case .keyboard(let inner): "<kbd>\(inner.map(inline))</kbd>"
+        case .checkbox(let isChecked): isChecked ? "[x] " : "[ ] "
+        case .footnote(let number): "<sup>\(number)</sup>"
         case .link(let inner, let url) where url.hasPrefix("https://") || url.hasPrefix("http://"):
             "<a href=\"\(url)\" rel=\"noreferrer\" target=\"_blank\">\(inner.map(inline))</a>"
         // Pages load nothing from other sites, so an image is replaced by its description.

@@ -25,6 +25,10 @@ package struct ProseLine {
         case .lineBreak: return "\n"
         case .emphasis(let inner): return self.text(inner, paint ?? .italic)
         case .strong(let inner): return self.text(inner, .bold)
+        case .strikethrough(let inner): return "~\(self.text(inner, paint))~"
+        case .keyboard(let inner): return self.text(inner, .bold)
+        case .checkbox(let isChecked): return isChecked ? "[x] " : "[ ] "
+        case .footnote(let number): return "[\(number)]"
         case .link(let inner, let destination): return link(inner, to: destination, paint)
         case .image(let inner, _): return "[image: \(self.text(inner, paint))]"
         }

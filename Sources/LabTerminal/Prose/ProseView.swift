@@ -36,6 +36,9 @@ struct ProseView {
         case .code(_, let text): code(text)
         case .quote(let inner):
             blocks(inner, width: width - 2, isTight: false).map { surface.paint(quoteMark, .dim) + " " + $0 }
+        case .alert(let kind, let inner): lines(.quote([.paragraph([.text(kind.rawValue)])] + inner), width: width)
+        case .details(let summary, _, let inner): blocks([.paragraph(summary)] + inner, width: width, isTight: false)
+        case .footnotes(let notes): list(notes.map(\.blocks), start: notes.first?.number, isTight: true, width: width)
         case .list(let start, let isTight, let items): list(items, start: start, isTight: isTight, width: width)
         case .table(let table):
             ProseTableView(table, line: ProseLine(surface: surface, substitute: substitute)).lines(width: width)

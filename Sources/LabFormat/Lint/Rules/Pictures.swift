@@ -31,7 +31,8 @@ extension ProseBlock {
     fileprivate var images: Int {
         switch self {
         case .paragraph(let texts), .heading(_, let texts): texts.reduce(0) { $0 + $1.images }
-        case .quote(let blocks): blocks.reduce(0) { $0 + $1.images }
+        case .footnotes(let notes): notes.flatMap(\.blocks).reduce(0) { $0 + $1.images }
+        case .quote(let blocks), .alert(_, let blocks), .details(_, _, let blocks): blocks.reduce(0) { $0 + $1.images }
         case .list(_, _, let items): items.joined().reduce(0) { $0 + $1.images }
         case .table(let table): ([table.header] + table.rows).joined().joined().reduce(0) { $0 + $1.images }
         case .code, .rule: 0
@@ -43,8 +44,10 @@ extension ProseText {
     fileprivate var images: Int {
         switch self {
         case .image: 1
-        case .emphasis(let inner), .strong(let inner), .link(let inner, _): inner.reduce(0) { $0 + $1.images }
-        case .text, .code, .softBreak, .lineBreak: 0
+        case .emphasis(let inner), .strong(let inner), .strikethrough(let inner), .keyboard(let inner),
+            .link(let inner, _):
+            inner.reduce(0) { $0 + $1.images }
+        case .text, .code, .softBreak, .lineBreak, .checkbox, .footnote: 0
         }
     }
 }

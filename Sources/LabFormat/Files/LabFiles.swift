@@ -1,0 +1,72 @@
+import Foundation
+
+/// The files that a Markdown file can refer to: those in its own folder and below it.
+package struct LabFiles: Sendable {
+    package enum Problem: Error, Sendable, Hashable {
+        /// The path is absolute, or leaves the folder through `..` or a symbolic link.
+        case outsideFolder
+        case missing
+        /// A folder, a device, or a file without read permission.
+        case unreadable
+        case tooLarge(bytes: Int)
+    }
+
+    private let load: @Sendable (_ path: String, _ maxBytes: Int) -> Result<[UInt8], Problem>
+
+    /// For a text that has no folder.
+    package static let empty = LabFiles { _ in nil }
+
+    /// Files in memory; `bytes` receives a normalised path.
+    package init(_ bytes: @escaping @Sendable (String) -> [UInt8]?) {
+        load = { path, maxBytes in
+            guard let found = bytes(path) else { return .failure(.missing) }
+            return found.count > maxBytes ? .failure(.tooLarge(bytes: found.count)) : .success(found)
+        }
+    }
+
+    /// The files in a folder on disk.
+    package init(folder: String) {
+        load = { path, maxBytes in Self.read(path, in: folder, maxBytes: maxBytes) }
+    }
+
+    /// The files next to a file on disk.
+    package init(besideFile path: String) {
+        self.init(folder: URL(filePath: path).deletingLastPathComponent().path)
+    }
+
+    package func read(_ path: String, maxBytes: Int) -> Result<[UInt8], Problem> {
+        guard let path = Self.normalized(path) else { return .failure(.outsideFolder) }
+        return load(path, maxBytes)
+    }
+
+    /// A relative path without `.` and `..`; nil if it leaves the folder.
+    package static func normalized(_ path: String) -> String? {
+        guard path.utf8.first != Byte.slash, !path.utf8.contains(0) else { return nil }
+        var parts: [String] = []
+        for part in path.utf8.split(separator: Byte.slash).map({ String(decoding: $0, as: UTF8.self) }) {
+            switch part {
+            case ".": break
+            case "..": if parts.popLast() == nil { return nil }
+            default: parts.append(part)
+            }
+        }
+        return parts.joined(separator: "/")
+    }
+
+    private static func read(_ path: String, in folder: String, maxBytes: Int) -> Result<[UInt8], Problem> {
+        guard let root = resolved(folder), let file = resolved("\(root)/\(path)") else { return .failure(.missing) }
+        guard file.utf8.starts(with: (root == "/" ? root : root + "/").utf8) else {
+            return .failure(file == root ? .unreadable : .outsideFolder)
+        }
+        var status = stat()
+        guard stat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return .failure(.unreadable) }
+        guard status.st_size <= maxBytes else { return .failure(.tooLarge(bytes: Int(status.st_size))) }
+        return FileManager.default.contents(atPath: file).map { .success(Array($0)) } ?? .failure(.unreadable)
+    }
+
+    private static func resolved(_ path: String) -> String? {
+        guard let real = realpath(path.isEmpty ? "." : path, nil) else { return nil }
+        defer { free(real) }
+        return String(cString: real)
+    }
+}
