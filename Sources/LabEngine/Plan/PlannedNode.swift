@@ -30,6 +30,14 @@ extension StepPlan {
     package var goals: [GoalPlan] { nodes.compactMap { if case .goal(let plan) = $0 { plan } else { nil } } }
     package var pictures: [ViewBlock] { nodes.compactMap { if case .picture(let block) = $0 { block } else { nil } } }
 
+    /// In file order, except that predictions come before the first commands.
+    package var shownNodes: [PlannedNode] {
+        guard let first = nodes.firstIndex(where: { if case .shell = $0 { true } else { false } }) else { return nodes }
+        let isPrediction = { (node: PlannedNode) in if case .quiz(let quiz) = node { quiz.predict } else { false } }
+        let rest = nodes[first...]
+        return nodes[..<first] + rest.filter(isPrediction) + rest.filter { !isPrediction($0) }
+    }
+
     /// The shown commands; command k is `commands[k - 1]`.
     package var commands: [ShownCommand] { shells.flatMap(\.commands) }
 

@@ -59,6 +59,9 @@ package struct QuizPlan: Sendable, Hashable {
         return options.indices.filter { options[$0].right }.map { $0 + 1 }
     }
 
+    /// The outcomes of a prediction exclude each other. Other questions do not reveal how many options are correct.
+    package var isSingleChoice: Bool { predict && rightOptions.count == 1 }
+
     /// Whether the answer is a prediction of a value, which a later `:check` grades.
     var isGradedAtCheck: Bool {
         if case .expression = response { predict } else { false }

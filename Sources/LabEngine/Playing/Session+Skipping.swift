@@ -11,6 +11,13 @@ extension Session {
         }
     }
 
+    /// Runs the set-up of a later step, counted from 1, although the steps before it are not solved.
+    ///
+    /// The journal does not record this, so such a session is only good for showing its sandbox.
+    package mutating func enterUnsolved(step number: Int) throws(SessionError) {
+        try enter(number - 1)
+    }
+
     /// Plays the current step's first solution, unless the step has passed.
     mutating func solveStep() throws(SessionError) {
         guard !hasPassed(step: stepNumber) else { return }

@@ -60,10 +60,7 @@ extension Session {
     /// Returns whether the file was complete and has been written.
     private mutating func write(fill index: Int) throws(CommandError) -> Bool {
         let fill = step.fills[index]
-        let scope = state
-        guard let text = fill.text(entered: state.entered, value: { scope.value(ofLearner: $0)?.answerText }) else {
-            return false
-        }
+        guard let text = fill.text(entered: state.entered, value: fileValue) else { return false }
         try state.put(file: fill.file, text: text)
         state.written.insert(index)
         return true
@@ -77,6 +74,9 @@ extension Session {
         case .expression: state.value(ofLearner: blank.answer)?.answerText
         }
     }
+
+    /// The current text of a `FillPlan.Piece.value`; nil if its expression has no value yet.
+    package func fileValue(_ expression: String) -> String? { state.value(ofLearner: expression)?.answerText }
 
     /// A fill block holds when its file is written and every open blank is right.
     func verdict(fill index: Int) -> Verdict {

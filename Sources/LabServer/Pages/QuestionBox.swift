@@ -43,8 +43,7 @@ struct QuestionBox {
     }
 
     private func choices(_ options: [QuizOption], of quiz: QuizPlan) -> Markup {
-        // The outcomes of a prediction exclude each other. Other questions do not reveal how many options are correct.
-        let isExclusive = quiz.predict && options.count(where: \.right) == 1
+        let isExclusive = quiz.isSingleChoice
         let inputs = zip(1..., options).map { number, option -> Markup in
             """
             <label class="option">

@@ -30,20 +30,12 @@ struct StepText {
                 <span class="dim">\(position)</span> \(page.replaced(step.title))
               </h2>
               \(if: number == 1, introduction)
-              \(Self.predictionsFirst(step.nodes).map(node))
+              \(step.shownNodes.map(node))
               \(if: !step.words.isEmpty, methods)
               \(help?.markup())
               <div class="extras" id="extras">\(if: !page.isReadOnly, "\(help?.solutionOffer)\(furtherReading)")\(terms)</div>
             </article>
             """
-    }
-
-    /// In file order, except that predictions come before the first commands.
-    private static func predictionsFirst(_ nodes: [PlannedNode]) -> [PlannedNode] {
-        guard let first = nodes.firstIndex(where: { if case .shell = $0 { true } else { false } }) else { return nodes }
-        let isPrediction = { (node: PlannedNode) in if case .quiz(let quiz) = node { quiz.predict } else { false } }
-        let rest = nodes[first...]
-        return nodes[..<first] + rest.filter(isPrediction) + rest.filter { !isPrediction($0) }
     }
 
     private var introduction: Markup {
