@@ -7,6 +7,9 @@ package struct Enhancement: Sendable, Hashable {
     package var capability: String?
     package var source: String?
     package var section: String?
+    /// The language of its file, as a BCP 47 tag.
+    package var language: String?
+    package var author: String?
     /// Prose, code, quizzes and fills in file order.
     package var nodes: [LabNode] = []
     /// Good practices; each is a Markdown text.
@@ -32,5 +35,7 @@ package struct TroubleshootingEntry: Sendable, Hashable {
 package struct EnhancementFile: Sendable, Hashable {
     package let path: String
     package var title: String = ""
+    package var language: String?
+    package var author: String?
     package var enhancements: [Enhancement] = []
 }

@@ -2,7 +2,6 @@
 package struct Lab: Sendable, Hashable {
     /// Rises only when a lab written for the previous version needs changes.
     package static let formatVersion = 1
-    static let maxDescriptionLength = 90
 
     /// `topic/name`, from the file's path.
     package let id: String

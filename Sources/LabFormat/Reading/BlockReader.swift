@@ -1,20 +1,17 @@
 /// Parses the blocks that labs and enhancements have in common.
 struct BlockReader {
     let findings: Findings
-    /// Keys whose values are expressions of the shell.
-    private static let expressions: Set<String> = ["answer", "value", "rows", "atLeast", "atMost"]
 
     /// A block's YAML; nil if the block cannot be parsed or is empty and must not be, which is reported.
-    func fields(_ fence: Fence, of kind: BlockKind, keys: [String], mayBeEmpty: Bool = false) -> Fields? {
-        let what = kind.phrase
-        if mayBeEmpty, fence.content.text.allSatisfy(\.isWhitespace) {
-            return Fields([], of: what, keys: keys, at: fence.offset, findings: findings)
+    func fields(_ fence: Fence, of kind: BlockKind) -> Fields? {
+        guard let keys = kind.keys else { return nil }
+        if keys.mayBeEmpty, fence.content.text.allSatisfy(\.isWhitespace) {
+            return Fields([], keys, at: fence.offset, findings: findings)
         }
         guard !isEmpty(fence, kind) else { return nil }
-        return YAMLReader.mapping(
-            fence.content, of: what, expressions: keys.filter(Self.expressions.contains), findings: findings
-        )
-        .map { Fields($0, of: what, keys: keys, at: fence.offset, findings: findings) }
+        let expressions = keys.keys.filter(\.kind.isExpression).map(\.name)
+        return YAMLReader.mapping(fence.content, of: keys.what, expressions: expressions, findings: findings)
+            .map { Fields($0, keys, at: fence.offset, findings: findings) }
     }
 
     /// Reports a block without content; returns whether it is empty.

@@ -10,8 +10,10 @@ struct EnhancementReader {
 
     static func read(_ document: Document) -> EnhancementFile {
         var file = EnhancementFile(path: document.source.path)
-        let fields = document.frontMatterFields(keys: ["title", "capability", "source"])
-        file.title = fields?.text("title", required: "Add `title: ...`")?.text ?? ""
+        let fields = document.frontMatterFields(.enhancements)
+        file.title = fields?.text("title")?.text ?? ""
+        file.language = fields?.language("language")
+        file.author = fields?.text("author")?.text
         _ = document.items(of: document.intro.blocks, from: document.intro.firstLine, to: document.intro.lastLine)
         let capability = fields?.text("capability")?.text
         let source = fields?.text("source")?.text
@@ -19,6 +21,8 @@ struct EnhancementReader {
             var reader = EnhancementReader(document: document, section: section)
             reader.enhancement.capability = capability
             reader.enhancement.source = source
+            reader.enhancement.language = file.language
+            reader.enhancement.author = file.author
             reader.readID(section)
             reader.read(section)
             file.enhancements.append(reader.enhancement)
@@ -86,9 +90,7 @@ struct EnhancementReader {
                 .blockPlace, at: fence.offset, "This `enhancement` block must come directly after its heading",
                 "Move it up, and use only one per heading")
         }
-        guard let fields = blocks.fields(fence, of: .enhancement, keys: ["capability", "source", "section"]) else {
-            return
-        }
+        guard let fields = blocks.fields(fence, of: .enhancement) else { return }
         enhancement.capability = fields.text("capability")?.text ?? enhancement.capability
         enhancement.source = fields.text("source")?.text ?? enhancement.source
         enhancement.section = fields.text("section")?.text

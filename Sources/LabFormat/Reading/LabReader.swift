@@ -18,29 +18,20 @@ struct LabReader {
         lab = Lab(id: id, path: document.source.path)
     }
 
-    static let keys = [
-        "title", "difficulty", "minutes", "tags", "capability", "source", "modes", "sandbox", "database", "variables",
-        "concepts", "prerequisites", "description", "scene", "language", "author",
-    ]
-
     private mutating func readFrontMatter() {
-        guard let fields = document.frontMatterFields(keys: Self.keys) else {
+        guard let fields = document.frontMatterFields(.lab) else {
             lab.isFrontMatterUnread = true
             return
         }
-        lab.title = fields.text("title", required: "Add `title: ...`")?.text ?? ""
-        if fields.required("difficulty", "Use beginner, intermediate or advanced") != nil {
-            lab.difficulty = fields.choice("difficulty", of: Difficulty.self) ?? .beginner
-        }
-        if let minutes = fields.required("minutes", "Add the total of the steps' minutes") {
-            lab.minutes = fields.count("minutes", atLeast: 1, atMost: 10_000) ?? 0
+        lab.title = fields.text("title")?.text ?? ""
+        lab.difficulty = fields.choice("difficulty", of: Difficulty.self) ?? .beginner
+        if let minutes = fields.entry("minutes") {
+            lab.minutes = fields.count("minutes") ?? 0
             lab.minutesPosition = document.findings.position(of: minutes.value.offset)
         }
-        if fields.required("modes", "Add `modes: [lab, demo, challenge]`, or a subset") != nil {
-            lab.modes = fields.choices("modes", of: Mode.self) ?? []
-        }
-        lab.description = fields.text("description").map(description)
-        lab.language = fields.text("language")?.text
+        lab.modes = fields.choices("modes", of: Mode.self) ?? []
+        lab.description = fields.line("description")
+        lab.language = fields.language("language")
         lab.author = fields.text("author")?.text
         lab.scene = fields.text("scene").map(document.reference)
         lab.tags = fields.texts("tags")?.map(\.text) ?? []
@@ -48,7 +39,7 @@ struct LabReader {
         lab.source = fields.text("source")?.text
         lab.database = fields.text("database")?.text ?? lab.database
         lab.prerequisites = fields.texts("prerequisites")?.map(document.reference) ?? []
-        readSandbox(fields)
+        lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []
         lab.variables = VariableReader.read(fields)
         if let entry = fields.entry("variables") {
             if case .mapping(let entries) = entry.value.content {
@@ -57,35 +48,14 @@ struct LabReader {
                 lab.isFrontMatterUnread = true
             }
         }
-        if let entry = fields.entry("concepts") {
-            lab.concepts = fields.records(entry, of: "a concept", keys: ["term", "means"])?.compactMap(concept) ?? []
-        }
-    }
-
-    private func description(_ excerpt: Excerpt) -> String {
-        let text = excerpt.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        if text.count > Lab.maxDescriptionLength {
-            document.findings.report(
-                .value, at: excerpt.offset, "`description` has \(text.count) characters",
-                "Shorten it to \(Lab.maxDescriptionLength), so that it fits into the catalogue")
-        }
-        return text
+        lab.concepts = fields.records("concepts")?.compactMap(concept) ?? []
     }
 
     private func concept(_ fields: Fields) -> Concept? {
-        let term = fields.text("term", required: "Add the term to explain: `term: ...`")
-        let means = fields.text("means", required: "Add its definition: `means: \"...\"`")
+        let term = fields.text("term")
+        let means = fields.text("means")
         guard let term, let means else { return nil }
         return Concept(term: term.text, means: means.text)
-    }
-
-    private mutating func readSandbox(_ fields: Fields) {
-        guard let entry = fields.required("sandbox", "Add `sandbox: { shards: 2 }`") else { return }
-        guard case .mapping(let entries) = entry.value.content else {
-            _ = fields.fields(entry.value, of: "`sandbox`", keys: [])
-            return
-        }
-        lab.sandbox = entries.compactMap { parameter($0, fields) }
     }
 
     private func parameter(_ entry: YAMLEntry, _ fields: Fields) -> SandboxParameter? {
@@ -99,11 +69,7 @@ struct LabReader {
         case .sequence(let items) where items.contains(where: \.isMapping):
             value = .records(
                 items.compactMap { item in
-                    guard case .mapping(let parts) = item.content else {
-                        _ = fields.fields(item, of: "an entry of `\(entry.key)`", keys: [])
-                        return nil
-                    }
-                    return parts.compactMap { part in
+                    fields.entries(of: item, named: "an entry of `\(entry.key)`")?.compactMap { part in
                         places[part.key] = document.findings.position(of: part.keyOffset)
                         return fields.text(part.value, named: "`\(part.key)`").map {
                             SandboxParameter.Field(key: part.key, value: noted($0))
@@ -148,13 +114,10 @@ struct LabReader {
 
 extension Document {
     /// The front matter's keys; nil if it cannot be read, which has been reported.
-    func frontMatterFields(keys: [String]) -> Fields? {
-        let what = "the front matter"
-        if frontMatter.text.allSatisfy(\.isWhitespace) {
-            return Fields([], of: what, keys: keys, at: 0, findings: findings)
-        }
-        return YAMLReader.mapping(frontMatter, of: what, findings: findings)
-            .map { Fields($0, of: what, keys: keys, at: 0, findings: findings) }
+    func frontMatterFields(_ keys: KeySet) -> Fields? {
+        let isEmpty = frontMatter.text.allSatisfy(\.isWhitespace)
+        let entries = isEmpty ? [] : YAMLReader.mapping(frontMatter, of: keys.what, findings: findings)
+        return entries.map { Fields($0, keys, at: 0, findings: findings) }
     }
 
     func reference(_ excerpt: Excerpt) -> LabReference {

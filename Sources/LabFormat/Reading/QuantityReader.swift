@@ -1,9 +1,8 @@
 extension BlockReader {
     func quantity(_ fence: Fence) -> QuantityBlock? {
-        let keys = ["value", "unit", "label", "atLeast", "atMost", "marks"]
-        guard let fields = fields(fence, of: .quantity, keys: keys) else { return nil }
-        let value = fields.text("value", required: "Add the expression to show: `value: ...`")
-        let label = fields.text("label", required: "Add the words that follow the figure: `label: ...`")
+        guard let fields = fields(fence, of: .quantity) else { return nil }
+        let value = fields.text("value")
+        let label = fields.text("label")
         let unit = fields.text("unit")
         let measure = fields.text("marks")
         guard let limit = limit(fields, fence), let value, let label else { return nil }
@@ -13,7 +12,7 @@ extension BlockReader {
     }
 
     private func limit(_ fields: Fields, _ fence: Fence) -> Excerpt? {
-        let entries = ["atLeast", "atMost"].compactMap(fields.entry)
+        let entries = fields.alternatives
         guard let entry = entries.first else {
             findings.report(
                 .missingKey, at: fence.offset, "This `quantity` block has no limit",

@@ -1,8 +1,7 @@
 extension BlockReader {
     func quiz(_ fence: Fence, _ info: BlockInfo) -> QuizBlock? {
-        let keys = ["ask", "options", "answer", "text", "within", "predict"]
-        guard let fields = fields(fence, of: .quiz, keys: keys) else { return nil }
-        let ask = fields.text("ask", required: "Add the question: `ask: ...`")
+        guard let fields = fields(fence, of: .quiz) else { return nil }
+        let ask = fields.text("ask")
         let predict = fields.flag("predict") ?? false
         let response = response(fields, fence)
         guard let ask, let response else { return nil }
@@ -12,7 +11,7 @@ extension BlockReader {
     }
 
     private func response(_ fields: Fields, _ fence: Fence) -> QuizBlock.Response? {
-        let entries = ["options", "answer", "text"].compactMap(fields.entry)
+        let entries = fields.alternatives
         guard let entry = entries.first else {
             findings.report(
                 .missingKey, at: fence.offset, "This `quiz` block has no `options`, `answer` or `text`",
@@ -24,29 +23,24 @@ extension BlockReader {
                 .unknownKey, at: other.keyOffset, "This `quiz` block has both `\(entry.key)` and `\(other.key)`",
                 "Remove one of them")
         }
+        fields.reportKeys(notFor: entry)
         if entry.key == "answer" {
             let within = within(fields)
             return fields.text("answer").map { .expression($0, within: within) }
         }
-        if let within = fields.entry("within") {
-            findings.report(
-                .unknownKey, at: within.keyOffset, "`within` applies to `answer`, not to `\(entry.key)`", "Remove it")
-        }
-        return entry.key == "text" ? spellings(entry, fields) : options(entry, fields, fence)
+        return entry.key == "text" ? spellings(entry, fields) : options(fields, fence)
     }
 
     /// One text, or a list of them.
     private func spellings(_ entry: YAMLEntry, _ fields: Fields) -> QuizBlock.Response? {
         let texts =
-            if case .sequence = entry.value.content { fields.texts(entry) } else { fields.text("text").map { [$0] } }
+            if case .sequence = entry.value.content { fields.texts("text") } else { fields.text("text").map { [$0] } }
         guard let texts, !texts.isEmpty else { return nil }
         return .text(texts.map(\.text.trimmed))
     }
 
-    private func options(_ options: YAMLEntry, _ fields: Fields, _ fence: Fence) -> QuizBlock.Response? {
-        guard let records = fields.records(options, of: "an option", keys: ["text", "right", "why", "last"]) else {
-            return nil
-        }
+    private func options(_ fields: Fields, _ fence: Fence) -> QuizBlock.Response? {
+        guard let records = fields.records("options") else { return nil }
         let read = records.compactMap(option)
         guard read.count == records.count else { return nil }
         if !read.contains(where: \.right) {
@@ -63,13 +57,10 @@ extension BlockReader {
     }
 
     private func option(_ fields: Fields) -> QuizBlock.Option? {
-        let text = fields.text("text", required: "Add the text of the option: `text: ...`")
+        let text = fields.text("text")
         let right = fields.flag("right") ?? false
         let last = fields.flag("last") ?? false
-        let why =
-            right
-            ? fields.text("why")
-            : fields.text("why", required: "Say why this option is wrong, or mark it `right: true`")
+        let why = fields.text("why")
         return text.map { QuizBlock.Option(text: $0.text, right: right, why: why?.text ?? "", last: last) }
     }
 
@@ -86,7 +77,7 @@ extension BlockReader {
 
     private func within(_ fields: Fields) -> Double? {
         guard let text = fields.text("within") else { return nil }
-        if let number = Double(text.text), number.isFinite, number >= 0 { return number }
+        if let number = fields.number(text, of: "within") { return number }
         findings.report(
             .value, at: text.offset, "`within` must be a non-negative number, not `\(text.text)`",
             "Set it to the largest error that is accepted")

@@ -1,8 +1,4 @@
 extension Step {
-    static let keys = [
-        "id", "minutes", "points", "enhancement", "modes", "needs", "help", "scene", "parts", "showGoal",
-    ]
-
     /// Takes over the keys of a `step` block.
     mutating func read(_ fields: Fields, _ findings: Findings) {
         func reference(_ excerpt: Excerpt) -> LabReference {
@@ -17,10 +13,8 @@ extension Step {
                     "Use lowercase letters, digits and hyphens")
             }
         }
-        if fields.required("minutes", "Add the time that a learner needs: `minutes: 10`") != nil {
-            minutes = fields.count("minutes", atMost: 1_000) ?? 0
-        }
-        declaredPoints = fields.count("points", atMost: 10_000)
+        minutes = fields.count("minutes") ?? 0
+        declaredPoints = fields.count("points")
         pointsPosition = fields.entry("points").map { findings.position(of: $0.value.offset) }
         enhancement = fields.text("enhancement").map(reference)
         modes = fields.choices("modes", of: Mode.self) ?? modes

@@ -145,7 +145,7 @@ struct StepReader {
                 .blockPlace, at: fence.offset, "This `step` block must come directly after its heading",
                 "Move it above the text and the other blocks")
         }
-        guard let fields = blocks.fields(fence, of: .step, keys: Step.keys) else {
+        guard let fields = blocks.fields(fence, of: .step) else {
             step.isIncomplete = true
             return
         }

@@ -4,21 +4,17 @@ import Wording
 /// Reads the front matter's `variables`.
 enum VariableReader {
     static func read(_ fields: Fields) -> [VariableDeclaration] {
-        guard let entry = fields.entry("variables") else { return [] }
-        guard case .mapping(let entries) = entry.value.content else {
-            _ = fields.fields(entry.value, of: "`variables`", keys: [])
-            return []
-        }
         var declared: [VariableDeclaration] = []
-        for entry in entries {
-            if let variable = variable(entry, after: declared, findings: fields.findings) { declared.append(variable) }
+        for entry in fields.dictionary("variables") ?? [] {
+            if let variable = variable(entry, after: declared, in: fields) { declared.append(variable) }
         }
         return declared
     }
 
     private static func variable(
-        _ entry: YAMLEntry, after declared: [VariableDeclaration], findings: Findings
+        _ entry: YAMLEntry, after declared: [VariableDeclaration], in frontMatter: Fields
     ) -> VariableDeclaration? {
+        let findings = frontMatter.findings
         guard VariableSyntax.isName(entry.key) else {
             findings.report(
                 .variableValue, at: entry.keyOffset, "`\(entry.key)` is not a valid variable name",
@@ -33,11 +29,7 @@ enum VariableReader {
             return nil
         }
         let what = "the variable `\(entry.key)`"
-        let reader = Fields(
-            [entry], of: "`variables`", keys: [entry.key], at: entry.keyOffset, findings: findings)
-        guard let fields = reader.fields(entry.value, of: what, keys: ["pick", "int", "step", "not"]) else {
-            return nil
-        }
+        guard let fields = frontMatter.record(entry.value, of: "variables", named: what) else { return nil }
         guard let domain = domain(fields, what) else { return nil }
         let not = fields.text("not")
         if let not, !declared.contains(where: { $0.name == not.text }) {
@@ -51,11 +43,8 @@ enum VariableReader {
 
     private static func domain(_ fields: Fields, _ what: String) -> VariableDeclaration.Domain? {
         switch (fields.entry("pick"), fields.entry("int")) {
-        case (.some, nil):
-            if let step = fields.entry("step") {
-                fields.findings.report(
-                    .unknownKey, at: step.keyOffset, "`step` applies to `int`, not to `pick`", "Remove it")
-            }
+        case (.some(let pick), nil):
+            fields.reportKeys(notFor: pick)
             guard let texts = fields.texts("pick"), !texts.isEmpty else { return nil }
             for text in texts { reportUnsafe(text, fields.findings) }
             return .pick(texts.map(\.text))
@@ -88,7 +77,7 @@ enum VariableReader {
         let bounds = fields.texts("int")
         let step = fields.text("step")
         guard let bounds else { return nil }
-        let numbers = bounds.compactMap { Int64($0.text) }
+        let numbers = bounds.compactMap { fields.integer($0, of: "int") }
         guard bounds.count == 2, numbers.count == 2, numbers[0] <= numbers[1] else {
             fields.findings.report(
                 .variableValue, at: int.value.offset, "`int` must be two whole numbers, the lower one first",
@@ -97,7 +86,7 @@ enum VariableReader {
             return nil
         }
         guard let step else { return .integers(low: numbers[0], high: numbers[1], step: 1) }
-        guard let width = Int64(step.text), width > 0 else {
+        guard let width = fields.integer(step, of: "step") else {
             fields.findings.report(
                 .variableValue, at: step.offset, "`step` must be a whole number above 0, not `\(step.text)`",
                 "Use digits, such as 5")

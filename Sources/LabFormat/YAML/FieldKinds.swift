@@ -2,9 +2,11 @@ import Wording
 
 extension Fields {
     /// A whole number, 0 or more, in decimal digits.
-    func count(_ key: String, atLeast low: Int = 0, atMost high: Int = 1_000_000) -> Int? {
+    func count(_ key: String) -> Int? {
         guard let text = text(key) else { return nil }
-        if let number = Self.decimal(text.text), number >= low, number <= high { return number }
+        guard case .count(let range) = kind(of: key) else { return misdeclared(key) }
+        let (low, high) = (range.lowerBound, range.upperBound)
+        if let number = Self.decimal(text.text), range.contains(number) { return number }
         let remedy = low == 0 ? "Use digits, such as 10" : "Use digits; the minimum is \(low)"
         findings.report(
             .value, at: text.offset, "`\(key)` must be a whole number, not `\(text.text)`",
@@ -19,9 +21,47 @@ extension Fields {
         return Int(text)
     }
 
+    /// The value of an `integer` key, or of an entry of its list; nil if it is not one, which the caller reports.
+    func integer(_ text: Excerpt, of key: String) -> Int64? {
+        let low: Int64? = kind(of: key).first { if case .integer(let low) = $0 { low ?? .min } else { nil } }
+        guard let low else { return misdeclared(key) }
+        return Int64(text.text).flatMap { $0 >= low ? $0 : nil }
+    }
+
+    /// The value of a `number` key; nil if it is not one, which the caller reports.
+    func number(_ text: Excerpt, of key: String) -> Double? {
+        guard case .number(let low) = kind(of: key) else { return misdeclared(key) }
+        return Double(text.text).flatMap { $0.isFinite && $0 >= low ? $0 : nil }
+    }
+
+    /// A text with single spaces in place of its line breaks.
+    func line(_ key: String) -> String? {
+        guard let excerpt = text(key) else { return nil }
+        guard case .line(let maxLength) = kind(of: key) else { return misdeclared(key) }
+        let text = excerpt.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        if text.count > maxLength {
+            findings.report(
+                .value, at: excerpt.offset, "`\(key)` has \(text.count) characters",
+                "Shorten it to \(maxLength), so that it fits into the catalogue")
+        }
+        return text
+    }
+
+    /// A BCP 47 tag in its usual case.
+    func language(_ key: String) -> String? {
+        guard let text = text(key) else { return nil }
+        if let tag = LanguageTag.normalized(text.text) { return tag }
+        let remedy =
+            LanguageTag.suggestion(for: text.text).map { "Write `\(key): \($0)`" }
+            ?? "Use a BCP 47 tag, such as en, de or pt-BR"
+        findings.report(.value, at: text.offset, "`\(text.text)` is not a valid language tag", remedy)
+        return nil
+    }
+
     /// `true` or `false`; YAML's other booleans, such as `yes`, are errors.
     func flag(_ key: String) -> Bool? {
         guard let text = text(key) else { return nil }
+        guard case .flag = kind(of: key) else { return misdeclared(key) }
         switch text.text {
         case "true": return true
         case "false": return false
@@ -33,33 +73,31 @@ extension Fields {
     }
 
     /// A case of an enumeration, by its raw value.
-    func choice<Choice: RawRepresentable<String> & CaseIterable>(_ key: String, of type: Choice.Type) -> Choice? {
-        text(key).flatMap { choice($0, named: "`\(key)`", of: type) }
+    func choice<Choice: RawRepresentable<String>>(_ key: String, of type: Choice.Type) -> Choice? {
+        text(key).flatMap { choice($0, of: key) }.flatMap(Choice.init)
     }
 
     /// A list of cases of an enumeration, in file order.
-    func choices<Choice: RawRepresentable<String> & CaseIterable>(_ key: String, of type: Choice.Type) -> [Choice]? {
-        texts(key)?.compactMap { choice($0, named: "`\(key)`", of: type) }
+    func choices<Choice: RawRepresentable<String>>(_ key: String, of type: Choice.Type) -> [Choice]? {
+        texts(key)?.compactMap { choice($0, of: key).flatMap(Choice.init) }
     }
 
-    private func choice<Choice: RawRepresentable<String> & CaseIterable>(
-        _ text: Excerpt, named name: String, of type: Choice.Type
-    ) -> Choice? {
-        if let choice = Choice(rawValue: text.text) { return choice }
-        let words = Choice.allCases.map(\.rawValue)
+    /// One of the choices that are declared for a key, or for the entries of its list or dictionary.
+    func choice(_ text: Excerpt, of key: String) -> String? {
+        guard let words = kind(of: key).choices else { return misdeclared(key) }
+        if words.contains(text.text) { return text.text }
         findings.report(
-            .value, at: text.offset, "`\(text.text)` is not a valid value for \(name)",
-            "Use " + listed(words, "or"))
+            .value, at: text.offset, "`\(text.text)` is not a valid value for `\(key)`", "Use " + listed(words, "or"))
         return nil
     }
 
     /// A list of texts; a single text is an error, because `tags: a, b` would be one tag.
     func texts(_ key: String) -> [Excerpt]? {
-        entry(key).flatMap(texts)
+        entry(key).flatMap { texts($0, isProse: kind(of: key).isProse) }
     }
 
-    func texts(_ entry: YAMLEntry) -> [Excerpt]? {
-        list(entry)?.compactMap { text($0, key: entry.key, named: "an entry of `\(entry.key)`") }
+    func texts(_ entry: YAMLEntry, isProse: Bool = false) -> [Excerpt]? {
+        list(entry)?.compactMap { text($0, named: "an entry of `\(entry.key)`", isProse: isProse) }
     }
 
     /// The values of a list, which must not be empty.
@@ -79,23 +117,41 @@ extension Fields {
         return nil
     }
 
-    /// The mappings of a list, each read with `keys`.
-    func records(_ entry: YAMLEntry, of what: String, keys: [String]) -> [Fields]? {
-        list(entry)?.compactMap { fields($0, of: what, keys: keys) }
+    /// The mappings of a list.
+    func records(_ key: String) -> [Fields]? {
+        entry(key).flatMap(list)?.compactMap { record($0, of: key) }
     }
 
-    /// A value that must be a mapping.
-    func fields(_ value: YAMLValue, of what: String, keys: [String]) -> Fields? {
+    /// A mapping with the keys that are declared for `key`, or for the entries of its list or dictionary.
+    func record(_ value: YAMLValue, of key: String, named name: String? = nil) -> Fields? {
+        guard var keys = kind(of: key).keySet else { return misdeclared(key) }
+        keys.what = name ?? keys.what
+        return entries(of: value, named: keys.what, example: keys.keys.first?.name)
+            .map { Fields($0, keys, at: value.offset, findings: findings) }
+    }
+
+    /// The entries of a mapping whose keys are not declared here.
+    func dictionary(_ key: String) -> [YAMLEntry]? {
+        entry(key).flatMap { entries(of: $0.value, named: "`\(key)`") }
+    }
+
+    /// The entries of a value that must be a mapping.
+    func entries(of value: YAMLValue, named name: String, example: String? = nil) -> [YAMLEntry]? {
         switch value.content {
         case .mapping(let entries):
-            return Fields(entries, of: what, keys: keys, at: value.offset, findings: findings)
+            return entries
         case .refused:
             return nil
         case .scalar, .sequence:
             findings.report(
-                .value, at: value.offset, "\(capitalised(what)) must be a mapping, not \(value.kindName)",
-                "Write { \(keys.first ?? "key"): ... }, or lines of `key: value`")
+                .value, at: value.offset, "\(capitalised(name)) must be a mapping, not \(value.kindName)",
+                "Write { \(example ?? "key"): ... }, or lines of `key: value`")
             return nil
         }
+    }
+
+    private func misdeclared<Value>(_ key: String) -> Value? {
+        assertionFailure("`\(key)` of \(declared.what) is read as another kind than it is declared")
+        return nil
     }
 }

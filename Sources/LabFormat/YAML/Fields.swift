@@ -1,52 +1,70 @@
 import ShellSyntax
 import Wording
 
-/// Reads typed values from a YAML mapping, and reports missing and unknown keys and wrong types.
+/// Reads the values of a YAML mapping as its keys are declared, and reports what does not fit.
 struct Fields {
-    /// The mapping's name in messages: "a step", "the front matter".
-    let what: String
+    let declared: KeySet
     let findings: Findings
     /// Where a missing key is reported.
     let place: Int
     private let entries: [YAMLEntry]
 
-    /// Reports every key that is not among `keys`.
-    init(_ entries: [YAMLEntry], of what: String, keys: [String], at place: Int, findings: Findings) {
-        self.what = what
+    /// Reports unknown keys and missing required ones.
+    init(_ entries: [YAMLEntry], _ declared: KeySet, at place: Int, findings: Findings) {
+        self.declared = declared
         self.findings = findings
         self.place = place
         self.entries = entries
-        for entry in entries where !keys.contains(entry.key) && !findings.isFull {
+        for key in declared.keys {
+            guard let remedy = key.remedyIfMissing, entry(key.name) == nil, !isTrue(key.optionalIf) else { continue }
+            reportMissing([key.name], remedy)
+        }
+        for entry in entries where declared[entry.key] == nil && !findings.isFull {
+            let keys = declared.keys.map(\.name)
             let remedy =
                 nearest(entry.key, in: keys).map { "Did you mean `\($0)`?" }
                 ?? "Valid keys are \(listed(keys.map { "`\($0)`" }))"
             findings.report(
-                .unknownKey, at: entry.keyOffset, "Unknown key `\(entry.key)` in \(what)", remedy)
+                .unknownKey, at: entry.keyOffset, "Unknown key `\(entry.key)` in \(declared.what)", remedy)
         }
     }
 
     func entry(_ key: String) -> YAMLEntry? {
-        entries.first { $0.key == key }
+        assert(declared[key] != nil, "`\(key)` is not declared for \(declared.what)")
+        return entries.first { $0.key == key }
     }
 
-    /// A required key; its absence is reported.
-    func required(_ key: String, _ remedy: String) -> YAMLEntry? {
-        if let entry = entry(key) { return entry }
-        findings.report(.missingKey, at: place, "\(capitalised(what)) is missing the key `\(key)`", remedy)
-        return nil
+    func kind(of key: String) -> ValueKind { declared[key]?.kind ?? .text }
+
+    /// The entries of the keys that exclude each other, in the order of their declaration.
+    var alternatives: [YAMLEntry] { declared.exactlyOne.compactMap(entry) }
+
+    /// Reports keys that only apply to another alternative.
+    func reportKeys(notFor chosen: YAMLEntry) {
+        for key in declared.keys {
+            guard let other = key.appliesTo, other != chosen.key, let entry = entry(key.name) else { continue }
+            findings.report(
+                .unknownKey, at: entry.keyOffset, "`\(key.name)` applies to `\(other)`, not to `\(chosen.key)`",
+                "Remove it")
+        }
+    }
+
+    func reportMissing(_ keys: [String], _ remedy: String) {
+        let names = listed(keys.map { "`\($0)`" }, "or")
+        findings.report(.missingKey, at: place, "\(capitalised(declared.what)) is missing the key \(names)", remedy)
+    }
+
+    private func isTrue(_ flag: String?) -> Bool {
+        if case .scalar("true", _)? = flag.flatMap(entry)?.value.content { true } else { false }
     }
 
     /// A text with its position; nil if the key is missing or its value has been reported.
     func text(_ key: String) -> Excerpt? {
-        entry(key).flatMap { text($0.value, key: key, named: "`\(key)`") }
-    }
-
-    func text(_ key: String, required remedy: String) -> Excerpt? {
-        required(key, remedy).flatMap { text($0.value, key: key, named: "`\(key)`") }
+        entry(key).flatMap { text($0.value, named: "`\(key)`", isProse: kind(of: key).isProse) }
     }
 
     /// The text of a scalar; empty ones, and ones cut off by a comment, are reported.
-    func text(_ value: YAMLValue, key: String? = nil, named name: String) -> Excerpt? {
+    func text(_ value: YAMLValue, named name: String, isProse: Bool = false) -> Excerpt? {
         switch value.content {
         case .refused:
             return nil
@@ -63,7 +81,7 @@ struct Fields {
                 return nil
             }
             if isPlain {
-                reportComment(after: text, at: value.offset, key: key, named: name)
+                reportComment(after: text, at: value.offset, named: name, isProse: isProse)
             } else {
                 reportEscape(in: text, at: value.offset, named: name)
             }

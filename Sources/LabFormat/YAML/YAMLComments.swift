@@ -1,13 +1,8 @@
 import Wording
 
 extension Fields {
-    /// Keys whose values are read by people, so that even a single word may be the start of a sentence.
-    private static let proseKeys: Set<String> = [
-        "title", "subtitle", "ask", "text", "why", "term", "means", "audience", "story", "reason", "section", "source",
-    ]
-
     /// Reports an unquoted text that is cut off by ` #`, which starts a comment in YAML.
-    func reportComment(after text: String, at offset: Int, key: String?, named name: String) {
+    func reportComment(after text: String, at offset: Int, named name: String, isProse: Bool) {
         let source = findings.source
         let isVerbatim = source.hasText(text, at: offset)
         guard let end = isVerbatim ? offset + text.utf8.count : source.end(ofFolded: text, at: offset),
@@ -16,7 +11,6 @@ extension Fields {
         else { return }
         let next = source.bytes[(hash + 1)...].first ?? Byte.newline
         let isNumberSign = (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(next)
-        let isProse = key.map(Self.proseKeys.contains) == true
         let rule: Rule
         if source.bytes[end..<hash].contains(Byte.newline) {
             // A comment on its own line is normal, unless it reads like the rest of a wrapped sentence.

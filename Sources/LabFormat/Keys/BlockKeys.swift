@@ -1,0 +1,131 @@
+extension KeySet {
+    /// The keys of each block that contains YAML, with the word after its opening fence.
+    package static let blocks: [(name: String, keys: KeySet)] = BlockKind.allCases.compactMap { kind in
+        kind.keys.map { (kind.rawValue, $0) }
+    }
+
+    fileprivate init(_ block: BlockKind, _ keys: [YAMLKey], exactlyOne: [String] = [], atLeastOne: [String] = []) {
+        self.init(block.phrase, keys, exactlyOne: exactlyOne, atLeastOne: atLeastOne)
+        mayBeEmpty = ViewBlock.Kind(rawValue: block.rawValue)?.defaultTitle != nil
+    }
+}
+
+extension BlockKind {
+    /// Nil if the block does not contain YAML.
+    var keys: KeySet? {
+        switch self {
+        case .step: .step
+        case .quiz: .quiz
+        case .goal: .goal
+        case .quantity: .quantity
+        case .enhancement: .enhancement
+        case .chart: .chart
+        case .table: .table
+        case .timeline: .timeline
+        case .topology, .replication: KeySet(self, [.optionalCaption])
+        case .shell, .setup, .given, .solution, .wrong, .output, .check, .fill, .hint, .passed: nil
+        }
+    }
+}
+
+extension KeySet {
+    fileprivate static let step = KeySet(
+        .step,
+        [
+            YAMLKey(
+                "id", .pattern(Slug.pattern),
+                "Identifies the step in recorded work; by default the heading in lowercase with hyphens."),
+            YAMLKey(
+                "minutes", .count(0...1_000), "How long a learner needs.",
+                required: "Add the time that a learner needs: `minutes: 10`"),
+            YAMLKey("points", .count(0...10_000), "The sum of the parts' points; 0 marks a step that is only read."),
+            YAMLKey("enhancement", .text, "The id of an enhancement, as `topic.name`."),
+            YAMLKey("modes", .list(.cases(of: Mode.self)), "The modes in which the step is played; by default all."),
+            YAMLKey("needs", .list(.text), "The ids of earlier steps that must have passed."),
+            YAMLKey("help", .cases(of: StepHelp.self), "`words` lists the methods that the first solution uses."),
+            YAMLKey("scene", .registered(.scene), "The scene to show; by default the lab's."),
+            YAMLKey("parts", .list(.text), "The subjects that the scene shows, such as services or replica sets."),
+            YAMLKey("showGoal", .flag, "Offers the Goal button, which outlines the solution in the scene."),
+        ])
+
+    fileprivate static let quiz = KeySet(
+        .quiz,
+        [
+            YAMLKey("ask", .prose, "The question.", required: "Add the question: `ask: ...`"),
+            YAMLKey("options", .list(.mapping(option)), "The answers to choose from."),
+            YAMLKey("answer", .expression, "An expression whose value is the right answer."),
+            YAMLKey("text", .either([.prose, .list(.prose)]), "The right answer as plain text, or its spellings."),
+            YAMLKey("within", .number(atLeast: 0), "How far off a number may be.", appliesTo: "answer"),
+            YAMLKey("predict", .flag, "Asks the question before the commands."),
+        ], exactlyOne: ["options", "answer", "text"])
+
+    private static let option = KeySet(
+        "an option",
+        [
+            YAMLKey("text", .prose, "The answer.", required: "Add the text of the option: `text: ...`"),
+            YAMLKey("right", .flag, "Marks a right answer."),
+            YAMLKey(
+                "why", .prose, "Why the answer is wrong, or right.",
+                required: "Say why this option is wrong, or mark it `right: true`", unless: "right"),
+            YAMLKey("last", .flag, "Keeps the option at the end when the options are shuffled."),
+        ])
+
+    fileprivate static let goal = KeySet(
+        .goal,
+        [
+            YAMLKey(
+                "value", .expression, "The expression to measure.",
+                required: "Add the expression to measure: `value: ...`"),
+            YAMLKey(
+                "better", .cases(of: GoalBlock.Better.self), "Whether the value is minimised or maximised.",
+                required: "Add `better: lower` or `better: higher`"),
+        ])
+
+    fileprivate static let quantity = KeySet(
+        .quantity,
+        [
+            YAMLKey(
+                "value", .expression, "The expression to show. It may use the check's constants.",
+                required: "Add the expression to show: `value: ...`"),
+            YAMLKey("unit", .text, "`%`, `s`, `ms`, `MB`, `$` or a plural noun."),
+            YAMLKey(
+                "label", .prose, "The words after the figure.",
+                required: "Add the words that follow the figure: `label: ...`"),
+            YAMLKey("atLeast", .expression, "The lower limit, as an expression."),
+            YAMLKey("atMost", .expression, "The upper limit, as an expression."),
+            YAMLKey("marks", .text, "The scene's measure on which the limit is drawn."),
+        ], exactlyOne: ["atLeast", "atMost"])
+
+    fileprivate static let enhancement = KeySet(
+        .enhancement, [.capability, .source, YAMLKey("section", .prose, "The section of the source.")])
+
+    fileprivate static let chart = KeySet(
+        .chart,
+        [
+            .caption, .series,
+            YAMLKey("x", .text, "The field on the horizontal axis."),
+            YAMLKey("y", .text, "The field on the vertical axis."),
+            YAMLKey("type", .choice(["line", "bar", "area"]), "How the values are drawn."),
+            .window,
+        ], atLeastOne: ["series"])
+
+    fileprivate static let table = KeySet(
+        .table,
+        [
+            .caption, .series,
+            YAMLKey("rows", .expression, "An expression that gives documents."),
+            YAMLKey("columns", .list(.text), "The fields to show."),
+            .window,
+        ], atLeastOne: ["series", "rows"])
+
+    fileprivate static let timeline = KeySet(
+        .timeline,
+        [.optionalCaption, YAMLKey("namespace", .text, "Shows only the migrations of this collection."), .window])
+}
+
+extension YAMLKey {
+    fileprivate static let caption = YAMLKey("title", .prose, "The caption.", required: "Add a caption: `title: ...`")
+    fileprivate static let optionalCaption = YAMLKey("title", .prose, "The caption.")
+    fileprivate static let series = YAMLKey("series", .registered(.metric), "The name of a metric.")
+    fileprivate static let window = YAMLKey("last", .text, "Shows only this much virtual time, such as `1h`.")
+}

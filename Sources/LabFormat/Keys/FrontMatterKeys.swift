@@ -1,0 +1,112 @@
+extension KeySet {
+    package static let lab = KeySet(
+        "the front matter",
+        [
+            .title("The lab's name."),
+            YAMLKey(
+                "difficulty", .cases(of: Difficulty.self), "How much a learner should already know.",
+                required: "Use beginner, intermediate or advanced"),
+            YAMLKey(
+                "minutes", .count(1...10_000), "How long a learner needs: the sum of the steps' minutes.",
+                required: "Add the total of the steps' minutes"),
+            YAMLKey("tags", .list(.text), "Search words."),
+            .capability,
+            .source,
+            .modes("The modes in which the lab can be played."),
+            YAMLKey(
+                "sandbox", .registered(.sandbox), "The cluster that the lab starts with.",
+                required: "Add `sandbox: { shards: 2 }`"),
+            YAMLKey("database", .text, "The database in which commands and checks begin; by default `test`."),
+            YAMLKey(
+                "variables", .dictionary(.mapping(variable), names: "^[A-Za-z_][A-Za-z0-9_]*$"),
+                "Values that are drawn from the learner's seed. Insert one with `${name}`."),
+            YAMLKey("concepts", .list(.mapping(concept)), "Terms that are explained before the first step."),
+            YAMLKey("prerequisites", .list(.text), "The ids of labs to take first, as `topic/name`."),
+            .description,
+            YAMLKey("scene", .registered(.scene), "The scene for steps that do not specify one."),
+            .language,
+            .author,
+        ])
+
+    private static let concept = KeySet(
+        "a concept",
+        [
+            YAMLKey("term", .prose, "The term to explain.", required: "Add the term to explain: `term: ...`"),
+            YAMLKey("means", .prose, "Its definition.", required: "Add its definition: `means: \"...\"`"),
+        ])
+
+    private static let variable = KeySet(
+        "a variable",
+        [
+            YAMLKey("pick", .list(.pattern(#"^[^"'`\\\n{}$]+$"#)), "The values to choose from."),
+            YAMLKey("int", .list(.integer(atLeast: nil), count: 2...2), "The lowest and the highest whole number."),
+            YAMLKey("step", .integer(atLeast: 1), "The distance between the numbers; by default 1.", appliesTo: "int"),
+            YAMLKey("not", .text, "An earlier variable from which this one must differ."),
+        ], exactlyOne: ["pick", "int"])
+
+    package static let enhancements = KeySet(
+        "the front matter", [.title("The name of the topic."), .capability, .source, .language, .author])
+}
+
+extension KeySet {
+    package static let course = KeySet(
+        "the front matter",
+        [
+            .title("The course's name."),
+            YAMLKey("subtitle", .prose, "A few words next to the title in the catalogue."),
+            YAMLKey(
+                "labs", .list(.either([.text, .mapping(courseLab)])), "The labs in order, as `topic/name`.",
+                required: "List the course's labs in order: `- lab: topic/name`"),
+            .modes("The modes in which the labs are played."),
+            YAMLKey("audience", .prose, "Who the course is for."),
+            YAMLKey("story", .prose, "A few sentences on what learners do and learn."),
+            YAMLKey("resources", .list(.mapping(resource)), "Further reading."),
+            YAMLKey("questions", .list(.mapping(question)), "Review questions with model answers."),
+            YAMLKey("place", .count(1...1_000_000), "The position in the list of courses, starting at 1."),
+            .description,
+            .language,
+            .author,
+        ])
+
+    private static let courseLab = KeySet(
+        "an entry of `labs`",
+        [
+            YAMLKey("lab", .text, "The lab's id, as `topic/name`.", required: "Write `lab: topic/name`"),
+            YAMLKey("requires", .list(.text), "Earlier labs of this course that must be done first."),
+        ])
+
+    private static let resource = KeySet(
+        "a resource",
+        [
+            YAMLKey("title", .prose, "The name of the resource.", required: "Add the name of the resource"),
+            YAMLKey("url", .text, "Its address.", required: "Add the URL of the resource"),
+            YAMLKey("reason", .prose, "Why it is worth reading.", required: "Say why it is worth reading"),
+        ])
+
+    private static let question = KeySet(
+        "a question",
+        [
+            YAMLKey("ask", .prose, "The question.", required: "Add the question"),
+            YAMLKey("answer", .prose, "A model answer.", required: "Add a model answer"),
+        ])
+}
+
+extension YAMLKey {
+    static let capability = YAMLKey("capability", .text, "The capability of the product that this is about.")
+    static let source = YAMLKey("source", .prose, "Where the subject comes from.")
+    fileprivate static let description = YAMLKey(
+        "description", .line(maxLength: 90), "One line for the catalogue: what the learner does and learns.")
+    fileprivate static let language = YAMLKey(
+        "language", .language, "The language of the text, as a BCP 47 tag such as `de` or `pt-BR`.")
+    fileprivate static let author = YAMLKey("author", .prose, "The person or organisation that wrote it.")
+
+    fileprivate static func title(_ summary: String) -> YAMLKey {
+        YAMLKey("title", .prose, summary, required: "Add `title: ...`")
+    }
+
+    fileprivate static func modes(_ summary: String) -> YAMLKey {
+        YAMLKey(
+            "modes", .list(.cases(of: Mode.self)), summary, required: "Add `modes: [lab, demo, challenge]`, or a subset"
+        )
+    }
+}
