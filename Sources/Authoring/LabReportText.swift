@@ -42,7 +42,7 @@ package enum LabReportText {
         case .untouched: return "\(call), then :check"
         case .solution: return "\(call), then :solution run"
         case .blanks, .output, .leak, .scene: return call
-        case .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
+        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
         }
     }
 }

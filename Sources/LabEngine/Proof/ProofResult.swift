@@ -3,6 +3,8 @@ import LabFormat
 /// The result of one test of a lab.
 package struct ProofResult: Sendable, Hashable, Encodable {
     package enum Kind: String, Sendable, Encodable, CaseIterable {
+        /// The lab's file can be read and has no errors.
+        case lint
         /// The sandbox can be made and every set-up runs.
         case begins
         /// Before anything is done, every check but `keep` is false.
@@ -31,6 +33,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         /// As reports name it.
         package var name: String {
             switch self {
+            case .lint: "lint"
             case .begins: "start"
             case .untouched: "untouched"
             case .solution: "solution"
@@ -88,4 +91,16 @@ package struct LabReport: Sendable, Hashable, Encodable {
 
     package var failures: [ProofResult] { results.filter { !$0.passed } }
     package var passed: Bool { !results.isEmpty && failures.isEmpty }
+}
+
+extension LabReport {
+    /// The report of a lab that cannot be tested, with one failure for each problem.
+    package init(untested lab: String, path: String, problems: [(subject: String, line: Int, message: String)]) {
+        let results = problems.map { problem in
+            ProofResult(
+                kind: .lint, lab: lab, subject: problem.subject, learner: "", mode: "", line: problem.line,
+                failure: problem.message)
+        }
+        self.init(lab: lab, path: path, steps: 0, seeds: 0, results: results)
+    }
 }
