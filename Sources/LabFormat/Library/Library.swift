@@ -70,6 +70,17 @@ package struct Library: Sendable {
         guard isFolder else { return nil }
         return LibraryIndex(
             labs: labs.compactMap(\.lab?.id),
-            enhancements: enhancementFiles.compactMap(\.file).flatMap(\.enhancements).map(\.id))
+            enhancements: enhancementFiles.compactMap(\.file).flatMap(\.enhancements).map(\.id), anchors: anchors)
+    }
+
+    /// What links can point to, by file.
+    package var anchors: [String: FileAnchors] {
+        var anchors: [String: FileAnchors] = [:]
+        for lab in labs.compactMap(\.lab) { anchors[lab.id] = FileAnchors(lab) }
+        for file in enhancementFiles.compactMap(\.file) {
+            anchors[LabPath.id(of: file.path)] = FileAnchors(file.enhancements)
+        }
+        for course in courses.compactMap(\.course) { anchors["courses/\(course.id)"] = FileAnchors(course) }
+        return anchors
     }
 }

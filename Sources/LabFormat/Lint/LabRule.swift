@@ -27,9 +27,12 @@ struct LintedLab {
 package struct LibraryIndex: Sendable, Hashable {
     package let labs: [String]
     package let enhancements: [String]
+    /// By file: `topic/name`, `topic/enhancements` or `courses/name`. Nil leaves links to other files unchecked.
+    package let anchors: [String: FileAnchors]?
 
-    package init(labs: [String], enhancements: [String]) {
+    package init(labs: [String], enhancements: [String], anchors: [String: FileAnchors]? = nil) {
         self.labs = labs
         self.enhancements = enhancements
+        self.anchors = anchors
     }
 }

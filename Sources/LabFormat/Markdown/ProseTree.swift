@@ -29,7 +29,8 @@ package indirect enum ProseText: Sendable, Hashable {
     case footnote(number: Int)
     /// `LinkTarget` interprets the destination.
     case link([ProseText], destination: String)
-    case image([ProseText], destination: String)
+    /// `width` is in pixels, from `<img width>`.
+    case image([ProseText], destination: String, width: Int? = nil)
 }
 
 /// The kind of a note box: `> [!NOTE]`.

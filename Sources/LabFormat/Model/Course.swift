@@ -39,4 +39,6 @@ package struct Course: Sendable, Hashable {
     package var resources: [Resource] = []
     package var questions: [Question] = []
     package var nodes: [LabNode] = []
+    /// The texts of its headings.
+    var headings: [String] = []
 }

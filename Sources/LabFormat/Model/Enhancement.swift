@@ -15,6 +15,8 @@ package struct Enhancement: Sendable, Hashable {
     /// Good practices; each is a Markdown text.
     package var tips: [Prose] = []
     package var troubleshooting: [TroubleshootingEntry] = []
+    /// The texts of the deeper headings.
+    var subheadings: [String] = []
 
     /// Blanks and questions have letters, since numbers belong to the step: A, B ... Z, A1, B1 ...
     package static func letter(ofExercise index: Int) -> String {

@@ -35,6 +35,8 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var prerequisites: [LabReference] = []
     /// Everything before the first step.
     package internal(set) var intro: [LabNode] = []
+    /// The texts of the introduction's headings.
+    var subheadings: [String] = []
     package internal(set) var setup: [ShellBlock] = []
     package internal(set) var steps: [Step] = []
 

@@ -14,8 +14,18 @@ package enum LabNode: Sendable, Hashable {
 
 /// Markdown between two blocks, as its author wrote it; variables are not replaced yet.
 package struct Prose: Sendable, Hashable {
-    package let markdown: String
+    let text: String
     package let line: Int
+    /// The links and footnotes that the text uses from the rest of its file, and how its numbering continues.
+    var definitions = ""
+
+    /// The text, followed by the definitions that make it self-contained.
+    package var markdown: String { definitions.isEmpty ? text : text + "\n\n" + definitions }
+
+    init(markdown: String, line: Int) {
+        text = markdown
+        self.line = line
+    }
 }
 
 /// A fenced block in a foreign language; nothing in it is replaced.

@@ -1,7 +1,14 @@
 /// A step of a lab: a `##` heading and its content.
 package struct Step: Sendable, Hashable {
     package var id: String
+    /// The heading as plain text.
     package let title: String
+    /// The heading as Markdown.
+    package internal(set) var heading = ""
+    /// Whether the heading ends with `{.reading}`.
+    var isReading = false
+    /// The texts of the deeper headings.
+    var subheadings: [String] = []
     /// The heading's line.
     package let line: Int
     /// The learner's minutes.

@@ -24,6 +24,7 @@ struct StepReader {
         self.section = section
         blocks = BlockReader(findings: document.findings)
         step = Step(id: Slug.of(section.title), title: section.title, line: section.line)
+        step.heading = section.title
         step.modes = labModes
     }
 

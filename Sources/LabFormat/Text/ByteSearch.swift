@@ -33,3 +33,18 @@ extension ArraySlice<UInt8> {
         withUnsafeBufferPointer { $0.offset(of: byte) }.map { startIndex + $0 }
     }
 }
+
+extension [UInt8] {
+    /// The offset of a text's first occurrence at or after `start`; nil for an empty text.
+    func offset(of text: [UInt8], from start: Int) -> Int? {
+        guard let first = text.first else { return nil }
+        return withUnsafeBufferPointer { bytes in
+            var next = start
+            while let found = bytes.offset(of: first, from: next), found + text.count <= bytes.count {
+                if let base = bytes.baseAddress, memcmp(base + found, text, text.count) == 0 { return found }
+                next = found + 1
+            }
+            return nil
+        }
+    }
+}

@@ -77,7 +77,7 @@ struct ProseMarkup {
         case .link(let inner, let url) where url.hasPrefix("https://") || url.hasPrefix("http://"):
             "<a href=\"\(url)\" rel=\"noreferrer\" target=\"_blank\">\(inner.map(inline))</a>"
         // Pages load nothing from other sites, so an image is replaced by its description.
-        case .link(let inner, _), .image(let inner, _): "\(inner.map(inline))"
+        case .link(let inner, _), .image(let inner, _, _): "\(inner.map(inline))"
         }
     }
 }

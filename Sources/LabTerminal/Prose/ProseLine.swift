@@ -30,7 +30,7 @@ package struct ProseLine {
         case .checkbox(let isChecked): return isChecked ? "[x] " : "[ ] "
         case .footnote(let number): return "[\(number)]"
         case .link(let inner, let destination): return link(inner, to: destination, paint)
-        case .image(let inner, _): return "[image: \(self.text(inner, paint))]"
+        case .image(let inner, _, _): return "[image: \(self.text(inner, paint))]"
         }
     }
 

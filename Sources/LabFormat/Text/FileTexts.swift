@@ -1,0 +1,94 @@
+import ShellSyntax
+
+extension Lab {
+    /// Every Markdown text of the lab.
+    var texts: [LabText] {
+        let values: [String] = [title, description ?? ""] + concepts.flatMap { [$0.term, $0.means] }
+        return values.map { LabText($0, line: 1) } + intro.flatMap(\.texts) + steps.flatMap(\.texts)
+    }
+}
+
+extension EnhancementFile {
+    var texts: [LabText] { enhancements.flatMap(\.texts) }
+}
+
+extension Course {
+    var texts: [LabText] {
+        var values: [String] = [title, subtitle, description ?? "", audience, story]
+        values += resources.flatMap { [$0.title, $0.reason] }
+        values += questions.flatMap { [$0.ask, $0.answer] }
+        return values.map { LabText($0, line: 1) } + nodes.flatMap(\.texts)
+    }
+}
+
+extension Enhancement {
+    var texts: [LabText] {
+        let entries = troubleshooting.flatMap { entry in
+            [entry.symptom, entry.cause, entry.remedy].map { LabText($0, .prose, line: entry.line) }
+        }
+        return nodes.flatMap(\.texts) + tips.map { LabText($0, .prose) } + entries
+    }
+}
+
+extension Step {
+    fileprivate var texts: [LabText] {
+        var texts = [LabText(heading, .prose, line: line)] + nodes.flatMap(\.texts)
+        texts += hints.map { LabText($0, .help) }
+        if let passed { texts.append(LabText(passed, .help)) }
+        return texts
+    }
+}
+
+extension LabNode {
+    fileprivate var texts: [LabText] {
+        switch self {
+        case .prose(let prose): [LabText(prose, .prose)]
+        case .quiz(let quiz): quiz.texts
+        case .check(let check): ([check.title] + check.messages).map { LabText($0, line: check.line) }
+        case .goal(let goal): [LabText(goal.title, line: goal.line)]
+        case .given(let block): [LabText(block.summary ?? "", line: block.line)]
+        case .shell, .fill, .view, .code: []
+        }
+    }
+}
+
+extension QuizBlock {
+    fileprivate var texts: [LabText] {
+        var texts = [LabText(ask, isInline: false, line: line)]
+        guard case .options(let options) = response else { return texts }
+        for option in options {
+            texts += [LabText(option.text, line: line), LabText(option.why, isInline: false, line: line)]
+        }
+        return texts
+    }
+}
+
+extension CheckBlock {
+    /// The comments that learners read. Parsing the check is slow, so plain ones are left out.
+    fileprivate var messages: [String] {
+        var text = source.text
+        let hasMarkup = text.withUTF8 { bytes in
+            var next = 0
+            while let slash = bytes.offset(of: Byte.slash, from: next) {
+                next = bytes.offset(of: Byte.newline, from: slash) ?? bytes.count
+                if ProseTriggers.mayNeedLint(UnsafeBufferPointer(rebasing: bytes[slash..<next])) { return true }
+            }
+            return false
+        }
+        guard hasMarkup else { return [] }
+        // As a name, `${x}` parses wherever its value would.
+        var bytes = Array(text.utf8)
+        for variable in ShellVariables.occurrences(in: bytes) where !variable.inTemplate {
+            bytes.replaceSubrange(variable.range, with: repeatElement(UInt8(ascii: "x"), count: variable.range.count))
+        }
+        guard case .success(let script) = CheckScript.parse(String(decoding: bytes, as: UTF8.self)) else { return [] }
+        let original = Array(text.utf8)
+        var cursor = 0
+        return script.assertions.compactMap { assertion in
+            let message = Array(assertion.message.utf8)
+            guard let start = bytes.offset(of: message, from: max(cursor, assertion.span.end)) else { return nil }
+            cursor = start + message.count
+            return String(decoding: original[start..<cursor], as: UTF8.self)
+        }
+    }
+}

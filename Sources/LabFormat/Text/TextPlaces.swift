@@ -1,0 +1,47 @@
+/// Maps offsets in a text to offsets in its file.
+///
+/// YAML values and list items lose their quotes, escapes and indentation, so their bytes are matched one by one.
+struct TextPlaces {
+    /// How far an escape or an indentation may put the next byte of a text.
+    private static let maxGap = 256
+
+    private let start: Int
+    /// Empty if the text is in the file verbatim.
+    private var offsets: [Int] = []
+
+    init(_ text: LabText, in source: LabSource) {
+        let bytes = Array(text.markdown.utf8)
+        let lineStart = source.line(text.line).lowerBound
+        // A later copy of a prose text is another text.
+        let verbatim =
+            text.kind == .value || text.isInline
+            ? source.bytes.offset(of: bytes, from: lineStart)
+            : source.hasText(text.markdown, at: lineStart) ? lineStart : nil
+        if let verbatim {
+            start = verbatim
+            return
+        }
+        start = text.kind == .value ? Self.start(of: bytes, in: source, from: lineStart) : lineStart
+        var cursor = start
+        for byte in bytes {
+            let isSpace = byte == Byte.newline || Byte.isSpaceOrTab(byte)
+            let found = isSpace ? nil : source.bytes[cursor...].prefix(Self.maxGap).offset(of: byte)
+            offsets.append(found ?? cursor)
+            cursor = found.map { $0 + 1 } ?? cursor
+        }
+    }
+
+    /// Where the longest beginning of a value is in the file.
+    private static func start(of bytes: [UInt8], in source: LabSource, from first: Int) -> Int {
+        var start = first
+        for length in 1...64 where length <= bytes.count {
+            guard let found = source.bytes.offset(of: Array(bytes[..<length]), from: start) else { break }
+            start = found
+        }
+        return start
+    }
+
+    subscript(offset: Int) -> Int {
+        offsets.isEmpty ? start + offset : offsets[min(offset, offsets.count - 1)]
+    }
+}
