@@ -12,12 +12,17 @@ package struct LabFiles: Sendable {
     }
 
     private let load: @Sendable (_ path: String, _ maxBytes: Int) -> Result<[UInt8], Problem>
+    /// Nil for files in memory.
+    private let folder: String?
+    /// The files in memory.
+    private let paths: [String]
 
     /// For a text that has no folder.
     package static let empty = LabFiles { _ in nil }
 
-    /// Files in memory; `bytes` receives a normalised path.
-    package init(_ bytes: @escaping @Sendable (String) -> [UInt8]?) {
+    /// Files in memory; `bytes` receives a normalised path. `paths` are only used for suggestions.
+    package init(paths: [String] = [], _ bytes: @escaping @Sendable (String) -> [UInt8]?) {
+        (folder, self.paths) = (nil, paths)
         load = { path, maxBytes in
             guard let found = bytes(path) else { return .failure(.missing) }
             return found.count > maxBytes ? .failure(.tooLarge(bytes: found.count)) : .success(found)
@@ -26,6 +31,7 @@ package struct LabFiles: Sendable {
 
     /// The files in a folder on disk.
     package init(folder: String) {
+        (self.folder, paths) = (folder.isEmpty ? "." : folder, [])
         load = { path, maxBytes in Self.read(path, in: folder, maxBytes: maxBytes) }
     }
 
@@ -37,6 +43,32 @@ package struct LabFiles: Sendable {
     package func read(_ path: String, maxBytes: Int) -> Result<[UInt8], Problem> {
         guard let path = Self.normalized(path) else { return .failure(.outsideFolder) }
         return load(path, maxBytes)
+    }
+
+    /// Where a file is or would be on disk; nil for files in memory, and for a path that leaves the folder.
+    package func diskPath(of path: String) -> String? {
+        guard let folder, let path = Self.normalized(path) else { return nil }
+        return "\(folder)/\(path)"
+    }
+
+    /// The files in the folder and below it, sorted. On disk, only the first few thousand.
+    func listing() -> [String] {
+        guard let folder else { return paths }
+        var (files, folders, remaining) = ([String](), [""][...], 5_000)
+        while remaining > 0, let prefix = folders.popFirst() {
+            let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(prefix)")) ?? []
+            for name in names.sorted().prefix(remaining) where !name.hasPrefix(".") {
+                var status = stat()
+                guard lstat("\(folder)/\(prefix)\(name)", &status) == 0 else { continue }
+                if status.st_mode & S_IFMT == S_IFDIR {
+                    folders.append(prefix + name + "/")
+                } else {
+                    files.append(prefix + name)
+                }
+            }
+            remaining -= names.count
+        }
+        return files.sorted()
     }
 
     /// A relative path without `.` and `..`; nil if it leaves the folder.

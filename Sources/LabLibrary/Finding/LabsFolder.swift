@@ -107,7 +107,9 @@ package struct LabsFolder: Sendable {
     package func files(besideFile file: String) -> LabFiles {
         let topic = file.contains("/") ? file.prefix { $0 != "/" } + "/" : ""
         switch place {
-        case .memory(let contents): return LabFiles { contents.bytes(topic + $0) }
+        case .memory(let contents):
+            let paths = contents.paths.filter { $0.utf8.starts(with: topic.utf8) }
+            return LabFiles(paths: paths.map { String($0.dropFirst(topic.count)) }) { contents.bytes(topic + $0) }
         case .disk(let root): return LabFiles(folder: root.appending(path: topic).path)
         }
     }
