@@ -30,8 +30,13 @@ struct Run: ParsableCommand {
 
     private static let modes = Mode.allCases.map { "\($0.rawValue) \($0.summary)" }.joined(separator: "; ")
 
-    @Option(help: "How to play the lab: \(modes).")
-    var mode: Mode = .lab
+    @Option(
+        name: .customLong("mode"),
+        help:
+            "How to play the lab: \(modes). Defaults to lab, or to the first mode of a course that does not allow lab.")
+    var chosenMode: Mode?
+
+    private var mode: Mode { chosenMode ?? .lab }
 
     @Option(help: "Practise with this seed (not graded).")
     var seed: UInt64?
@@ -67,6 +72,15 @@ struct Run: ParsableCommand {
     }
 
     func run() throws {
+        var command = self
+        if chosenMode == nil, let modes = try LabSearchPath.current.course(played: course)?.modes, !modes.contains(.lab)
+        {
+            command.chosenMode = modes.first(where: \.counts) ?? modes.first
+        }
+        try command.play()
+    }
+
+    private func play() throws {
         if mode == .demo, again { throw Problem("--again cannot be used with --mode demo, which saves nothing.") }
         if step != nil, again { throw Problem("--again cannot be used with --step, which saves nothing.") }
         if attempt != nil, again || !isStored {
