@@ -1,7 +1,17 @@
 extension StepProof {
-    /// Whether the step is left to the learner: somebody who reveals every blank and runs the shown commands in order, but
-    /// decides nothing, must not get everything but the questions right.
+    /// Whether the step is left to the learner: revealing every blank and running the shown commands must not pass it.
+    ///
+    /// A step with a question always is, because commands do not answer it.
     func shownCommandsOnly() -> ProofResult {
+        result(
+            .shownCommandsOnly, "the shown commands", line: step.line,
+            failure: step.quizzes.isEmpty && shownCommandsSolveTasks
+                ? "The shown commands alone pass this step, and an earlier step is already fully guided. Show fewer commands, and move the rest to a `shell solution`."
+                : nil)
+    }
+
+    /// Whether the step has checks or files, and the shown commands with their blanks revealed get all of them right.
+    var shownCommandsSolveTasks: Bool {
         var session = entry
         session.playEach(step.quizzes.filter(\.predict).map(Move.answer))
         for node in step.nodes {
@@ -14,13 +24,6 @@ extension StepProof {
             }
         }
         let tasks = session.verdictsOfCheck().filter { $0.part != .quiz && $0.part != .goal }
-        // Without other tasks, trying one option after the other passes the step.
-        let hasOnlyChoices = step.quizzes.allSatisfy { if case .options = $0.response { true } else { false } }
-        let passes = tasks.isEmpty ? !step.quizzes.isEmpty && hasOnlyChoices : tasks.allSatisfy(\.holds)
-        return result(
-            .shownCommandsOnly, "the shown commands", line: step.line,
-            failure: passes
-                ? "The shown commands alone pass this step, and an earlier step is already fully guided. Show fewer commands, and move the rest to a `shell solution`."
-                : nil)
+        return !tasks.isEmpty && tasks.allSatisfy(\.holds)
     }
 }

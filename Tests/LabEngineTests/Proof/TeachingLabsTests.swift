@@ -30,23 +30,10 @@ struct TeachingLabsTests {
             var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"))
             for step in session.plan.steps {
                 try session.solveSteps(before: step.number)
-                if !StepProof(entry: session).shownCommandsOnly().passed { guided.append("\(lab.id) \(step.number)") }
+                if StepProof(entry: session).shownCommandsSolveTasks { guided.append("\(lab.id) \(step.number)") }
             }
         }
         #expect(guided.count <= 10, "\(guided)")
-    }
-
-    @Test(
-        "A step that only asks a question can be guessed if it offers options",
-        arguments: [
-            ("options: [{ text: One, right: true }, { text: Two, why: Too many. }]", true), ("answer: 6 * 7", false),
-        ])
-    func guessing(response: String, isGuessed: Bool) throws {
-        let step =
-            "## ${size} and ${other}\n\n```step\nminutes: 10\n```\n\n```quiz points=2\nask: How many?\n\(response)\n```\n"
-        let session = try Session(
-            Sample.lab(Sample.head + step), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
-        #expect(StepProof(entry: session).shownCommandsOnly().passed != isGuessed)
     }
 
     @Test("Tasks that are judged again only after a change show what a check finds")
