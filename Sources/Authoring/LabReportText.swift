@@ -40,7 +40,7 @@ package enum LabReportText {
         switch result.kind {
         case .wrong: return "\(call), then :wrong \"\(result.subject)\""
         case .untouched: return "\(call), then :check"
-        case .solution: return "\(call), then :solution run"
+        case .solution, .picture, .value: return "\(call), then :solution run"
         case .blanks, .output, .leak, .scene: return call
         case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
         }

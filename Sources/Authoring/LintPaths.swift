@@ -1,3 +1,4 @@
+import CloudPlatform
 import Foundation
 import LabEngine
 package import LabFormat
@@ -63,7 +64,10 @@ package enum LintPaths {
 
     private static func lint(_ library: Library, isSelected: (String) -> Bool = { _ in true }) -> [Diagnostic] {
         let scenes = SceneRegistry.all.map { $0.kind }
-        let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes).filter { isSelected($0.path) }
+        let metrics = MetricRegistry.all.map { KnownMetric(name: $0.name, label: $0.label) }
+        let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes, metrics: metrics).filter {
+            isSelected($0.path)
+        }
         let faulty = Set(found.lazy.filter { $0.severity == .error }.map(\.path))
         let sound = library.labs.compactMap(\.lab).filter { isSelected($0.path) && !faulty.contains($0.path) }
         return (found + sound.flatMap(obstacles)).sorted()

@@ -44,6 +44,10 @@ struct SpecificationExample: CustomTestStringConvertible {
         ("sandbox", "{ shards: 2 }"),
     ]
 
+    private static let metrics = [
+        KnownMetric(name: "batch_execution_times", label: nil), KnownMetric(name: "chunk_counts", label: "shard"),
+    ]
+
     private static let step = "## Read\n\n```step\nminutes: 10\npoints: 0\n```\n"
 
     /// Lints the example; lines count from the example's first.
@@ -51,7 +55,9 @@ struct SpecificationExample: CustomTestStringConvertible {
         let (before, after) = surroundings
         let shift = before.split(separator: "\n", omittingEmptySubsequences: false).count - 1
         let bytes = Array((before + text + after).utf8)
-        let linter = Linter(vocabulary: .stub, index: .example, scenes: ["balancers", "replicas", "ring", "shards"])
+        let linter = Linter(
+            vocabulary: .stub, index: .example, scenes: ["balancers", "replicas", "ring", "shards"],
+            metrics: Self.metrics)
         let found: [Diagnostic]
         switch scope {
         case .file, .step, .frontMatter: found = linter.lab(bytes: bytes, path: "lab.md")

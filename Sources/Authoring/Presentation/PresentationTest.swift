@@ -22,7 +22,7 @@ struct PresentationTest: Sendable {
             results += walk.sceneResults + walk.typedQuestions.map { leak(of: $0, in: walk, &others) }
             if test.options.step != nil { break }
         }
-        return lab.usesPresentationKeys ? results : results.map(Self.asWarning)
+        return lab.usesNewerKeys ? results : results.map(\.asWarning)
     }
 
     /// Only played as far as there is a sighting to confirm.
@@ -63,22 +63,5 @@ struct PresentationTest: Sendable {
     private func session(ofLearner number: Int) -> Session? {
         let identity = SessionIdentity(lab: lab.id, learner: "learner-\(number)")
         return try? Session(lab, enhancements: test.source.enhancements, identity: identity, mode: test.primaryMode)
-    }
-
-    private static func asWarning(_ result: ProofResult) -> ProofResult {
-        var result = result
-        (result.warning, result.failure) = (result.failure, nil)
-        return result
-    }
-}
-
-extension Lab {
-    /// Labs without these keys passed `test --strict` in earlier releases, and must still pass.
-    fileprivate var usesPresentationKeys: Bool {
-        description != nil || scene != nil
-            || steps.contains { step in
-                step.scene != nil || !step.parts.isEmpty || step.showsGoal
-                    || step.checks.contains { $0.quantity != nil } || step.given.contains { $0.summary != nil }
-            }
     }
 }

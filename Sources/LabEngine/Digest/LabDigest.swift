@@ -12,6 +12,8 @@ package enum LabDigest {
     static func logic(_ lab: Lab, steps count: Int, id: String? = nil) -> String {
         var digest = DigestBuilder("logic 2")
         digest.add("lab", id ?? lab.id, lab.database)
+        // Only where it changes how answers are read, so that the hash of other labs stays the same.
+        if lab.numberStyle != .point { digest.add("decimal separator", String(lab.numberStyle.decimalSeparator)) }
         digest.add("modes", lab.modes.map(\.rawValue))
         for parameter in lab.sandbox {
             switch parameter.value {

@@ -59,7 +59,9 @@ extension Session {
             return Answers.matches(text, anyOf: spellings)
         case .value(let source, let within):
             guard let value = state.evaluator(stepStart).value(source) else { return false }
-            return Answers.matches(Answers.ungrouped(text), value, within: within)
+            let style = plan.lab.numberStyle
+            return Answers.matches(
+                style == .point ? Answers.ungrouped(text) : text, value, within: within, style: style)
         }
     }
 

@@ -20,6 +20,8 @@ package struct CheckPlan: Sendable {
     package let script: CheckScript
     package let line: Int
     var quantity: QuantityPlan?
+    /// Its `const` lines, if its advice contains values that may use them.
+    var constants = ""
 
     package var hasQuantity: Bool { quantity != nil }
 

@@ -109,6 +109,13 @@ struct StepPlanner {
             kind: block.kind, title: words.text(block.title), points: block.points,
             script: try parsed(block.line) { () throws(SyntaxDiagnostic) in try CheckScript.parse(source).get() },
             line: block.line)
+        if source.contains("{{=") {
+            let bytes = Array(source.utf8)
+            for case .constant(let statement) in check.script.lines {
+                check.constants +=
+                    String(decoding: bytes[statement.span.start..<statement.span.end], as: UTF8.self) + ";\n"
+            }
+        }
         if let quantity = block.quantity {
             check.quantity = try parsed(quantity.line) { () throws(SyntaxDiagnostic) in
                 try QuantityPlan(quantity, words: words)

@@ -29,6 +29,10 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case leak
         /// A step's scene, parts, goal and quantities show what they are meant to.
         case scene
+        /// A picture can be drawn after the solution, and is not empty.
+        case picture
+        /// Each `{{= expression}}` of a `passed` block has a value.
+        case value
 
         /// As reports name it.
         package var name: String {
@@ -46,6 +50,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .mutant: "mutant"
             case .leak: "leak"
             case .scene: "scene"
+            case .picture: "picture"
+            case .value: "value"
             }
         }
     }

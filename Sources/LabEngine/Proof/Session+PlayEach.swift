@@ -45,10 +45,3 @@ extension Session {
 extension [Effect] {
     var verdicts: [Verdict] { flatMap { if case .verdicts(let verdicts) = $0 { verdicts } else { [Verdict]() } } }
 }
-
-extension Effect {
-    /// Whether it is a closing text of which a value is missing.
-    var lacksValue: Bool {
-        if case .passed(_, let words) = self { words.contains { $0.contains(Session.missingValue) } } else { false }
-    }
-}

@@ -23,16 +23,12 @@ struct StepProof {
     func play(_ moves: [Move], _ commands: [RouteCommand]) -> (failure: (line: Int?, text: String)?, end: Session) {
         var session = entry
         let errors = session.playEach(moves).filter { !isExpected($0, commands) }
-        let effects = session.handle(.check)
-        let verdicts = effects.verdicts
+        let verdicts = session.verdictsOfCheck()
         let line = errors.first?.command.flatMap { commands.indices.contains($0) ? commands[$0].lines.lowerBound : nil }
         guard session.hasPassed(step: step.number) else {
             let missing = verdicts.filter { !$0.holds && $0.part != .goal }
             let text = "These tasks fail: " + missing.map(Self.text).joined(separator: "; ")
             return ((line, text + (Self.firstError(errors, commands) ?? "")), session)
-        }
-        if effects.contains(where: \.lacksValue) {
-            return ((step.line, "A {{= ...}} in the `passed` block has no value."), session)
         }
         guard let line, let error = errors.first else { return (nil, session) }
         let remedy = "If learners should see this error, add `// mutant ok: it fails` after the command."
@@ -70,15 +66,18 @@ struct StepProof {
     func wrong(_ route: Route) -> ProofResult {
         var session = entry
         let errors = session.playEach(step.moves(route))
-        let failing = session.verdictsOfCheck().filter { !$0.holds && ($0.part == .check || $0.part == .keep) }
-            .map(\.title)
+        let verdicts = session.verdictsOfCheck().filter { !$0.holds && ($0.part == .check || $0.part == .keep) }
+        let failing = verdicts.map(\.title)
         var failure: String?
         if Set(failing) != Set(route.fails) {
             failure =
                 "It should fail \(Self.list(route.fails)), but fails \(Self.list(failing))"
                 + (Self.firstError(errors, commands(of: route)) ?? ".")
         }
-        return result(.wrong, route.name, line: route.line, failure: failure)
+        var result = result(.wrong, route.name, line: route.line, failure: failure)
+        let advice = verdicts.flatMap(\.reasons).compactMap(\.message).first { $0.contains(FilledText.placeholder) }
+        result.warning = advice.map { "A {{= ...}} in this advice has no value: \($0)" }
+        return result
     }
 
     /// Each keep must be named by a wrong answer that breaks it.

@@ -21,6 +21,12 @@ enum Answers {
         return abs(given - expected) <= (within ?? 0)
     }
 
+    /// The same for a number as the lab's language writes it.
+    static func matches(_ text: String, _ right: BSONValue, within: Double?, style: NumberStyle) -> Bool {
+        guard style != .point, let expected = right.double else { return matches(text, right, within: within) }
+        return style.readings(of: text).contains { abs($0 - expected) <= (within ?? 0) }
+    }
+
     /// 21400 for 21,400, which is how the shell prints it; other texts stay as they are.
     static func ungrouped(_ text: String) -> String {
         guard text.contains(",") else { return text }

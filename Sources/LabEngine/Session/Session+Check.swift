@@ -21,20 +21,14 @@ extension Session {
     }
 
     /// The step's closing words, with values of the learner's own sandbox.
-    package var closingText: String? {
-        step.passed.map { text in
-            TextValues.pieces(text).reduce(into: "") { text, piece in
-                switch piece {
-                case .text(let literal): text += literal
-                case .value(let source):
-                    text += state.evaluator(stepStart).value(source)?.answerText ?? Self.missingValue
-                }
-            }
-        }
-    }
+    package var closingText: String? { step.passed.map { evaluator.filled($0).markdown } }
 
-    /// Stands where the sandbox has no value; `shardlab test` refuses it after a solution.
-    static let missingValue = "(no value)"
+    /// Evaluates the lab's checks and expressions on the current state.
+    var evaluator: CheckEvaluator {
+        var evaluator = state.evaluator(stepStart)
+        evaluator.numberStyle = plan.lab.numberStyle
+        return evaluator
+    }
 
     /// The verdicts on the step's parts, in this order: checks, questions, files, goals.
     ///
@@ -73,10 +67,10 @@ extension Session {
             var verdict = Verdict(
                 .keep, check.title, holds ? .holds : .fails, points: holds ? check.points : 0, of: check.points,
                 reasons: reasons)
-            verdict.quantity = state.evaluator(stepStart).quantity(of: check)
+            verdict.quantity = evaluator.quantity(of: check)
             return verdict
         }
-        let outcome = state.evaluator(stepStart).outcome(of: check, measures: true)
+        let outcome = evaluator.outcome(of: check, measures: true)
         let holds = !outcome.holds.isEmpty && !outcome.holds.contains(false)
         var points = holds ? check.points : 0
         if check.kind == .each {

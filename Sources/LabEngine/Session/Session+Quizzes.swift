@@ -30,17 +30,19 @@ extension Session {
         _ text: String, _ source: String, _ within: Double?, in quiz: QuizPlan
     ) -> [Effect] {
         let value = state.evaluator(stepStart).value(source)
-        let text = rules.readsGroupedDigits && value?.string == nil ? Answers.ungrouped(text) : text
+        let style = plan.lab.numberStyle
+        let text = rules.readsGroupedDigits && value?.string == nil && style == .point ? Answers.ungrouped(text) : text
         if quiz.isGradedAtCheck { return wait(for: quiz, with: text) }
         guard let value else {
             return [.refused("The answer depends on the step's commands. Run them first.", nil)]
         }
-        if rules.refusesUnreadable, value.double != nil, Double(text.trimmed) == nil {
+        if rules.refusesUnreadable, value.double != nil, Double(text.trimmed) == nil, style.readings(of: text).isEmpty {
             return [
-                .refused("Enter a number without a unit, such as 12 or 3.5. No points were deducted.", nil)
+                .refused(
+                    "Enter a number without a unit, such as 12 or \(style.text(3.5)). No points were deducted.", nil)
             ]
         }
-        return grade(quiz, right: Answers.matches(text, value, within: within), why: [])
+        return grade(quiz, right: Answers.matches(text, value, within: within, style: plan.lab.numberStyle), why: [])
     }
 
     private mutating func grade(_ quiz: QuizPlan, right: Bool, why: [String]) -> [Effect] {
@@ -58,7 +60,7 @@ extension Session {
                 case .expression(let source, let within) = quiz.response,
                 let value = state.evaluator(stepStart).value(source)
             else { continue }
-            _ = grade(quiz, right: Answers.matches(text, value, within: within), why: [])
+            _ = grade(quiz, right: Answers.matches(text, value, within: within, style: plan.lab.numberStyle), why: [])
         }
     }
 

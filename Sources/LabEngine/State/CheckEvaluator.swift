@@ -3,12 +3,18 @@ import LabSandbox
 import LabShell
 import ShellSyntax
 
+/// Why an expression of the lab has no value.
+package struct EvaluationError: Error, Sendable {
+    package let message: String
+}
+
 /// Evaluates the lab's checks and expressions on discarded copies of the sandbox.
 struct CheckEvaluator {
     let shell: Shell
     let sandbox: Sandbox
     /// The sandbox at the start of the step.
     let start: Sandbox
+    var numberStyle = NumberStyle.point
 
     /// Which assertions of a check hold, and why others do not.
     struct Outcome {
@@ -26,7 +32,8 @@ struct CheckEvaluator {
         let reasons = outcomes.filter { !$0.holds && !$0.isConsequence }.map { outcome in
             Reason(
                 assertion: outcome.source, findings: outcome.findings,
-                message: outcome.authorMessage.isEmpty ? nil : outcome.authorMessage)
+                message: outcome.authorMessage.isEmpty
+                    ? nil : filled(outcome.authorMessage, constants: check.constants).markdown)
         }
         return Outcome(holds: outcomes.map(\.holds), reasons: reasons, quantity: plan?.quantity(from: numbers))
     }
@@ -39,10 +46,17 @@ struct CheckEvaluator {
     func reasons(of keep: CheckPlan) -> [Reason] { outcome(of: keep).reasons }
 
     /// The value of an expression; nil if it does not parse, fails, or is null.
-    func value(_ expression: String) -> BSONValue? {
-        guard case .success(let parsed) = Parser.expression(expression) else { return nil }
-        let result = CheckRun.value(of: parsed, shell: shell, sandbox: sandbox, start: start)
-        guard result.error == nil, let value = result.value, value != .undefined, value != .null else { return nil }
-        return value
+    func value(_ expression: String) -> BSONValue? { try? result(expression).get() }
+
+    func result(_ expression: String) -> Result<BSONValue, EvaluationError> {
+        Parser.expression(expression).mapError { EvaluationError(message: $0.text) }.flatMap { parsed in
+            let result = CheckRun.value(of: parsed, shell: shell, sandbox: sandbox, start: start)
+            if let error = result.error { return .failure(EvaluationError(message: error.text)) }
+            guard let value = result.value, value != .undefined, value != .null else {
+                return .failure(
+                    EvaluationError(message: "Its value is \(result.value == .null ? "null" : "undefined")."))
+            }
+            return .success(value)
+        }
     }
 }

@@ -6,9 +6,11 @@ extension Library {
     /// References to labs and enhancements are resolved within the folder. Without `vocabulary` the shell's names are
     /// not checked, without `sandboxKeys` the keys of `sandbox`, and without `scenes` the names of scenes.
     package func lint(
-        vocabulary: Vocabulary? = nil, sandboxKeys: [String]? = nil, scenes: [String]? = nil
+        vocabulary: Vocabulary? = nil, sandboxKeys: [String]? = nil, scenes: [String]? = nil,
+        metrics: [KnownMetric]? = nil
     ) -> [Diagnostic] {
-        let linter = Linter(vocabulary: vocabulary, index: index, sandboxKeys: sandboxKeys, scenes: scenes)
+        let linter = Linter(
+            vocabulary: vocabulary, index: index, sandboxKeys: sandboxKeys, scenes: scenes, metrics: metrics)
         let all =
             labs.flatMap(linter.diagnostics(of:)) + enhancementFiles.flatMap(linter.diagnostics(of:))
             + courses.flatMap(linter.diagnostics(of:)) + unreadable

@@ -18,6 +18,8 @@ struct LintedLab {
     let sandboxKeys: [String]?
     /// The names of the scenes; nil leaves them unchecked.
     var scenes: [String]?
+    /// The metrics that pictures can show; nil leaves them unchecked.
+    var metrics: [KnownMetric]?
     var files = LabFiles.empty
 
     var source: LabSource { findings.source }

@@ -52,7 +52,11 @@ extension Rule {
     static let unknownEnhancement = Rule("unknown-enhancement", at: "the id", "An enhancement that is not defined.")
     static let unknownLab = Rule(
         "unknown-lab", at: "the id", "A lab that is not in the folder, or comes too late in a course.")
+    static let unknownMetric = Rule(
+        "unknown-metric", at: "the value", "A `series` that is not a metric.", severity: .warning)
+    static let pictureKey = Rule(
+        "picture-key", at: "the value", "A key of a `chart` or `table` block that has no effect.", severity: .warning)
     static let unknownScene = Rule("unknown-scene", at: "the name", "A scene that the program does not have.")
 
-    static let libraryRules = [unknownEnhancement, unknownLab, unknownScene]
+    static let libraryRules = [unknownEnhancement, unknownLab, unknownScene, unknownMetric, pictureKey]
 }

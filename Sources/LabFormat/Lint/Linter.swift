@@ -14,20 +14,27 @@ package struct Linter: Sendable {
     /// The names of the scenes; nil leaves `scene` unchecked.
     private let scenes: [String]?
 
+    /// The metrics that pictures can show; nil leaves `series` unchecked.
+    private let metrics: [KnownMetric]?
+
     package init(
-        vocabulary: Vocabulary? = nil, index: LibraryIndex? = nil, sandboxKeys: [String]? = nil, scenes: [String]? = nil
+        vocabulary: Vocabulary? = nil, index: LibraryIndex? = nil, sandboxKeys: [String]? = nil,
+        scenes: [String]? = nil,
+        metrics: [KnownMetric]? = nil
     ) {
         self.vocabulary = vocabulary
         spelling = vocabulary.map(MemberSpelling.init)
         self.index = index
         self.sandboxKeys = sandboxKeys
         self.scenes = scenes
+        self.metrics = metrics
     }
 
     private static let rules: [any LabRule.Type] = [
         StepPresence.self, StepIDs.self, StepNeeds.self, StepModes.self, StepTitles.self, MinutesSum.self,
         RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlankPlaces.self, Pictures.self,
         ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SandboxKeys.self, SceneNames.self,
+        PictureSettings.self,
     ]
 
     /// All diagnostics of a lab in file order, from parsing it and from the rules.
@@ -36,7 +43,7 @@ package struct Linter: Sendable {
         let findings = Findings(source: source)
         let linted = LintedLab(
             lab: lab, findings: findings, vocabulary: vocabulary, spelling: spelling, index: index,
-            sandboxKeys: sandboxKeys, scenes: scenes, files: parsed.files)
+            sandboxKeys: sandboxKeys, scenes: scenes, metrics: metrics, files: parsed.files)
         for rule in Self.rules { rule.check(linted) }
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()

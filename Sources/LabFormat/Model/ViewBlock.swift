@@ -11,6 +11,8 @@ package struct ViewBlock: Sendable, Hashable {
     package struct Setting: Sendable, Hashable {
         package let key: String
         package let value: String
+        /// UTF-8 offset of the value in the file.
+        let offset: Int
     }
 
     package let kind: Kind

@@ -21,7 +21,10 @@ extension BlockReader {
             fields.reportMissing(sources, "Add the source of its data")
         }
         let settings = fields.declared.keys.filter { $0.name != "title" }.compactMap { key in
-            setting(key, fields).map { ViewBlock.Setting(key: key.name, value: $0) }
+            setting(key, fields).map {
+                ViewBlock.Setting(
+                    key: key.name, value: $0, offset: fields.entry(key.name)?.value.offset ?? fence.offset)
+            }
         }
         return title.map { ViewBlock(kind: kind, title: $0, settings: settings, line: fence.firstLine) }
     }

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabScenes
 import LabShell
 import LabViews
 import Wording
@@ -43,6 +44,7 @@ struct StepText {
             switch node {
             case .prose(let text): page.prose(text.markdown)
             case .code(let block): ProseMarkup.code(block.text)
+            case .view(let block): picture(block)
             default: ""
             }
         }
@@ -96,12 +98,7 @@ struct StepText {
 
     /// Other pictures than charts and tables are covered by the scene.
     private func picture(_ block: ViewBlock) -> Markup {
-        guard block.kind == .chart || block.kind == .table, let metric = block["series"] else { return "" }
-        let title = page.replaced(block.title)
-        let form = block["type"].flatMap(ChartData.Form.init) ?? .line
-        let charts = SandboxCharts(page.live.session.state.sandbox)
-        let data = charts.metric(metric, title: title, last: block["last"], form: form)
-        return ChartFigure.markup(data, id: "chart-\(block.line)", isTable: block.kind == .table)
+        StepPicture(block, in: page.live.session).map { ChartFigure.markup($0, id: "chart-\(block.line)") } ?? ""
     }
 
     /// The methods that the solution uses, without their arguments.

@@ -88,7 +88,7 @@ struct PreviewFindings {
         let wrongs = lab.edition?.lab.steps(in: mode)
         var start = PracticeStart(step: step)
         switch result.kind {
-        case .solution: start.answer = .solution
+        case .solution, .picture, .value: start.answer = .solution
         case .wrong:
             guard let wrongs, wrongs.indices.contains(step - 1) else { return nil }
             start.answer = wrongs[step - 1].wrongs.firstIndex { $0.name == result.subject }.map { .wrong($0 + 1) }

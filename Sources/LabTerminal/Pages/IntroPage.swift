@@ -13,6 +13,7 @@ struct IntroPage {
             switch node {
             case .prose(let text): prose.lines(text.markdown)
             case .code(let block): prose.code(block.text)
+            case .view(let block): ViewNote.lines(block, plan: plan, surface: surface)
             default: nil
             }
         }

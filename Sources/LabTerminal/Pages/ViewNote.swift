@@ -8,8 +8,8 @@ enum ViewNote {
         let title = TerminalText.cleanLine(plan.replaced(block.title))
         let call =
             switch block.kind {
-            case .chart: ":chart \(title)"
-            case .table: ":chart \(title) table"
+            case .table where block["series"] != nil: ":chart \(title) table"
+            case .chart, .table: ":chart \(title)"
             case .topology: ":topology"
             case .replication: ":replication"
             case .timeline:

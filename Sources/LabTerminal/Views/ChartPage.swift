@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import LabScenes
 import LabViews
 import SystemIO
 
@@ -16,6 +17,11 @@ struct ChartPage {
         if argument == "all", data(named: argument) == nil { return .success(charts.metrics.map { "  \($0)" }) }
         let isTable = argument.hasSuffix(" table")
         let name = isTable ? String(argument.dropLast(" table".count)) : argument
+        if case .rows(let title, let table, let note)? = picture(named: argument) ?? picture(named: name) {
+            let heading = surface.paint(TerminalText.cleanLine(title), .bold)
+            let rows = table.rows.isEmpty ? [] : table.lines(on: surface)
+            return .success([heading] + rows + (note.map { surface.sentence(TerminalText.cleanLine($0)) } ?? []))
+        }
         guard let data = data(named: name) else {
             return .failure(TerminalError("There is no chart \"\(name)\". Type :chart for a list."))
         }
@@ -24,6 +30,9 @@ struct ChartPage {
     }
 
     func drawing(_ name: String) -> Result<String, TerminalError> {
+        if case .rows? = picture(named: name) {
+            return .failure(TerminalError("\"\(name)\" is a table, which cannot be saved as an image."))
+        }
         guard let data = data(named: name) else {
             return .failure(TerminalError("There is no chart \"\(name)\". Type :chart for a list."))
         }
@@ -45,15 +54,17 @@ struct ChartPage {
             + surface.sentence("Type :chart NAME to show one, or :chart all to list all \(metrics.count) metrics.")
     }
 
+    private func picture(named name: String) -> StepPicture? {
+        session.chartBlocks.first { session.plan.replaced($0.title).lowercased() == name.lowercased() }
+            .flatMap { StepPicture($0, in: session) }
+    }
+
     private func data(named name: String) -> ChartData? {
-        let wanted = name.lowercased()
-        if let block = session.chartBlocks.first(where: { session.plan.replaced($0.title).lowercased() == wanted }),
-            let metric = block["series"]
-        {
-            return charts.metric(
-                metric, title: session.plan.replaced(block.title), last: block["last"],
-                form: block["type"].flatMap(ChartData.Form.init) ?? .line)
+        switch picture(named: name) {
+        case .chart(let data), .samples(let data): return data
+        case .rows, nil: break
         }
+        let wanted = name.lowercased()
         if let title = charts.built.first(where: { $0.lowercased() == wanted }), let chart = charts.chart(title) {
             return chart
         }
@@ -72,6 +83,6 @@ extension ChartData {
 extension Session {
     /// The chart and table blocks of the steps so far, the current one's first.
     fileprivate var chartBlocks: [ViewBlock] {
-        plan.steps.prefix(stepNumber).reversed().flatMap(\.pictures).filter { $0.kind == .chart || $0.kind == .table }
+        pictures.filter { $0.kind == .chart || $0.kind == .table }
     }
 }

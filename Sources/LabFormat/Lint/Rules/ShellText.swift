@@ -5,6 +5,7 @@ enum ShellText: LabRule {
     static func check(_ linted: LintedLab) {
         var reader = ShellReader(linted)
         for block in linted.lab.setup { reader.commands(block.fragment) }
+        for case .view(let block) in linted.lab.intro { reader.rows(of: block) }
         for step in linted.lab.steps { reader.read(step) }
     }
 }
@@ -49,7 +50,16 @@ private struct ShellReader {
         }
         for block in step.fills { fill(block, declared: solved) }
         if let passed = step.passed { values(in: passed) }
+        for block in step.views { rows(of: block, declared: before) }
         declared = solved
+    }
+
+    /// Earlier releases did not read `rows`, so its mistakes are warnings.
+    func rows(of block: ViewBlock, declared: Set<String>? = nil) {
+        guard let rows = block.settings.first(where: { $0.key == "rows" }) else { return }
+        let offset = rows.offset + (linted.source.hasText(rows.value, at: rows.offset + 1) ? 1 : 0)
+        expression(
+            Excerpt(text: rows.value, offset: offset, line: block.line), declared: declared ?? prepared, warns: true)
     }
 
     private func substituted(_ text: MappedText) -> MappedText {
@@ -71,12 +81,14 @@ private struct ShellReader {
     }
 
     /// `plainRemedy` says how to write a plain text in this place, if there can be one.
-    private func expression(_ excerpt: Excerpt, declared: Set<String>, plainRemedy: String? = nil) {
+    private func expression(_ excerpt: Excerpt, declared: Set<String>, plainRemedy: String? = nil, warns: Bool = false)
+    {
         let text = substituted(MappedText(excerpt, in: linted.source))
         func report(_ rule: Rule, _ problem: SyntaxDiagnostic) {
             let remedy = PlainAnswer.looksLikeText(excerpt.text) ? plainRemedy : nil
             linted.findings.report(
-                problem.isUnknownOption ? .shellOption : rule, at: text.offset(at: problem.span.start), problem.message,
+                problem.isUnknownOption ? .shellOption : warns ? rule.asWarning : rule,
+                at: text.offset(at: problem.span.start), problem.message,
                 remedy ?? problem.remedy)
         }
         switch Parser.expression(text.text) {
@@ -109,6 +121,7 @@ private struct ShellReader {
                 script: script, vocabulary: linted.vocabulary, declared: prepared.union(script.program.declaredNames),
                 truth: AssertionTruth { text.isVerbatim($0.start..<$0.end, in: linted.source) })
             for problem in assertions.problems { report(.checkConstant, problem, text) }
+            advice(of: block, declared: assertions.declared)
             guard let quantity = block.quantity else { return }
             for part in [quantity.value, quantity.limit] { expression(part, declared: assertions.declared) }
         }
@@ -123,12 +136,31 @@ private struct ShellReader {
         }
     }
 
+    /// Earlier releases printed the values in advice as typed, so their mistakes are warnings.
+    private func advice(of block: CheckBlock, declared: Set<String>) {
+        guard block.source.text.containsBytes(of: "{{=") else { return }
+        for value in values(in: block.source.text, from: block.source.offset) {
+            expression(value, declared: declared, warns: true)
+        }
+    }
+
     /// The expressions of a closing text, which are evaluated like those of checks.
     private func values(in text: Prose) {
-        for case .value(let source) in TextValues.pieces(text.markdown) {
-            let readable = ShellVariables.occurrences(in: Array(source.utf8)).isEmpty ? source : "null"
+        for value in values(in: text.markdown, from: linted.source.line(text.line).lowerBound) {
+            let readable = ShellVariables.occurrences(in: Array(value.text.utf8)).isEmpty ? value.text : "null"
             guard case .failure(let problem) = Parser.expression(readable) else { continue }
-            linted.findings.report(.shellSyntax, atLine: text.line, problem.message, problem.remedy)
+            linted.findings.report(.shellSyntax, at: value.offset, problem.message, problem.remedy)
+        }
+    }
+
+    /// Each `{{= expression}}` of a text that starts at an offset in the file.
+    private func values(in text: String, from start: Int) -> [Excerpt] {
+        var cursor = start
+        return TextValues.pieces(text).compactMap { piece in
+            guard case .value(let source) = piece else { return nil }
+            let opening = linted.source.offset(of: Array("{{=".utf8)[...], from: cursor) ?? cursor
+            cursor = linted.source.offset(of: Array(source.utf8)[...], from: opening + 3) ?? opening + 3
+            return Excerpt(text: source, offset: cursor, line: linted.source.lineNumber(at: cursor))
         }
     }
 

@@ -1,0 +1,49 @@
+package import LabFormat
+
+/// Tests of what a solved step shows: its pictures, and the values in its `passed` block.
+extension StepProof {
+    func display(after end: Session) -> [ProofResult] {
+        pictures(after: end).map(asNewTest) + values(after: end)
+    }
+
+    private func asNewTest(_ result: ProofResult) -> ProofResult {
+        entry.plan.lab.usesNewerKeys ? result : result.asWarning
+    }
+
+    private func pictures(after end: Session) -> [ProofResult] {
+        let blocks = (step.number == 1 ? entry.plan.lab.introPictures : []) + step.pictures
+        return blocks.map { block in
+            result(.picture, entry.plan.replaced(block.title), line: block.line, failure: end.problem(with: block))
+        }
+    }
+
+    private func values(after end: Session) -> [ProofResult] {
+        guard let text = step.passed else { return [] }
+        return end.evaluator.filled(text).failures.map { failure in
+            let found = result(
+                .value, failure.expression, line: passedLine + failure.lineOffset, failure: failure.reason)
+            return failure.reason == FilledText.notFinite ? asNewTest(found) : found
+        }
+    }
+
+    private var passedLine: Int { entry.plan.lab.steps.first { $0.line == step.line }?.passed?.line ?? step.line }
+}
+
+extension ProofResult {
+    package var asWarning: ProofResult {
+        var result = self
+        (result.warning, result.failure) = (failure, nil)
+        return result
+    }
+}
+
+extension Lab {
+    /// A lab without these keys may have passed `test` in an earlier release, so tests that were added since only warn.
+    package var usesNewerKeys: Bool {
+        description != nil || scene != nil || language != nil || author != nil
+            || steps.contains { step in
+                step.scene != nil || !step.parts.isEmpty || step.showsGoal
+                    || step.checks.contains { $0.quantity != nil } || step.given.contains { $0.summary != nil }
+            }
+    }
+}

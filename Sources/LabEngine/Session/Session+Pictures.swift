@@ -1,0 +1,81 @@
+package import BSON
+import CloudPlatform
+package import LabFormat
+import LabSandbox
+import QueryLanguage
+
+/// The rows of a `table` block.
+package struct TableRows: Sendable {
+    package static let maxRows = 50
+    package static let maxColumns = 12
+
+    package let columns: [String]
+    /// Nil where a document does not have the field.
+    package let cells: [[BSONValue?]]
+    /// Including the rows beyond the limit.
+    package let count: Int
+
+    /// A list gives a row for each entry, and anything else one row. Values that are not documents go into a column `value`.
+    init(_ value: BSONValue, columns chosen: [String]?) {
+        let entries = value.array ?? [value]
+        let documents = entries.prefix(Self.maxRows).map { $0.document ?? ["value": $0] }
+        var seen: Set<String> = []
+        let names = chosen ?? documents.flatMap { $0.map(\.key) }.filter { seen.insert($0).inserted }
+        let columns = Array(names.prefix(Self.maxColumns))
+        self.columns = columns
+        cells = documents.map { document in
+            columns.map { document[$0] ?? document.value(at: $0.split(separator: ".").map(String.init)) }
+        }
+        count = entries.count
+    }
+}
+
+extension Session {
+    /// The pictures of the introduction and of the steps so far, the current step's first.
+    package var pictures: [ViewBlock] {
+        plan.steps.prefix(stepNumber).reversed().flatMap(\.pictures) + plan.lab.introPictures
+    }
+
+    /// A key of a picture, with this learner's variables.
+    package func setting(_ key: String, of block: ViewBlock) -> String? { block[key].map(plan.replaced) }
+
+    /// Evaluates a block's `rows` on a copy of the sandbox; nil if it has none.
+    package func rows(of block: ViewBlock) -> Result<TableRows, EvaluationError>? {
+        guard block["series"] == nil, let source = block["rows"] else { return nil }
+        let columns = setting("columns", of: block)?.split(separator: ",").map(\.trimmed)
+        // A cursor has no value until it is read.
+        let list = "(rows => typeof rows?.toArray == \"function\" ? rows.toArray() : rows)"
+        return evaluator.result("\(list)(\n\(Substitution(plan.variables).shell(source))\n)")
+            .map { TableRows($0, columns: columns) }
+    }
+
+    /// Why a picture shows nothing, or not all that it names; nil if it is complete.
+    func problem(with block: ViewBlock) -> String? {
+        do throws(CommandError) {
+            let last = setting("last", of: block)
+            if let last { _ = try Span.parse(.string(last), named: "last") }
+            guard let series = setting("series", of: block) else { return rows(of: block).flatMap(Self.problem) }
+            var sandbox = state.sandbox
+            let window: [BSONValue] = last.map { [["last": .string($0)]] } ?? []
+            let samples = try sandbox.call("metrics.series", [.string(series)] + window).array ?? []
+            return samples.isEmpty
+                ? "It has no data after the solution. Start what `\(series)` measures, and wait." : nil
+        } catch {
+            return error.message
+        }
+    }
+
+    private static func problem(with rows: Result<TableRows, EvaluationError>) -> String? {
+        switch rows {
+        case .failure(let error): return "Cannot evaluate `rows`. \(error.message)"
+        case .success(let table):
+            let empty = table.columns.indices.first { column in table.cells.allSatisfy { $0[column] == nil } }
+            guard let empty, !table.cells.isEmpty else { return nil }
+            return "No row has the field `\(table.columns[empty])`. Correct it in `columns`."
+        }
+    }
+}
+
+extension Lab {
+    var introPictures: [ViewBlock] { intro.compactMap { if case .view(let block) = $0 { block } else { nil } } }
+}

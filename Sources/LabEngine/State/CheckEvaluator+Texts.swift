@@ -1,0 +1,80 @@
+import BSON
+import LabFormat
+
+/// Markdown in which each `{{= expression}}` has been replaced by its value.
+struct FilledText {
+    struct Failure {
+        let expression: String
+        /// The number of line breaks before it.
+        let lineOffset: Int
+        let reason: String
+    }
+
+    /// Shown where an expression has no value.
+    static let placeholder = "(no value)"
+    static let notFinite = "Its value is not a finite number."
+
+    var markdown = ""
+    var failures: [Failure] = []
+}
+
+extension CheckEvaluator {
+    /// - Parameter constants: `const` declarations that the expressions may use.
+    func filled(_ markdown: String, constants: String = "") -> FilledText {
+        var result = FilledText()
+        var lineOffset = 0
+        var isInCode = false
+        for piece in TextValues.pieces(markdown) {
+            switch piece {
+            case .text(let literal):
+                result.markdown += literal
+                lineOffset += literal.utf8.count { $0 == UInt8(ascii: "\n") }
+                if !literal.utf8.split(whereSeparator: { $0 != UInt8(ascii: "`") }).count.isMultiple(of: 2) {
+                    isInCode.toggle()
+                }
+            case .value(let source):
+                switch text(of: source, constants: constants) {
+                case .success(let text): result.markdown += Self.escaped(text, isInCode: isInCode)
+                case .failure(let error):
+                    result.markdown += FilledText.placeholder
+                    result.failures.append(.init(expression: source, lineOffset: lineOffset, reason: error.message))
+                }
+            }
+        }
+        return result
+    }
+
+    private func text(of source: String, constants: String) -> Result<String, EvaluationError> {
+        // One failing constant must not take the value from an expression that does not use it.
+        let scoped = constants.isEmpty ? nil : value("(() => {\n\(constants)\nreturn (\(source))\n})()")
+        return (scoped.map(Result.success) ?? result(source)).flatMap { value in
+            let text = if case .double(let number) = value { numberStyle.text(number) } else { value.answerText }
+            // `toFixed` turns these into strings.
+            guard value.double?.isFinite ?? !["NaN", "Infinity", "-Infinity"].contains(text) else {
+                return .failure(EvaluationError(message: FilledText.notFinite))
+            }
+            return .success(text)
+        }
+    }
+
+    /// A value may contain names that a learner chose, which must not turn into markup or links.
+    private static func escaped(_ text: String, isInCode: Bool) -> String {
+        let characters = text.map { $0.isNewline ? " " : $0 }
+        if isInCode { return String(characters.map { $0 == "`" ? "'" : $0 }) }
+        let isWord = { (index: Int) in
+            characters.indices.contains(index) && (characters[index].isLetter || characters[index].isNumber)
+        }
+        var result = ""
+        for (index, character) in characters.enumerated() {
+            let isMarkup =
+                switch character {
+                case "_": !isWord(index - 1) || !isWord(index + 1)
+                case ":": characters[index...].starts(with: "://")
+                case ".": String(characters[..<index].suffix(3)).lowercased() == "www"
+                default: "\\`*[]<&~|@".contains(character)
+                }
+            result += isMarkup ? "\\\(character)" : String(character)
+        }
+        return result
+    }
+}

@@ -1,0 +1,66 @@
+import ShellSyntax
+
+/// A metric that a `chart` or `table` block can show.
+package struct KnownMetric: Sendable, Hashable {
+    let name: String
+    /// The key that tells its series apart, such as `shard`.
+    let label: String?
+
+    package init(name: String, label: String?) {
+        self.name = name
+        self.label = label
+    }
+}
+
+/// A picture names a metric that exists, and has no keys without effect.
+enum PictureSettings: LabRule {
+    static func check(_ linted: LintedLab) {
+        for case .view(let block) in linted.lab.intro + linted.lab.steps.flatMap(\.nodes) {
+            for setting in block.settings {
+                if setting.key == "series", let metrics = linted.metrics {
+                    check(series: setting, among: metrics, linted.findings)
+                }
+                if let (message, remedy) = ignored(setting, in: block) {
+                    linted.findings.report(.pictureKey, at: setting.offset, message, remedy)
+                }
+            }
+        }
+    }
+
+    private static func check(series: ViewBlock.Setting, among metrics: [KnownMetric], _ findings: Findings) {
+        let name = String(series.value.prefix { $0 != "{" })
+        // A variable gives the name, which only `test` can check.
+        guard !name.hasSuffix("$") else { return }
+        func report(_ message: String, _ remedy: String) {
+            findings.report(.unknownMetric, at: series.offset, message, remedy)
+        }
+        guard let metric = metrics.first(where: { $0.name == name }) else {
+            let remedy = nearest(name, in: metrics.map(\.name)).map { "Did you mean `\($0)`?" }
+            return report("Unknown metric `\(name)`", remedy ?? "Run `metrics.names()` in `shardlab shell` for a list")
+        }
+        let selector = series.value.dropFirst(name.count)
+        guard !selector.isEmpty else { return }
+        guard let label = metric.label else {
+            return report("The metric `\(name)` has no label", "Remove the part in braces")
+        }
+        if !selector.hasPrefix("{\(label)=\"") || !selector.hasSuffix("\"}") {
+            report("`\(selector)` does not select a series of `\(name)`", "Write `\(name){\(label)=\"...\"}`")
+        }
+    }
+
+    private static func ignored(_ setting: ViewBlock.Setting, in block: ViewBlock) -> (String, String)? {
+        let hasSeries = block["series"] != nil
+        switch setting.key {
+        case "x" where !["ts", "time"].contains(setting.value),
+            "y" where !["value", "duration"].contains(setting.value):
+            return (
+                "`\(setting.key): \(setting.value)` has no effect: a chart shows a metric's value over time",
+                "Remove `\(setting.key)`"
+            )
+        case "rows" where hasSeries: return ("`rows` has no effect beside `series`", "Remove one of them")
+        case "columns" where hasSeries: return ("`columns` only applies to `rows`", "Remove it")
+        case "last" where block.kind == .table && !hasSeries: return ("`last` only applies to `series`", "Remove it")
+        default: return nil
+        }
+    }
+}

@@ -1,0 +1,59 @@
+import BSON
+package import LabEngine
+package import LabFormat
+package import LabViews
+
+/// What a `chart` or `table` block shows in a session.
+package enum StepPicture: Sendable {
+    case chart(ChartData)
+    /// The samples of a metric as a table.
+    case samples(ChartData)
+    /// `note` says why the table is empty, or that it is cut off.
+    case rows(title: String, TextTable, note: String?)
+
+    /// Nil for other kinds of blocks.
+    package init?(_ block: ViewBlock, in session: Session) {
+        let title = session.plan.replaced(block.title)
+        if let metric = session.setting("series", of: block) {
+            let data = SandboxCharts(session.state.sandbox).metric(
+                metric, title: title, last: session.setting("last", of: block),
+                form: block["type"].flatMap(ChartData.Form.init) ?? .line)
+            self = block.kind == .table ? .samples(data) : .chart(data)
+            return
+        }
+        switch session.rows(of: block) {
+        case nil: return nil
+        case .failure(let error): self = .rows(title: title, TextTable([]), note: "No data yet. \(error.message)")
+        case .success(let rows):
+            let cut = rows.count > rows.cells.count ? "The first \(rows.cells.count) of \(rows.count) rows." : nil
+            self = .rows(title: title, Self.table(rows), note: rows.cells.isEmpty ? "No rows." : cut)
+        }
+    }
+
+    private static let maxCellLength = 200
+
+    private static func table(_ rows: TableRows) -> TextTable {
+        let columns = rows.columns.enumerated().map { index, name in
+            let values = rows.cells.compactMap { $0[index] }
+            return TextTable.Column(
+                TerminalText.cleanLine(name), isNumeric: !values.isEmpty && values.allSatisfy { $0.double != nil })
+        }
+        var table = TextTable(columns)
+        for row in rows.cells {
+            table.append(row.map { $0.map(text)?.cut(to: maxCellLength) ?? "" })
+        }
+        return table
+    }
+
+    private static func text(_ value: BSONValue) -> String {
+        switch value {
+        case .int64(let number): return String(number)
+        case .array(let values): return values.prefix(maxCellLength).map(text).joined(separator: ", ")
+        case .date, .objectID:
+            // Only the value of Extended JSON's {"$date": "…"}.
+            let parts = ExtendedJSON.relaxed(value).split(separator: "\"")
+            return parts.count == 5 ? String(parts[3]) : ExtendedJSON.relaxed(value)
+        default: return ValueText.of(value)
+        }
+    }
+}
