@@ -60,7 +60,8 @@ struct SpecificationExample: CustomTestStringConvertible {
             metrics: Self.metrics)
         let found: [Diagnostic]
         switch scope {
-        case .file, .step, .frontMatter: found = linter.lab(bytes: bytes, path: "lab.md")
+        case .file, .step, .frontMatter:
+            found = linter.diagnostics(of: parseLab(bytes: bytes, path: "lab.md", files: .exampleImages))
         case .enhancements:
             found = linter.diagnostics(of: parseEnhancements(bytes: bytes, path: "enhancements.md"))
         case .course: found = linter.diagnostics(of: parseCourse(bytes: bytes, path: "course.md"))

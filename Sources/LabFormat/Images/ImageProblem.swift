@@ -14,7 +14,7 @@ package enum ImageProblem: Error, Sendable, Hashable {
     /// Beyond the limits for all images of a Markdown file.
     case tooMany
     case tooLargeTogether
-    /// `reason` completes "The SVG …".
+    /// `reason` follows the file's name.
     case invalidSVG(reason: String, remedy: String)
 
     private static let signatures: [(offset: Int, bytes: [UInt8], name: String)] = [

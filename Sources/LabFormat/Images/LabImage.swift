@@ -83,6 +83,12 @@ package struct LabImage: Sendable {
         return LabFiles.normalized(path.removingPercentEncoding ?? path)
     }
 
+    /// How a path is written in Markdown.
+    static func destination(of path: String) -> String {
+        let escapes: [Character: String] = [" ": "%20", "#": "%23", "%": "%25", "?": "%3F"]
+        return path.map { escapes[$0] ?? String($0) }.joined()
+    }
+
     static func problem(withoutPath destination: String) -> ImageProblem {
         isAddress(destination) ? .address : .file(.outsideFolder)
     }

@@ -27,7 +27,7 @@ extension Linter {
         VariableUse.check(linted)
         ShellText.check(linted)
         BlankPlaces.check(linted)
-        Pictures.check(linted)
+        Images.check(file.texts, in: parsed.files, findings)
         ProseSyntax.check(linted)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()

@@ -19,5 +19,6 @@ package struct Rule: Sendable, Hashable {
 
     /// Every rule, in the order of Docs/LabFormat.md.
     package static let all: [Rule] =
-        fileRules + yamlRules + markdownRules + blockRules + stepRules + shellRules + variableRules + libraryRules
+        fileRules + yamlRules + markdownRules + imageRules + blockRules + stepRules + shellRules + variableRules
+        + libraryRules
 }

@@ -36,13 +36,12 @@ extension Rule {
     static let fencePlace = Rule(
         "fence-place", at: "the opening fence", "A lab block that is indented, or inside a list or block quote.")
 
-    static let picture = Rule("picture", at: "the ![", "An image.")
     static let markdownExtension = Rule(
         "markdown-extension", at: "the marker", "An alert, admonition, footnote or strikethrough.", severity: .warning)
     static let table = Rule(
         "table", at: "the row", "A table that is not recognised, or a row with too many cells.", severity: .warning)
 
-    static let markdownRules = [html, heading, openFence, fencePlace, picture, markdownExtension, table]
+    static let markdownRules = [html, heading, openFence, fencePlace, markdownExtension, table]
 
     static let unknownBlock = Rule("unknown-block", at: "the word", "A misspelled block type.")
     static let infoString = Rule("info-string", at: "the token", "An invalid info string.")
