@@ -16,7 +16,7 @@ package struct LabFolderFiles {
             topic = URL(filePath: path).standardizedFileURL.lastPathComponent
         } else {
             let inner = Self.joined(path, "labs")
-            root = !Self.holdsTopics(path) && Self.holdsTopics(inner) ? inner : path
+            root = Self.holdsTopics(inner) ? inner : path
             topic = nil
         }
     }
@@ -42,7 +42,7 @@ package struct LabFolderFiles {
     /// A folder in `labs`, or one whose own Markdown files are all there is.
     private static func isTopic(_ path: String) -> Bool {
         let url = URL(filePath: path).standardizedFileURL
-        if url.lastPathComponent == "labs" { return false }
+        if url.lastPathComponent == "labs" || holdsTopics(joined(path, "labs")) { return false }
         if url.deletingLastPathComponent().lastPathComponent == "labs" { return true }
         return !holdsTopics(path) && markdown(in: path).contains { $0.hasSuffix(".md") }
     }

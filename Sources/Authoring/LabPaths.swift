@@ -1,42 +1,98 @@
 package import LabEngine
+import LabFormat
 package import LabLibrary
+import SystemIO
 
-/// Resolves command arguments to labs: `topic/name`, a file or a folder. No arguments mean the nearest `labs` folder.
+/// Resolves command arguments to labs: `topic/name`, a course, a file, a folder or a pack. No arguments mean the own labs.
 package enum LabPaths {
+    /// A lab with its texts, or with the reason why they cannot be read.
+    package typealias Found = (path: String, texts: Result<LogicTexts, LibraryError>)
+
     /// Without duplicates, in the order of the arguments.
-    package static func texts(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [LogicTexts] {
+    ///
+    /// - Throws: an error for an argument that names no lab.
+    package static func labs(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [Found] {
         guard !names.isEmpty else {
-            let folder = library.nearest
-            return try folder.ids().map { id throws(AuthoringError) in try fromLibrary(folder.texts(ofLab: id)) }
+            let folder = library.ownOrBundled
+            return folder.ids().map { lab($0, of: folder, in: library) }
         }
-        var found: [LogicTexts] = []
+        var found: [Found] = []
         for name in names {
-            let labs = LabFolderFiles.isFolder(name) ? LabFolderFiles(name).labs : [name]
-            guard !labs.isEmpty else { throw .noLabs(folder: name) }
-            for lab in labs {
-                let texts = try fromLibrary(library.texts(of: lab))
-                if !found.contains(where: { $0.path == texts.path }) { found.append(texts) }
+            for lab in try labs(named: name, in: library) where !found.contains(where: { $0.path == lab.path }) {
+                found.append(lab)
             }
         }
         return found
     }
 
+    /// Like `labs`, but throws for the first lab that cannot be read.
+    package static func texts(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [LogicTexts] {
+        try labs(names, in: library).map { lab throws(AuthoringError) in try fromLibrary(lab.texts.get()) }
+    }
+
+    private static func labs(named name: String, in library: LabSearchPath) throws(AuthoringError) -> [Found] {
+        if LabFolderFiles.isFolder(name) {
+            let files = LabFolderFiles(name).labs
+            guard !files.isEmpty else { throw .noLabs(folder: name) }
+            return files.map { file($0, in: library) }
+        }
+        if let folder = library.folder(ofLab: name) { return [lab(name, of: folder, in: library)] }
+        if let pack = try pack(at: name) {
+            return pack.folder.ids().map { lab($0, of: pack.folder, in: library.forChecking(pack)) }
+        }
+        if let course = try fromLibrary(library.course(named: name)) {
+            var found: [Found] = []
+            for id in course.labs.map(\.lab.name) {
+                guard let folder = library.folder(ofLab: id) else { throw .library(library.unknownLab(id)) }
+                found.append(lab(id, of: folder, in: library))
+            }
+            return found
+        }
+        if name.hasSuffix(".md"), FileFacts(name) != nil { return [file(name, in: library)] }
+        let texts = try fromLibrary(library.texts(of: name))
+        return [(texts.path, .success(texts))]
+    }
+
+    private static func lab(_ id: String, of folder: LabsFolder, in library: LabSearchPath) -> Found {
+        do throws(LibraryError) {
+            return (folder.path(id + ".md"), .success(try library.texts(ofLab: id, in: folder)))
+        } catch {
+            return (folder.path(id + ".md"), .failure(error))
+        }
+    }
+
+    private static func file(_ path: String, in library: LabSearchPath) -> Found {
+        do throws(LibraryError) {
+            return (path, .success(try library.texts(of: path)))
+        } catch {
+            return (path, .failure(error))
+        }
+    }
+
+    /// Nil unless the path is that of a file named like a pack.
+    static func pack(at path: String) throws(AuthoringError) -> Pack? {
+        let isNamed = [".\(Pack.fileExtension)", ".zip"].contains { path.lowercased().hasSuffix($0) }
+        return isNamed && FileFacts(path)?.kind == .file ? try fromLibrary(Pack(path: path)) : nil
+    }
+
     /// Markdown files in the given folders that are not read, because they are not `topic/name.md`.
     package static func skippedFiles(_ names: [String], in library: LabSearchPath) -> [String] {
         let folders =
-            names.isEmpty ? [library.nearest.diskPath].compactMap(\.self) : names.filter(LabFolderFiles.isFolder)
+            names.isEmpty ? [library.own?.diskPath].compactMap(\.self) : names.filter(LabFolderFiles.isFolder)
         return folders.flatMap { LabFolderFiles($0).skipped }
     }
 
     /// The labs' files on disk. A name that is not known is returned as it is, since its file may be created later.
     package static func files(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [String] {
-        let folder = library.nearest
-        if names.isEmpty, let path = folder.diskPath { return LabFolderFiles(path).labs }
-        let ids = folder.ids()
-        let found = names.flatMap { name in
-            if folder.diskPath != nil, ids.contains(name) { return [folder.path(name + ".md")] }
+        if names.isEmpty, let path = library.own?.diskPath { return LabFolderFiles(path).labs }
+        let found = names.flatMap { (name: String) -> [String] in
+            let course: Course? = LabFolderFiles.isFolder(name) ? nil : try? library.course(named: name)
+            let ids = course?.labs.map(\.lab.name) ?? (library.folder(ofLab: name) == nil ? [] : [name])
+            guard ids.isEmpty else {
+                return ids.compactMap { id in library.folder(ofLab: id)?.diskPath.map { "\($0)/\(id).md" } }
+            }
             let files = LabFolderFiles(name).labs
-            return files.isEmpty && !ids.contains(name) ? [name] : files
+            return files.isEmpty ? [name] : files
         }
         guard !found.isEmpty else { throw .cannotWatchBundledLabs }
         return found

@@ -33,10 +33,11 @@ package enum LabReportText {
         guard let step = result.stepNumber, result.step != nil, let mode = Mode(rawValue: result.mode) else {
             return nil
         }
-        let isKnown =
-            library.nearest.ids().contains(result.lab)
-            && library.nearest.path(result.lab + ".md") == path
-        let call = RunCall(lab: isKnown ? result.lab : path, learner: result.learner, mode: mode, step: step).text
+        let isKnown = library.folder(ofLab: result.lab)?.path(result.lab + ".md") == path
+        let call = RunCall(
+            lab: isKnown ? result.lab : path, learner: result.learner, mode: mode, step: step,
+            labsPath: library.labsOption
+        ).text
         switch result.kind {
         case .wrong: return "\(call), then :wrong \"\(result.subject)\""
         case .untouched: return "\(call), then :check"

@@ -7,41 +7,75 @@ import LabShell
 import Scenes
 import SystemIO
 
-/// Lints files and folders; by default the nearest `labs` folder.
+/// Lints files and folders; by default the own labs. References are resolved through the whole search path.
 package enum LintPaths {
     /// The diagnostics of all named files, sorted by file and line, without duplicates.
     package static func diagnostics(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [Diagnostic]
     {
-        guard !names.isEmpty else { return lint(try fromLibrary(library.nearest.library())) }
+        guard !names.isEmpty else { return try diagnostics(of: library.ownOrBundled, in: library) }
         var found: [Diagnostic] = []
         for name in names {
-            for diagnostic in try diagnostics(of: name) where !found.contains(diagnostic) { found.append(diagnostic) }
+            for diagnostic in try diagnostics(of: name, in: library) where !found.contains(diagnostic) {
+                found.append(diagnostic)
+            }
         }
         return found.sorted()
     }
 
-    /// The diagnostics of a lab's file and of the enhancements beside it, sorted.
-    package static func diagnostics(ofLab path: String) throws(AuthoringError) -> [Diagnostic] {
-        let enhancements = LabFolderFiles.parent(path) + "/enhancements.md"
-        return try lint(files: [path] + (FileFacts(enhancements) == nil ? [] : [enhancements]))
+    /// The diagnostics of one folder, such as a pack's.
+    package static func diagnostics(
+        of folder: LabsFolder, in library: LabSearchPath
+    ) throws(AuthoringError) -> [Diagnostic] {
+        lint(try fromLibrary(folder.library()), in: library)
     }
 
-    private static func diagnostics(of name: String) throws(AuthoringError) -> [Diagnostic] {
-        guard FileManager.default.fileExists(atPath: name) else { throw .noSuchPath(name) }
+    /// The diagnostics of a lab's file and of the enhancements beside it, sorted.
+    package static func diagnostics(ofLab path: String, in library: LabSearchPath) throws(AuthoringError)
+        -> [Diagnostic]
+    {
+        let enhancements = LabFolderFiles.parent(path) + "/enhancements.md"
+        return try lint(files: [path] + (FileFacts(enhancements) == nil ? [] : [enhancements]), in: library)
+    }
+
+    /// The diagnostics that a file would have if `contents` were saved to it. It need not exist.
+    package static func diagnostics(
+        ofFile path: String, contents: [UInt8], in library: LabSearchPath
+    ) throws(AuthoringError) -> [Diagnostic] {
+        let file = Library.File(path: path, bytes: contents, files: LabFiles(besideFile: path))
+        guard let root = labsFolder(around: path, in: library) else { return lint(Library([file]), in: library) }
+        let folder = (try? Library.load(root: root, unsaved: file)) ?? Library([file], isFolder: true)
+        return lint(folder, in: library) { $0 == path }
+    }
+
+    private static func diagnostics(of name: String, in library: LabSearchPath) throws(AuthoringError) -> [Diagnostic] {
+        guard FileManager.default.fileExists(atPath: name) else {
+            guard let (folder, file) = library.file(named: name) else { throw .noSuchPath(name) }
+            return lint(try fromLibrary(folder.library()), in: library) { $0 == folder.path(file) }
+        }
+        if let pack = try LabPaths.pack(at: name) {
+            return try diagnostics(of: pack.folder, in: library.forChecking(pack))
+        }
         guard LabFolderFiles.isFolder(name) else {
             try fromLibrary(LabFileName.check(name))
-            return try lint(files: [name])
+            return try lint(files: [name], in: library)
         }
         let files = LabFolderFiles(name)
-        let library = try fromLibrary(Library.load(folder: files.root))
-        return files.topic == nil ? lint(library) : lint(library, within: [name])
+        let folder = try fromLibrary(Library.load(folder: files.root))
+        return files.topic == nil ? lint(folder, in: library) : lint(folder, within: [name], in: library)
     }
 
-    /// Files of one folder. In a folder named labs they are linted together with the other files there.
-    private static func lint(files paths: [String]) throws(AuthoringError) -> [Diagnostic] {
-        let root = LabFolderFiles.parent(LabFolderFiles.parent(paths[0]))
-        if URL(filePath: root).standardizedFileURL.lastPathComponent == "labs" {
-            return lint(try fromLibrary(Library.load(folder: root)), within: paths)
+    /// The folder above a file's topic, if it is named `labs` or holds the own labs.
+    private static func labsFolder(around path: String, in library: LabSearchPath) -> String? {
+        let root = LabFolderFiles.parent(LabFolderFiles.parent(path))
+        if URL(filePath: root).standardizedFileURL.lastPathComponent == "labs" { return root }
+        guard let own = library.own?.diskPath.flatMap({ FileFacts($0) }) else { return nil }
+        return FileFacts(root)?.isSameFile(as: own) == true ? root : nil
+    }
+
+    /// Files of one topic. In a labs folder they are linted together with the other files there.
+    private static func lint(files paths: [String], in library: LabSearchPath) throws(AuthoringError) -> [Diagnostic] {
+        if let root = labsFolder(around: paths[0], in: library) {
+            return lint(try fromLibrary(Library.load(folder: root)), within: paths, in: library)
         }
         var files: [Library.File] = []
         for path in paths {
@@ -50,19 +84,23 @@ package enum LintPaths {
             case .success(let file): files.append(file)
             }
         }
-        return lint(Library(files))
+        return lint(Library(files), in: library)
     }
 
     /// Lints a library, and returns what concerns these files or folders in it.
-    private static func lint(_ library: Library, within paths: [String]) -> [Diagnostic] {
+    private static func lint(_ library: Library, within paths: [String], in searchPath: LabSearchPath) -> [Diagnostic] {
         let places = paths.map { URL(filePath: $0).standardizedFileURL.pathComponents }
-        return lint(library) { path in
+        return lint(library, in: searchPath) { path in
             let path = URL(filePath: path).standardizedFileURL.pathComponents
             return places.contains { path.starts(with: $0) }
         }
     }
 
-    private static func lint(_ library: Library, isSelected: (String) -> Bool = { _ in true }) -> [Diagnostic] {
+    private static func lint(
+        _ library: Library, in searchPath: LabSearchPath, isSelected: (String) -> Bool = { _ in true }
+    ) -> [Diagnostic] {
+        var library = library
+        if library.isFolder { library.outer = searchPath.outer }
         let scenes = SceneRegistry.all.map { $0.kind }
         let metrics = MetricRegistry.all.map { KnownMetric(name: $0.name, label: $0.label) }
         let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes, metrics: metrics).filter {

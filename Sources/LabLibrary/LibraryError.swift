@@ -6,7 +6,7 @@ package struct LibraryError: UserError, Equatable {
     package let message: String
     package let kind: UserErrorKind
 
-    init(_ message: String, kind: UserErrorKind = .invalidInput) {
+    package init(_ message: String, kind: UserErrorKind = .invalidInput) {
         self.message = message
         self.kind = kind
     }

@@ -16,7 +16,7 @@ package struct LabSite: Sendable {
     let host: LabHost
     let authenticator: Authenticator
     /// Replays uploads, and the attempts of a class that is verified.
-    var grader = Grader.workers(WorkerCommand(labs: nil, isBackground: true))
+    var grader: Grader
     private let labs: LabProvider
     private let access: Access
     private let forms: FormReader
@@ -27,6 +27,7 @@ package struct LabSite: Sendable {
     ///   - uploadSeconds: how long a form may take to arrive.
     package init(labs: LabProvider, access: Access, workers: WorkerPool? = nil, uploadSeconds: Double = 30) {
         self.labs = labs
+        grader = .workers(WorkerCommand(library: labs.library, isBackground: true))
         self.workers = workers
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)

@@ -8,7 +8,7 @@ final class Workspace {
     var labs: String { root + "/labs" }
     var lab: String { labs + "/shop/first.md" }
     var library: LabSearchPath {
-        LabSearchPath(nearest: LabsFolder(root: URL(filePath: labs, directoryHint: .isDirectory)))
+        LabSearchPath(own: LabsFolder(root: URL(filePath: labs, directoryHint: .isDirectory)))
     }
 
     init() throws {

@@ -1,3 +1,4 @@
+import Archives
 import Classroom
 import GRDB
 import LabEngine

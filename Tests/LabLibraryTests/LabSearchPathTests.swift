@@ -21,7 +21,7 @@ import Testing
         try write("inner", to: "course/labs/t/inner.md")
         try write("not a lab", to: "course/week/labs/notes.txt")
         let library = LabSearchPath(from: root.appending(path: "course/week"))
-        #expect(library.nearest.ids() == ["t/inner"])
+        #expect(library.own?.ids() == ["t/inner"])
         #expect(try library.texts(of: "t/inner").lab == "inner")
         #expect(library.folder(ofLab: "t/outer") == nil)
     }

@@ -6,8 +6,8 @@ import LabShell
 extension Benchmark {
     /// All labs, repeated until they are 3 MB.
     static let lint = Benchmark(name: "lint") { (labs: LabSearchPath) in
-        let library = try labs.nearest.library()
-        let files = texts(of: library, in: labs.nearest)
+        let library = try labs.ownOrBundled.library()
+        let files = texts(of: library, in: labs.ownOrBundled)
         let once = files.reduce(0) { $0 + $1.bytes.count }
         guard once > 0 else { throw BenchError("No labs to lint in the labs folder.") }
         let rounds = 3_000_000 / once + 1

@@ -26,7 +26,7 @@ extension Benchmark {
         let files = try SubmittedFile.find([folder.path])
         var accepted = 0
         let seconds = Stopwatch.seconds {
-            accepted = Grader.workers(WorkerCommand(labs: nil)).grade(files).count { $0.verification.accepted }
+            accepted = Grader.workers(WorkerCommand(library: library)).grade(files).count { $0.verification.accepted }
         }
         guard accepted == count else {
             throw BenchError("\(count - accepted) of \(count) submissions were refused.", kind: .bug)

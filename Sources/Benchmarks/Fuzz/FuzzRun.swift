@@ -115,7 +115,7 @@ package struct FuzzRun {
     }
 
     private static func labs(in library: LabSearchPath) throws -> [LogicTexts] {
-        let folder = library.nearest
+        let folder = library.ownOrBundled
         return try folder.ids().map { try folder.texts(ofLab: $0) }
     }
 }

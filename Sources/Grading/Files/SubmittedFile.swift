@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import LabEngine
 import SystemIO
@@ -58,7 +59,7 @@ extension SubmittedFile {
         var paths: [String] = []
         let walk = FileManager.default.enumerator(atPath: folder)
         while let path = walk?.nextObject() as? String {
-            if isHidden(path) {
+            if EntryName.isHidden(path) {
                 walk?.skipDescendants()
             } else if isFile(root + path) {
                 paths.append(path)
@@ -68,12 +69,6 @@ extension SubmittedFile {
         return paths.sorted { $0.compare($1, options: .numeric) == .orderedAscending }.flatMap { path in
             entries(of: SubmittedFile(name: root + path, path: root + path, isDiscovered: true))
         }
-    }
-
-    /// What the Finder, version control and others leave beside people's files.
-    static func isHidden(_ path: String) -> Bool {
-        path.split(separator: "/").contains { $0.hasPrefix(".") && $0 != "." && $0 != ".." || $0 == "__MACOSX" }
-            || ["Thumbs.db", "desktop.ini"].contains { path == $0 || path.hasSuffix("/\($0)") }
     }
 
     /// Not a pipe or a device, which could be read for ever.
@@ -106,7 +101,7 @@ extension SubmittedFile {
             while let entry = try archive.next() {
                 defer { number += 1 }
                 if marksDocument(entry.name) { return [file] }
-                guard entry.isFile, !isHidden(entry.name) else { continue }
+                guard entry.isFile, !EntryName.isHidden(entry.name) else { continue }
                 // A single compressed file has no entry of its own name.
                 let entryName = entry.name.hasPrefix("./") ? String(entry.name.dropFirst(2)) : entry.name
                 let name = entryName == "data" && number == 0 ? file.name : "\(file.name)/\(entryName)"

@@ -1,3 +1,4 @@
+import Archives
 package import Classroom
 import Foundation
 
@@ -55,7 +56,7 @@ package struct UploadUnpacker {
             let bytes = try archive.read(remainingBytes + 1)
             remainingBytes -= bytes.count
             guard remainingBytes >= 0 else { throw tooLarge }
-            guard entry.isFile, !SubmittedFile.isHidden(entry.name) else { continue }
+            guard entry.isFile, !EntryName.isHidden(entry.name) else { continue }
             try add(bytes, named: Self.name(of: entry.name, in: name), depth: depth + 1)
         }
         if let damage = archive.damage { throw damage }

@@ -1,3 +1,4 @@
+import Foundation
 import LabEngine
 package import LabLibrary
 
@@ -43,9 +44,17 @@ package struct WorkerCommand: Sendable {
     /// - Parameters:
     ///   - executable: The `shardlab` program.
     ///   - labs: The folder of `verify --labs`.
+    ///   - library: The worker finds the same own labs and installed packs.
     ///   - isBackground: Whether to use half of the cores, at the lowest priority, as a server does.
-    package init(executable: String = "/proc/self/exe", labs: String?, isBackground: Bool = false) {
+    package init(
+        executable: String = "/proc/self/exe", labs: String? = nil, library: LabSearchPath = .bundled,
+        isBackground: Bool = false
+    ) {
         (self.executable, self.isBackground) = (executable, isBackground)
-        arguments = ["verify", "--in-process"] + (labs.map { ["--labs=\($0)"] } ?? []) + ["-"]
+        let options: [String?] = [
+            labs.map { "--labs=\($0)" }, library.labsOption.map { "--own-labs=\($0)" },
+            library.packStores.first.map { "--data-dir=\($0.dataFolder.path)" },
+        ]
+        arguments = ["verify", "--in-process"] + options.compactMap(\.self) + ["-"]
     }
 }

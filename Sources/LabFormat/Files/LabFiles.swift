@@ -86,7 +86,10 @@ package struct LabFiles: Sendable {
     }
 
     private static func read(_ path: String, in folder: String, maxBytes: Int) -> Result<[UInt8], Problem> {
-        guard let root = resolved(folder), let file = resolved("\(root)/\(path)") else { return .failure(.missing) }
+        // Names in a pack are stored with composed accents, whichever form the text uses.
+        guard let root = resolved(folder),
+            let file = resolved("\(root)/\(path)") ?? resolved("\(root)/\(path.precomposedStringWithCanonicalMapping)")
+        else { return .failure(.missing) }
         guard file.utf8.starts(with: (root == "/" ? root : root + "/").utf8) else {
             return .failure(file == root ? .unreadable : .outsideFolder)
         }

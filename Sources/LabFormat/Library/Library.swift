@@ -8,6 +8,8 @@ package struct Library: Sendable {
     package let unreadable: [Diagnostic]
     /// Whether the library is a whole folder, so that references can be resolved.
     package let isFolder: Bool
+    /// Where references are resolved that this folder does not define.
+    package var outer = OuterFolders.empty
 
     /// A file of the folder, by its path as diagnostics name it.
     package struct File: Sendable {
@@ -68,9 +70,11 @@ package struct Library: Sendable {
     /// What a lab of the folder may refer to; nil for single files, whose references cannot be resolved.
     package var index: LibraryIndex? {
         guard isFolder else { return nil }
-        return LibraryIndex(
-            labs: labs.compactMap(\.lab?.id),
+        var index = LibraryIndex(
+            labs: labs.compactMap(\.lab?.id) + outer.labs,
             enhancements: enhancementFiles.compactMap(\.file).flatMap(\.enhancements).map(\.id), anchors: anchors)
+        index.outer = outer
+        return index
     }
 
     /// What links can point to, by file.

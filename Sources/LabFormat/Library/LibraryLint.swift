@@ -3,7 +3,7 @@ package import ShellSyntax
 extension Library {
     /// All diagnostics of the folder, in the order of its files.
     ///
-    /// References to labs and enhancements are resolved within the folder. Without `vocabulary` the shell's names are
+    /// References to labs and enhancements are resolved in the folder and in `outer`. Without `vocabulary` the shell's names are
     /// not checked, without `sandboxKeys` the keys of `sandbox`, and without `scenes` the names of scenes.
     package func lint(
         vocabulary: Vocabulary? = nil, sandboxKeys: [String]? = nil, scenes: [String]? = nil,

@@ -4,14 +4,17 @@ extension Library {
     /// Reads the Markdown files of a labs folder: `root/<topic>/*.md` and `root/courses/*.md`.
     ///
     /// A file that cannot be read becomes a diagnostic. Throws only if the folder itself cannot be read.
-    package static func load(root: String) throws -> Library {
+    /// `unsaved` takes the place of the file with its topic and name, which need not exist.
+    package static func load(root: String, unsaved: File? = nil) throws -> Library {
         let manager = FileManager.default
-        var files: [File] = []
+        var files: [File] = unsaved.map { [$0] } ?? []
+        let replaced: String? = unsaved.map { LabPath.id(of: URL(filePath: $0.path).standardizedFileURL.path) + ".md" }
         var unreadable: [Diagnostic] = []
         for topic in try manager.contentsOfDirectory(atPath: root).sorted() where !topic.hasPrefix(".") {
             let folder = root + "/" + topic
             guard let names = try? manager.contentsOfDirectory(atPath: folder) else { continue }
             for name in names.sorted() where name.hasSuffix(".md") && !name.hasPrefix(".") {
+                if "\(topic)/\(name)" == replaced { continue }
                 switch file(folder + "/" + name) {
                 case .success(let file): files.append(file)
                 case .failure(let diagnostic): unreadable.append(diagnostic)
@@ -27,6 +30,10 @@ extension Library {
             let handle = try FileHandle(forReadingFrom: URL(filePath: path))
             defer { try? handle.close() }
             let data = try handle.read(upToCount: LabSource.maximumBytes + 1) ?? Data()
+            guard data.count <= LabSource.maximumBytes else {
+                let size = (try? handle.seekToEnd()).map(Int.init).flatMap { $0 >= data.count ? $0 : nil }
+                return .failure(LabSource.tooLarge(path, bytes: size))
+            }
             return .success(File(path: path, bytes: Array(data), files: LabFiles(besideFile: path)))
         } catch {
             return .failure(

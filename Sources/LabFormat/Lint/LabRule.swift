@@ -26,9 +26,11 @@ struct LintedLab {
 }
 
 /// The ids that a lab may refer to.
-package struct LibraryIndex: Sendable, Hashable {
+package struct LibraryIndex: Sendable {
     package let labs: [String]
+    /// Only those of the linted folder; an id is repeated if several files define it.
     package let enhancements: [String]
+    package var outer = OuterFolders.empty
     /// By file: `topic/name`, `topic/enhancements` or `courses/name`. Nil leaves links to other files unchecked.
     package let anchors: [String: FileAnchors]?
 
@@ -36,5 +38,10 @@ package struct LibraryIndex: Sendable, Hashable {
         self.labs = labs
         self.enhancements = enhancements
         self.anchors = anchors
+    }
+
+    /// The anchors of a file such as `topic/name` in the linted folder, or else in the rest of the search path.
+    func anchors(of file: String) -> FileAnchors? {
+        anchors?[file] ?? outer.file(file + ".md").flatMap { Library([$0]).anchors[file] }
     }
 }

@@ -1,11 +1,15 @@
 extension LabSource {
+    /// `bytes` is nil for a pipe, which is not read to its end.
+    package static func tooLarge(_ path: String, bytes: Int?) -> Diagnostic {
+        let size = bytes.map { "has \(($0 + 1023) / 1024) KiB, more" } ?? "is larger"
+        let message = "The file \(size) than the limit of \(maximumBytes / 1024) KiB"
+        return .at(1, 1, path, message, "Split it into two labs, or move data to a file", .fileSize)
+    }
+
     /// Normalises a file's bytes: removes a byte order mark, converts line ends to `\n`, and rejects a file that is too
     /// large, holds a NUL or is not UTF-8.
     package static func read(_ raw: [UInt8], path: String) -> Result<LabSource, Diagnostic> {
-        guard raw.count <= maximumBytes else {
-            let size = "The file is larger than the limit of 128 KiB"
-            return .failure(.at(1, 1, path, size, "Split it into two labs", .fileSize))
-        }
+        guard raw.count <= maximumBytes else { return .failure(tooLarge(path, bytes: raw.count)) }
         if isUTF16(raw) {
             return .failure(
                 .at(1, 1, path, "The file is encoded as UTF-16", "Save it as UTF-8", .fileEncoding))

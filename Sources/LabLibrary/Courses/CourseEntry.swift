@@ -10,11 +10,17 @@ package struct CourseEntry: Encodable {
     package var modes: [String]?
     /// Why it cannot be played.
     package var problem: String?
+    /// `own`, `pack` or `bundled`.
+    package var source: String?
+    /// The name of the installed pack that has it.
+    package var pack: String?
 
     package init(_ id: String, in library: LabSearchPath) {
         self.id = id
+        guard let folder = library.folder(ofCourse: id) else { return }
+        (source, pack) = (folder.origin.kind, folder.origin.pack)
         do throws(LibraryError) {
-            guard let course = try library.nearest.course(id) else { return }
+            guard let course = try folder.course(id) else { return }
             let found = library.labs(of: course)
             title = course.title
             labs = course.labs.map(\.lab.name)

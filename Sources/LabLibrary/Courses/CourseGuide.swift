@@ -80,6 +80,7 @@ package struct CourseGuide {
     }
 
     private func command(_ lab: String?) -> String {
-        RunCall(lab: lab, learner: learnerArgument, course: course.id, dataPath: dataPath).text
+        RunCall(lab: lab, learner: learnerArgument, course: course.id, dataPath: dataPath, labsPath: library.labsOption)
+            .text
     }
 }

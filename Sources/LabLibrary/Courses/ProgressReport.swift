@@ -43,7 +43,7 @@ package struct ProgressReport {
         let byLearner = Dictionary(grouping: summaries, by: \.attempt.owner)
             .sorted { (names[$0.key] ?? "", $0.key) < (names[$1.key] ?? "", $1.key) }
         var found: [CourseProgress] = []
-        for name in Set(library.folders.flatMap { $0.courseNames() }).sorted() {
+        for name in library.courseNames().sorted() {
             guard let course = try? library.course(named: name) else { continue }
             for (learner, own) in byLearner {
                 found.append(

@@ -1,30 +1,57 @@
+import Foundation
 import LabEngine
 import LabFormat
 
-/// Selects the enhancement files that a lab needs.
-enum EnhancementChoice {
-    /// Whether these files define every named enhancement.
-    static func holds(_ files: [LogicTexts.NamedText], all names: Set<String>) -> Bool {
-        names.isSubset(of: files.flatMap { ids(in: $0) ?? [] })
+/// Collects the enhancement files that a lab needs: each one that defines a named enhancement first.
+struct EnhancementChoice {
+    private(set) var files: [LogicTexts.NamedText] = []
+    private var missing: Set<String>
+
+    init(_ names: Set<String>) {
+        missing = names
     }
 
-    /// Each file that defines a named enhancement that no file before it defines, in order.
-    ///
-    /// `own`, the file beside the lab, is also included if it cannot be parsed, so that its errors are reported.
-    static func needed(
-        _ files: [LogicTexts.NamedText], for names: Set<String>, own: String
-    ) -> [LogicTexts.NamedText] {
-        var missing = names
-        return files.filter { file in
-            guard let ids = ids(in: file) else { return file.path == own }
-            let before = missing.count
-            missing.subtract(ids)
-            return missing.count < before
+    var isComplete: Bool { missing.isEmpty }
+
+    /// The file beside the lab is also included if it cannot be parsed, so that its errors are reported.
+    mutating func add(own file: LogicTexts.NamedText) {
+        guard let ids = Self.ids(in: file) else { return files.append(file) }
+        add(file, defining: ids)
+    }
+
+    mutating func search(_ folders: [LabsFolder]) {
+        for folder in folders where !isComplete {
+            for path in folder.enhancementFiles() where !isComplete {
+                // Searching for the ids is much faster than parsing.
+                guard let text = try? folder.text(path), missing.contains(where: { text.mentions($0) }) else {
+                    continue
+                }
+                let file = LogicTexts.NamedText(path: folder.path(path), text: text)
+                add(file, defining: Self.ids(in: file) ?? [])
+            }
         }
+    }
+
+    /// Adds the first file with this path, to which the lab links.
+    mutating func add(linked path: String, from folders: [LabsFolder]) {
+        guard let folder = folders.first(where: { $0.bytes(path) != nil }), let text = try? folder.text(path) else {
+            return
+        }
+        let file = LogicTexts.NamedText(path: folder.path(path), text: text)
+        if !files.contains(where: { $0.text == text }), Self.ids(in: file) != nil { files.append(file) }
+    }
+
+    private mutating func add(_ file: LogicTexts.NamedText, defining ids: [String]) {
+        if !missing.isDisjoint(with: ids) { files.append(file) }
+        missing.subtract(ids)
     }
 
     /// Nil if the file cannot be parsed.
     private static func ids(in file: LogicTexts.NamedText) -> [String]? {
         parseEnhancements(bytes: Array(file.text.utf8), path: file.path).file?.enhancements.map(\.id)
     }
+}
+
+extension String {
+    fileprivate func mentions(_ id: String) -> Bool { strstr(self, id) != nil }
 }

@@ -14,11 +14,17 @@ package struct LabEntry: Encodable {
     package var edition: String?
     /// Why it cannot be played.
     package var problem: String?
+    /// `own`, `pack` or `bundled`.
+    package var source: String?
+    /// The name of the installed pack that has it.
+    package var pack: String?
 
-    package init(_ id: String, in folder: LabsFolder) {
+    package init(_ id: String, in library: LabSearchPath) {
         self.id = id
+        guard let folder = library.folder(ofLab: id) else { return }
+        (source, pack) = (folder.origin.kind, folder.origin.pack)
         do throws(LibraryError) {
-            let found = try PlayableLab.edition(folder.texts(ofLab: id))
+            let found = try PlayableLab.edition(library.texts(ofLab: id, in: folder))
             let lab = found.lab
             edition = found.name
             title = lab.withoutValues(lab.title)

@@ -5,10 +5,9 @@ import Wording
 extension LabSearchPath {
     /// For a name that is no lab's: the labs that may be meant, or the course that has this name.
     package func unknownLab(_ name: String) -> LibraryError {
-        let ids = folders.flatMap { $0.ids() }.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
-        let meant = Self.meant(by: name, ids)
+        let meant = Self.meant(by: name, ids())
         let hint =
-            folders.contains { $0.courseNames().contains(name) }
+            courseNames().contains(name)
             ? "It is a course: use --course \(name). "
             : meant.isEmpty ? "" : "Did you mean \(listed(meant, "or"))? "
         return LibraryError("There is no lab \"\(name)\". \(hint)Run shardlab list to see the available labs.")

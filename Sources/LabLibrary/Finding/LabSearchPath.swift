@@ -1,58 +1,97 @@
 package import Foundation
-package import LabEngine
+import LabEngine
 package import LabFormat
 import ShellSyntax
 
-/// The folders in which labs and courses are looked up by name: the nearest folder `labs`, then the bundled labs.
+/// Where labs, courses and enhancements are looked up: own labs, then installed packs, then the bundled labs.
+///
+/// The first folder that has an id wins.
 package struct LabSearchPath: Sendable {
-    /// In the order in which they are searched; the bundled labs are last.
-    package let folders: [LabsFolder]
+    /// In the order in which they are searched.
+    package private(set) var folders: [LabsFolder]
+    /// Where the installed packs come from. A pack hides one of the same name in a later store.
+    package let packStores: [InstalledPacks]
+    /// The value of `--labs`, to repeat in suggested commands and for worker processes.
+    package let labsOption: String?
+    /// Versions of uploaded packs that had a lab before they were replaced or removed. They are only used for grading.
+    package var earlierVersions: @Sendable (_ lab: String) -> [LabsFolder] = { _ in [] }
 
     /// The folder that is searched first.
     package var nearest: LabsFolder { folders[0] }
 
     /// Only the labs that are part of the program.
-    package static let bundled = LabSearchPath(nearest: .bundled)
+    package static let bundled = LabSearchPath(own: nil)
 
-    package init(nearest: LabsFolder) {
-        self.init([nearest])
+    package init(own: LabsFolder?, packStores: [InstalledPacks] = [], labsOption: String? = nil) {
+        self.packStores = packStores
+        self.labsOption = labsOption
+        var seen: Set<LabsFolder.Origin> = []
+        let packs = packStores.flatMap { $0.folders() }.filter { seen.insert($0.origin).inserted }
+        folders = [own].compactMap(\.self) + packs + [.bundled]
     }
 
-    /// `own` is searched before the bundled labs.
-    package init(_ own: [LabsFolder]) {
-        folders = own.filter { !$0.isBundled } + [.bundled]
+    /// Exactly these folders.
+    package init(folders: [LabsFolder]) {
+        (self.folders, packStores, labsOption) = (folders, [], nil)
     }
 
-    /// Starts with the first folder `labs` that has Markdown files, in `directory` or above it.
+    /// With the nearest folder `labs`, and without installed packs.
     package init(from directory: URL) {
-        var folder = directory.standardizedFileURL
-        while true {
-            let labs = LabsFolder(root: folder.appending(path: "labs", directoryHint: .isDirectory))
-            let above = folder.deletingLastPathComponent()
-            if !labs.topics.isEmpty || above.path == folder.path {
-                self.init(labs.topics.isEmpty ? [] : [labs])
-                return
-            }
-            folder = above
+        self.init(own: LabsFolder(nearestTo: directory))
+    }
+
+    /// The author's labs: those of `--labs`, or the nearest folder `labs`.
+    package var own: LabsFolder? { folders.first { $0.origin == .own } }
+
+    /// What `lint` and `test` work on without an argument.
+    package var ownOrBundled: LabsFolder { own ?? .bundled }
+
+    /// With the packs that are installed now.
+    package func rescanned() -> LabSearchPath {
+        var path = self
+        path.folders = LabSearchPath(own: own, packStores: packStores).folders
+        return path
+    }
+
+    /// With more packs, which are searched after the installed ones.
+    package func adding(_ packs: [LabsFolder]) -> LabSearchPath {
+        var path = self
+        path.folders = folders.filter { !$0.isBundled } + packs + folders.filter(\.isBundled)
+        return path
+    }
+
+    /// With another folder in the place of the own labs.
+    package func replacingOwn(with folder: LabsFolder) -> LabSearchPath {
+        var path = self
+        path.folders = [folder] + folders.filter { $0.origin != .own }
+        return path
+    }
+
+    /// What a pack will find once it is installed. It cannot rely on own labs, or on the edition that it replaces.
+    package func forChecking(_ pack: Pack) -> LabSearchPath {
+        var path = self
+        path.folders = [pack.folder] + folders.filter { $0.origin != .own && $0.origin != .pack(pack.name) }
+        return path
+    }
+
+    /// The ids of all labs, each once, in the order of the folders.
+    package func ids() -> [String] { Self.unique(folders.flatMap { $0.ids() }) }
+
+    /// The names of all courses, each once, in the order of the folders.
+    package func courseNames() -> [String] { Self.unique(folders.flatMap { $0.courseNames() }) }
+
+    /// The courses that have no errors and are not hidden: folder by folder, in the order in which they are to be taken.
+    package func coursesInOrder() -> [Course] {
+        var hidden: Set<String> = []
+        return folders.flatMap { (folder: LabsFolder) -> [Course] in
+            defer { hidden.formUnion(folder.courseNames()) }
+            return folder.coursesInOrder().filter { !hidden.contains($0.id) }
         }
     }
 
-    /// The first folder that has a lab.
-    package func folder(ofLab id: String) -> LabsFolder? {
-        folders.first { $0.ids().contains(id) }
-    }
+    package func folder(ofLab id: String) -> LabsFolder? { folders.first { $0.hasLab(id) } }
 
-    /// The texts of a lab given as `topic/name` or as a path, with the enhancement files that it needs.
-    package func texts(of name: String) throws(LibraryError) -> LogicTexts {
-        if name.hasSuffix(".md") || name.hasPrefix("/") || name.hasPrefix(".") {
-            return try LabsFolder.texts(ofFile: name)
-        }
-        guard let folder = folder(ofLab: name) else {
-            try LabFileName.check(name)
-            throw unknownLab(name)
-        }
-        return try folder.texts(ofLab: name)
-    }
+    package func folder(ofCourse name: String) -> LabsFolder? { folders.first { $0.courseNames().contains(name) } }
 
     /// Nil if no folder has a course with this name.
     package func course(named name: String) throws(LibraryError) -> Course? {
@@ -68,7 +107,7 @@ package struct LabSearchPath: Sendable {
     package func course(played name: String) throws(LibraryError) -> Course? {
         guard !name.isEmpty else { return nil }
         if let course = try course(named: name) { return course }
-        if let near = ShellSyntax.nearest(name, in: folders.flatMap { $0.courseNames() }) {
+        if let near = ShellSyntax.nearest(name, in: courseNames()) {
             throw LibraryError("There is no course \"\(name)\". Did you mean \(near)?")
         }
         return nil
@@ -79,5 +118,10 @@ package struct LabSearchPath: Sendable {
         course.labs.compactMap { entry in
             (try? texts(of: entry.lab.name)).flatMap { try? PlayableLab.edition($0).lab }
         }
+    }
+
+    private static func unique(_ names: [String]) -> [String] {
+        var seen: Set<String> = []
+        return names.filter { seen.insert($0).inserted }
     }
 }

@@ -1,9 +1,15 @@
 package import Foundation
-package import LabEngine
 package import LabFormat
 
 /// Labs, enhancements and courses with a folder for each topic: on disk, in memory, or part of the program.
 package struct LabsFolder: Sendable {
+    /// How a folder came to be on the search path.
+    package enum Origin: Sendable, Hashable {
+        case own
+        case pack(String)
+        case bundled
+    }
+
     private enum Place: Sendable {
         case disk(URL)
         case memory(Contents)
@@ -13,26 +19,43 @@ package struct LabsFolder: Sendable {
     private struct Contents: Sendable {
         /// What messages put before a file's path.
         let prefix: String
-        /// Sorted, and relative to the folder.
-        let paths: [String]
-        let isBundled: Bool
+        /// The paths in each topic's folder.
+        var paths: [String: [String]] = [:]
+        /// The names of the Markdown files of each topic.
+        var markdown: [String: [String]] = [:]
         let bytes: @Sendable (String) -> [UInt8]?
+
+        init(prefix: String, paths: [String], bytes: @escaping @Sendable (String) -> [UInt8]?) {
+            (self.prefix, self.bytes) = (prefix, bytes)
+            for path in paths {
+                let parts = path.utf8.split(separator: UInt8(ascii: "/"), maxSplits: 1).compactMap { String($0) }
+                guard parts.count == 2 else { continue }
+                self.paths[parts[0], default: []].append(parts[1])
+                if path.hasSuffix(".md"), !parts[1].utf8.contains(UInt8(ascii: "/")) {
+                    markdown[parts[0], default: []].append(parts[1])
+                }
+            }
+        }
     }
 
+    package let origin: Origin
     private let place: Place
 
-    package init(root: URL) {
+    package init(root: URL, origin: Origin = .own) {
+        self.origin = origin
         place = .disk(root)
     }
 
     private init(bundled folder: String) {
         let paths = BundledFiles.paths.filter { $0.hasPrefix(folder) }.map { String($0.dropFirst(folder.count)) }
-        place = .memory(Contents(prefix: folder, paths: paths, isBundled: true) { BundledFiles.bytes(folder + $0) })
+        origin = .bundled
+        place = .memory(Contents(prefix: folder, paths: paths) { BundledFiles.bytes(folder + $0) })
     }
 
     /// Files by their path in the folder, such as `topic/name.md`. Messages call that file `name/topic/name.md`.
-    package init(name: String, files: [String: [UInt8]]) {
-        place = .memory(Contents(prefix: name + "/", paths: files.keys.sorted(), isBundled: false) { files[$0] })
+    package init(name: String, files: [String: [UInt8]], origin: Origin = .own) {
+        self.origin = origin
+        place = .memory(Contents(prefix: name + "/", paths: files.keys.sorted()) { files[$0] })
     }
 
     /// The labs that the program carries.
@@ -47,7 +70,7 @@ package struct LabsFolder: Sendable {
         }
     }()
 
-    package var isBundled: Bool { if case .memory(let contents) = place { contents.isBundled } else { false } }
+    package var isBundled: Bool { origin == .bundled }
 
     /// The folder on disk; nil for files in memory.
     package var diskPath: String? { if case .disk(let root) = place { root.relativePath } else { nil } }
@@ -60,13 +83,27 @@ package struct LabsFolder: Sendable {
     }
 
     package static let courses = "courses"
-    private static let enhancements = "enhancements.md"
+    package static let enhancements = "enhancements.md"
+
+    package func hasLab(_ id: String) -> Bool {
+        !id.hasPrefix(Self.courses + "/") && !(id + ".md").hasSuffix("/" + Self.enhancements) && hasMarkdown(id + ".md")
+    }
+
+    /// Compares with the folder's listing, so that a name from a request is never used as a path.
+    private func hasMarkdown(_ file: String) -> Bool {
+        let parts = file.split(separator: "/", omittingEmptySubsequences: false)
+        guard parts.count == 2, file.hasSuffix(".md"), !file.hasPrefix("."), !parts[0].isEmpty, !file.utf8.contains(0)
+        else { return false }
+        return names(in: String(parts[0])).contains(String(parts[1].dropLast(3)))
+    }
+
+    /// The files `topic/enhancements.md`, sorted.
+    package func enhancementFiles() -> [String] { topics.map { "\($0)/\(Self.enhancements)" }.filter(hasMarkdown) }
 
     /// The folders that hold Markdown files.
-    var topics: [String] {
+    package var topics: [String] {
         switch place {
-        case .memory(let contents):
-            return Set(contents.paths.filter(Self.isMarkdownInTopic).map { String($0.prefix { $0 != "/" }) }).sorted()
+        case .memory(let contents): return contents.markdown.keys.sorted()
         case .disk(let root):
             let found = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
             return found.filter { !$0.hasPrefix(".") && !names(in: $0).isEmpty }.sorted()
@@ -77,10 +114,7 @@ package struct LabsFolder: Sendable {
     package func names(in topic: String) -> [String] {
         let files: [String]
         switch place {
-        case .memory(let contents):
-            let folder = topic + "/"
-            files = contents.paths.filter { $0.hasPrefix(folder) && Self.isMarkdownInTopic($0) }
-                .map { String($0.dropFirst(folder.count)) }
+        case .memory(let contents): files = contents.markdown[topic] ?? []
         case .disk(let root):
             files = (try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: topic).path)) ?? []
         }
@@ -108,75 +142,24 @@ package struct LabsFolder: Sendable {
         let topic = file.contains("/") ? file.prefix { $0 != "/" } + "/" : ""
         switch place {
         case .memory(let contents):
-            let paths = contents.paths.filter { $0.utf8.starts(with: topic.utf8) }
-            return LabFiles(paths: paths.map { String($0.dropFirst(topic.count)) }) { contents.bytes(topic + $0) }
+            return LabFiles(paths: contents.paths[String(topic.dropLast())] ?? []) { contents.bytes(topic + $0) }
         case .disk(let root): return LabFiles(folder: root.appending(path: topic).path)
         }
     }
 
-    private static func isMarkdownInTopic(_ path: String) -> Bool {
-        path.hasSuffix(".md") && path.utf8.count { $0 == UInt8(ascii: "/") } == 1
+    /// A Markdown file such as `topic/name.md`; nil if the folder does not list it.
+    package func file(_ file: String) -> Library.File? {
+        guard hasMarkdown(file), let bytes = bytes(file) else { return nil }
+        return Library.File(path: path(file), bytes: bytes, files: files(besideFile: file))
     }
 
     /// All files, for lint.
     package func library() throws(LibraryError) -> Library {
-        switch place {
-        case .memory(let contents):
-            let files = contents.paths.filter(Self.isMarkdownInTopic).map { file in
-                Library.File(path: path(file), bytes: bytes(file) ?? [], files: self.files(besideFile: file))
-            }
-            return Library(files, isFolder: true)
-        case .disk(let root): return try Library.load(folder: root.relativePath)
+        guard let diskPath else {
+            let paths: [String] = topics.flatMap { topic in names(in: topic).map { "\(topic)/\($0).md" } }
+            return Library(paths.compactMap(file), isFolder: true)
         }
-    }
-}
-
-extension LabsFolder {
-    /// The texts of the lab at a path, with the enhancement files that it needs.
-    package static func texts(ofFile path: String) throws(LibraryError) -> LogicTexts {
-        try LabFileName.check(path)
-        let file = URL(filePath: path)
-        let topic = file.deletingLastPathComponent()
-        let root = topic.appending(path: "..")
-        var texts = try LabsFolder(root: topic).texts(
-            file.lastPathComponent, beside: "",
-            others: root.standardizedFileURL.lastPathComponent == "labs" ? LabsFolder(root: root) : nil)
-        texts.path = path
-        return texts
-    }
-
-    /// The texts of a lab of this folder, by its id.
-    package func texts(ofLab id: String) throws(LibraryError) -> LogicTexts {
-        try texts(id + ".md", beside: String(id.prefix { $0 != "/" }) + "/", others: self)
-    }
-
-    /// `beside` is the folder of the lab's own enhancements, and `others` is searched for those that it does not define.
-    private func texts(_ file: String, beside topic: String, others: LabsFolder?) throws(LibraryError) -> LogicTexts {
-        let lab = try text(file)
-        let names = Set(parseLab(text: lab, path: path(file)).lab?.steps.compactMap(\.enhancement?.name) ?? [])
-        let own = topic + Self.enhancements
-        var texts: [LogicTexts.NamedText] = []
-        if !names.isEmpty, bytes(own) != nil { texts.append(.init(path: path(own), text: try text(own))) }
-        if let others, !EnhancementChoice.holds(texts, all: names) {
-            for other in others.topics {
-                let file = "\(other)/\(Self.enhancements)"
-                if let text = try? others.text(file), !texts.contains(where: { $0.text == text }) {
-                    texts.append(.init(path: others.path(file), text: text))
-                }
-            }
-        }
-        return LogicTexts(
-            path: path(file), lab: lab, enhancements: EnhancementChoice.needed(texts, for: names, own: path(own)))
-    }
-
-    private func text(_ file: String) throws(LibraryError) -> String {
-        guard let bytes = bytes(file) else {
-            throw LibraryError("Cannot read \(path(file)). Specify a lab as topic/name or as a file path.")
-        }
-        guard let text = String(validating: bytes, as: UTF8.self) else {
-            throw LibraryError("\(path(file)) is not UTF-8. Save it as UTF-8.")
-        }
-        return text
+        return try Library.load(folder: diskPath)
     }
 }
 

@@ -1,33 +1,55 @@
 import Foundation
 package import LabEngine
+import LabFormat
 import Synchronization
 import SystemIO
 
-/// The labs that submissions are graded by: the instructor's and the released ones, never those in a data folder.
+/// The labs that submissions are graded by: the instructor's and the released ones, never those stored with an attempt.
 package final class GradingEditions: Sendable {
-    private let folders: [(labs: LabsFolder, release: String?)]
+    private struct Source {
+        let labs: LabsFolder
+        /// What an earlier edition was part of, such as `shardlab 0.1.0`.
+        var earlier: String?
+        /// Nil for all of its labs.
+        var ids: Set<String>?
+    }
+
+    private let sources: [Source]
+    /// For enhancements.
+    private let library: LabSearchPath
     private let found = Mutex<[String: [GradingEdition]]>([:])
 
-    /// The library's labs, and those of earlier releases.
+    /// The library's labs, and those of earlier releases and of replaced packs.
     package init(library: LabSearchPath) {
-        folders = Self.folders(of: library)
+        self.library = library
+        sources = Self.sources(of: library)
     }
 
-    /// Only the labs in `folder`, if there is one.
+    /// Only the labs in `folder`, if there is one. A pack file also stands for the labs that its courses refer to.
     package init(folder: String?, library: LabSearchPath) throws(LibraryError) {
         guard let folder else {
-            folders = Self.folders(of: library)
+            (self.library, sources) = (library, Self.sources(of: library))
             return
         }
-        let named = LabsFolder(root: URL(filePath: folder, directoryHint: .isDirectory))
-        guard !named.ids().isEmpty else {
-            throw LibraryError("No labs found in \(folder). Specify a folder that has a subfolder for each topic.")
-        }
-        folders = [(named, nil)]
+        let named = try LabsFolder(argument: folder)
+        let courses = named.diskPath == nil ? named.coursesInOrder() : []
+        let referenced = Set(courses.flatMap { $0.labs.map(\.lab.name) }).subtracting(named.ids())
+        guard !named.ids().isEmpty || !referenced.isEmpty else { throw LabsFolder.noLabs(in: folder) }
+        var path = library.replacingOwn(with: named)
+        path.earlierVersions = { _ in [] }
+        self.library = path
+        let others = referenced.isEmpty ? [] : Array(Self.sources(of: path).dropFirst())
+        sources = [Source(labs: named)] + others.map { Source(labs: $0.labs, earlier: $0.earlier, ids: referenced) }
     }
 
-    private static func folders(of library: LabSearchPath) -> [(labs: LabsFolder, release: String?)] {
-        library.folders.map { ($0, nil) } + LabsFolder.released.map { ($0.labs, $0.version) }
+    private static func sources(of library: LabSearchPath) -> [Source] {
+        let replaced: [Source] = library.packStores.flatMap { $0.replacedFolders() }.map(Self.replaced)
+        let released: [Source] = LabsFolder.released.map { Source(labs: $0.labs, earlier: "shardlab \($0.version)") }
+        return library.folders.map { Source(labs: $0) } + replaced + released
+    }
+
+    private static func replaced(_ pack: LabsFolder) -> Source {
+        Source(labs: pack, earlier: "an earlier version of the pack \(pack.origin.pack ?? "")")
     }
 
     /// The edition that a journal was made with, if it is here, and then the others: a replay shows whether the difference
@@ -46,13 +68,18 @@ package final class GradingEditions: Sendable {
     /// Each edition once, even if several folders have it.
     private func read(_ lab: String) -> [GradingEdition] {
         var editions: [GradingEdition] = []
-        for (labs, release) in folders where labs.ids().contains(lab) {
-            guard let texts = try? labs.texts(ofLab: lab), let edition = try? PlayableLab.edition(texts) else {
-                continue
-            }
-            let source =
-                release.map { "\(lab) of shardlab \($0)" } ?? (labs.isBundled ? lab : DisplayPath.relative(texts.path))
-            let found = GradingEdition(edition, source: source)
+        let uploaded: [Source] = library.earlierVersions(lab).map(Self.replaced)
+        for source in sources + uploaded where source.ids?.contains(lab) != false && source.labs.hasLab(lab) {
+            guard let texts = try? library.texts(ofLab: lab, in: source.labs),
+                let edition = try? PlayableLab.edition(texts)
+            else { continue }
+            let current: String =
+                switch source.labs.origin {
+                case .own: DisplayPath.relative(texts.path)
+                case .pack(let name): "\(lab) of the pack \(name)"
+                case .bundled: lab
+                }
+            let found = GradingEdition(edition, source: source.earlier.map { "\(lab) of \($0)" } ?? current)
             if !editions.contains(where: { $0.logic == found.logic }) { editions.append(found) }
         }
         return editions

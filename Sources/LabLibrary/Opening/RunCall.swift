@@ -13,10 +13,11 @@ package struct RunCall {
     package var step: Int?
     package var isPlain = false
     var dataPath: String?
+    var labsPath: String?
 
     package init(
         lab: String? = nil, learner: String = SessionIdentity.unnamed, course: String = "", mode: Mode = Mode.lab,
-        seed: UInt64? = nil, step: Int? = nil, isPlain: Bool = false, dataPath: String? = nil
+        seed: UInt64? = nil, step: Int? = nil, isPlain: Bool = false, dataPath: String? = nil, labsPath: String? = nil
     ) {
         self.lab = lab
         self.learner = learner
@@ -26,6 +27,7 @@ package struct RunCall {
         self.step = step
         self.isPlain = isPlain
         self.dataPath = dataPath
+        self.labsPath = labsPath
     }
 
     package var text: String {
@@ -37,6 +39,7 @@ package struct RunCall {
         if let seed { words += ["--seed", "\(seed)"] }
         if let step { words += ["--step", "\(step)"] }
         if isPlain { words.append("--plain") }
+        if let labsPath { words += ["--labs", labsPath] }
         if let dataPath { words += ["--data-dir", dataPath] }
         return words.map(Self.quoted).joined(separator: " ")
     }
@@ -47,6 +50,7 @@ package struct RunCall {
         if let lab { words.append(lab) }
         words += ["--learner", learner == SessionIdentity.unnamed ? "First Last" : learner]
         if !course.isEmpty { words += ["--course", course] }
+        if let labsPath { words += ["--labs", labsPath] }
         if let dataPath { words += ["--data-dir", dataPath] }
         return words.map(Self.quoted).joined(separator: " ")
     }

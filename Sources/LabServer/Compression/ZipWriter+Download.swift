@@ -1,4 +1,4 @@
-import Grading
+import Archives
 import HTTPTypes
 
 extension ZipWriter {

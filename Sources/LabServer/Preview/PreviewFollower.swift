@@ -85,7 +85,9 @@ final class PreviewFollower: Sendable {
     /// Lints and tests the lab, unless it is saved again meanwhile.
     private func check(_ edition: LabEdition?, _ number: Int) {
         let isWanted = { @Sendable [self] in newest.withLock { $0 == number } }
-        guard isWanted(), let findings = try? LintPaths.diagnostics(ofLab: path), isWanted() else { return }
+        guard isWanted(), let findings = try? LintPaths.diagnostics(ofLab: path, in: library), isWanted() else {
+            return
+        }
         feed.change { $0.note(findings: findings) }
         guard let edition else { return }
         let test = LabTest(edition, isWanted: isWanted)

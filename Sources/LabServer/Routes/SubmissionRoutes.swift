@@ -1,3 +1,4 @@
+import Archives
 import Grading
 import HTTPTypes
 import Hummingbird

@@ -4,6 +4,7 @@ import CloudPlatform
 import ClusterSwarm
 import ElasticSwarm
 import Foundation
+import LabLibrary
 import LabTerminal
 import LabViews
 import ShardCluster
@@ -70,7 +71,7 @@ struct Bench: ParsableCommand {
             let program = server.map { URL(filePath: $0).absoluteURL }
             chosen = [.serve(program: program, parts: part.map { [$0] } ?? ServePart.allCases)]
         }
-        let results = try chosen.flatMap { try $0.run(.current) }
+        let results = try chosen.flatMap { try $0.run(LabSearchPath()) }
         if json {
             try Console.print(try JSONText.pretty(results))
         } else {
@@ -90,8 +91,8 @@ struct Bench: ParsableCommand {
             let injectedBugs = Set(try Self.choice(plant, of: InjectedElasticBug.allCases, option: "--plant"))
             try runSeeds(SwarmRun(keepsGoing: goOn) { ElasticSwarm.run(seed: $0, injectedBugs: injectedBugs) })
         case ["fuzz"]:
-            if let seed { return try FuzzRun.show(seed, library: .current) }
-            let run = FuzzRun(first: from ?? 1, count: seeds ?? 1, library: .current)
+            if let seed { return try FuzzRun.show(seed, library: LabSearchPath()) }
+            let run = try FuzzRun(first: from ?? 1, count: seeds ?? 1, library: LabSearchPath())
             try inProcess ? run.runInProcess() : run.run()
         default:
             throw Problem(

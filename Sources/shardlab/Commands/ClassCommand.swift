@@ -24,8 +24,9 @@ struct ClassCommand: ParsableCommand {
 
     func run() throws {
         let roster = try classList.map { try Roster(path: $0) }
-        let source = try work.source()
-        let batch = work.verify(source)
+        let library = try work.searchPath()
+        let source = try work.source(in: library)
+        let batch = work.verify(source, in: library)
         var report = ClassReport(batch.results)
         report.notStarted = try source.notStarted(batch, roster: roster)
         for remark in source.remarks { Console.printError(TerminalText.cleanLine(remark)) }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Authoring
 import LabFormat
+import LabLibrary
 import LabViews
 import SystemIO
 
@@ -18,13 +19,16 @@ struct Lint: ParsableCommand {
     @Flag(help: "Print a SARIF 2.1.0 log.")
     var sarif = false
 
+    @OptionGroup var labs: LabsOptions
+
     func validate() throws {
         if json && sarif { throw ValidationError("--json and --sarif cannot be used together.") }
     }
 
     func run() throws {
-        Self.printSkippedFiles(paths)
-        let diagnostics = try LintPaths.diagnostics(paths, in: .current)
+        let library = try labs.searchPath()
+        Self.printSkippedFiles(paths, in: library)
+        let diagnostics = try LintPaths.diagnostics(paths, in: library)
         if json {
             try Console.print(try JSONText.pretty(diagnostics.map(DiagnosticRecord.init)))
         } else if sarif {
@@ -39,8 +43,8 @@ struct Lint: ParsableCommand {
         for diagnostic in diagnostics { try Console.print(TerminalText.cleanLine(diagnostic.rendered)) }
     }
 
-    static func printSkippedFiles(_ paths: [String]) {
-        for path in LabPaths.skippedFiles(paths, in: .current) {
+    static func printSkippedFiles(_ paths: [String], in library: LabSearchPath) {
+        for path in LabPaths.skippedFiles(paths, in: library) {
             Console.printError("Skipping \(path). Labs must be named topic/name.md inside the labs folder.")
         }
     }

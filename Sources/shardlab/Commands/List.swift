@@ -21,11 +21,15 @@ struct List: ParsableCommand {
     @Flag(help: "List only the courses.")
     var courses = false
 
+    @OptionGroup var labs: LabsOptions
+
+    @OptionGroup var data: DataFolder
+
     func run() throws {
-        let folder = LabSearchPath.current.nearest
-        let courseEntries = folder.courseNames().map { CourseEntry($0, in: .current) }
+        let library = try labs.searchPath(data)
+        let courseEntries = library.courseNames().map { CourseEntry($0, in: library) }
         if courses { return try show(courseEntries) }
-        let entries = folder.ids().map { LabEntry($0, in: folder) }
+        let entries = library.ids().map { LabEntry($0, in: library) }
         let problems = entries.map { ($0.id, $0.problem) } + courseEntries.map { ($0.id, $0.problem) }
         if json {
             try Console.print(try JSONText.pretty(entries))
@@ -33,7 +37,7 @@ struct List: ParsableCommand {
             return
         }
         let surface = TerminalFacts.now().tableSurface(isPlain: plain)
-        let listing = LabListing(labs: entries.filter { $0.problem == nil }, courses: folder.coursesInOrder())
+        let listing = LabListing(labs: entries.filter { $0.problem == nil }, courses: library.coursesInOrder())
         for line in listing.lines(on: surface) { try Console.print(line) }
         for case (let id, let problem?) in problems {
             try Console.print(TerminalText.cleanLine("\(id) cannot be played. \(problem)"))

@@ -12,7 +12,7 @@ struct New: ParsableCommand {
     var lab: String
 
     func run() throws {
-        let path = try LabTemplate.create(lab, in: LabSearchPath.current.nearest.diskPath ?? "labs")
+        let path = try LabTemplate.create(lab, in: LabSearchPath().own?.diskPath ?? "labs")
         let next = ["preview \(lab)", "lint \(path)", "run \(lab)", "test \(lab) --seeds 5"].map { "  shardlab \($0)" }
         try Console.print((["Created \(path). Edit it, then run:"] + next).joined(separator: "\n"))
     }

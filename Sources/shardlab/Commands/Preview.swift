@@ -18,10 +18,13 @@ struct Preview: ParsableCommand {
 
     @OptionGroup var port: PortOption
 
+    @OptionGroup var labs: LabsOptions
+
     func run() throws {
-        let path = try Self.path(of: lab)
+        let library = try labs.searchPath()
+        let path = try Self.path(of: lab, in: library)
         let site = try Problem.wrapping { () throws(ProgressError) in
-            try PreviewSite(file: path, library: .current)
+            try PreviewSite(file: path, library: library)
         }
         try port.run(SiteServer(router: site.router(), address: ServerAddress.loopback)) { port in
             [
@@ -32,15 +35,15 @@ struct Preview: ParsableCommand {
     }
 
     /// The file to follow.
-    private static func path(of lab: String) throws -> String {
-        let folder = LabSearchPath.current.nearest
-        if folder.ids().contains(lab) {
+    private static func path(of lab: String, in library: LabSearchPath) throws -> String {
+        if let folder = library.folder(ofLab: lab) {
             guard folder.diskPath != nil else {
-                throw Problem("\(lab) is a bundled lab and cannot be edited. Pass the path of a lab file.")
+                let kind = folder.isBundled ? "a bundled lab" : "in a pack file"
+                throw Problem("\(lab) is \(kind) and cannot be edited. Pass the path of a lab file.")
             }
             return DisplayPath.relative(folder.path(lab + ".md"))
         }
-        _ = try LabSearchPath.current.texts(of: lab)
+        _ = try library.texts(of: lab)
         return lab
     }
 }

@@ -26,6 +26,8 @@ struct ProgressCommand: ParsableCommand {
     @Flag(help: "List only the learners who have not started a lab.")
     var notStarted = false
 
+    @OptionGroup var labs: LabsOptions
+
     @OptionGroup var data: DataFolder
 
     func validate() throws {
@@ -42,7 +44,7 @@ struct ProgressCommand: ParsableCommand {
             for name in waiting { try Console.print(TerminalText.cleanLine(name)) }
             return
         }
-        let report = try ProgressReport(store: store, learner: learner, library: .current)
+        let report = try ProgressReport(store: store, learner: learner, library: labs.searchPath(data))
         if json {
             return try Console.print(courses ? JSONText.pretty(report.courses()) : JSONText.pretty(report.attempts))
         }

@@ -27,7 +27,10 @@ struct Report: ParsableCommand {
     @Option(help: "Use only attempts that count for this course.")
     var course = ""
 
-    @Option(help: "Grade the submission against the labs in this folder, as verify does.")
+    @Option(
+        help: ArgumentHelp(
+            "Your labs: a folder or a pack file. A submission is graded only against them, as in verify.",
+            valueName: "path"), completion: .file())
     var labs: String?
 
     @Flag(help: "Print a JSON object that describes the report.")
@@ -48,15 +51,17 @@ struct Report: ParsableCommand {
         guard learner.name == nil, course.isEmpty else {
             throw Problem("--learner and --course cannot be used with a submission file.")
         }
+        let library = try LabSearchPath(labs: labs, dataPath: data.path)
         return try WorkEvidence(
-            file: lab, editions: GradingEditions(folder: labs, library: .current),
-            grader: .workers(WorkerCommand(labs: labs)), beforeUntrustedReplay: ResourceLimits.applyForNextFile)
+            file: lab, editions: GradingEditions(folder: labs, library: library),
+            grader: .workers(WorkerCommand(labs: labs, library: library)),
+            beforeUntrustedReplay: ResourceLimits.applyForNextFile)
     }
 
     private func stored() throws -> WorkEvidence {
-        guard labs == nil else { throw Problem("--labs can only be used with a submission file.") }
+        let library = try LabSearchPath(labs: labs, dataPath: data.path)
         let store = try data.storeToRead()
-        let work = try LearnerWork(of: learner.stored(in: store), store: store, library: .current, course: course)
-        return try WorkEvidence(lab: lab, of: work, editions: GradingEditions(library: .current))
+        let work = try LearnerWork(of: learner.stored(in: store), store: store, library: library, course: course)
+        return try WorkEvidence(lab: lab, of: work, editions: GradingEditions(library: library))
     }
 }

@@ -25,7 +25,7 @@ struct Run: ParsableCommand {
 
     @OptionGroup var learner: LearnerOption
 
-    @Option(help: "Play the lab as part of this course, which enforces its prerequisites.")
+    @Option(help: "Play the lab as part of this course, which enforces its prerequisites.", completion: .courses)
     var course = ""
 
     private static let modes = Mode.allCases.map { "\($0.rawValue) \($0.summary)" }.joined(separator: "; ")
@@ -65,6 +65,8 @@ struct Run: ParsableCommand {
     @Option(help: "Return to the earlier attempt with this number.")
     var attempt: Int?
 
+    @OptionGroup var labs: LabsOptions
+
     @OptionGroup var data: DataFolder
 
     func validate() throws {
@@ -73,7 +75,7 @@ struct Run: ParsableCommand {
 
     func run() throws {
         var command = self
-        if chosenMode == nil, let modes = try LabSearchPath.current.course(played: course)?.modes, !modes.contains(.lab)
+        if chosenMode == nil, let modes = try labs.searchPath(data).course(played: course)?.modes, !modes.contains(.lab)
         {
             command.chosenMode = modes.first(where: \.counts) ?? modes.first
         }
@@ -89,17 +91,17 @@ struct Run: ParsableCommand {
         if mode == .demo, script != nil {
             throw Problem("--script cannot be used with --mode demo, which takes no input.")
         }
-        let player = SessionPlayer(
-            library: .current, script: script, isJSON: json, isPlain: plain)
+        let library = try labs.searchPath(data)
+        let player = SessionPlayer(library: library, script: script, isJSON: json, isPlain: plain)
         // What is not stored only reads the store, and works without it.
         let store = try isStored ? data.store() : (try? data.existingStore()) ?? ProgressStore()
         let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
-        let guide = try LabSearchPath.current.course(played: course).map { found throws in
+        let guide = try library.course(played: course).map { found throws in
             try CourseGuide(
-                found, learner: learner, library: .current, store: data.existingStore(), dataPath: data.path)
+                found, learner: learner, library: library, store: data.existingStore(), dataPath: data.path)
         }
         let lab = try chosenLab(guide)
-        let texts = try LabSearchPath.current.texts(of: lab)
+        let texts = try library.texts(of: lab)
         let edition = try PlayableLab.edition(texts)
         try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try guide?.checkEdition(edition, path: texts.path)
@@ -107,7 +109,7 @@ struct Run: ParsableCommand {
         let argument = try Problem.wrapping { () throws(ProgressError) in try store.argument(for: learner) }
         let call = RunCall(
             lab: lab, learner: argument, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
-            dataPath: data.path)
+            dataPath: data.path, labsPath: labs.path)
         guard isStored else { return try playUnstored(edition, identity, player, call).check() }
         let opening = AttemptOpening(
             edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)
@@ -121,7 +123,7 @@ struct Run: ParsableCommand {
             history: store.history(of: learner))
         if let course = guide?.progress.course, !json {
             let after = try CourseGuide(
-                course, learner: learner, library: .current, store: data.existingStore(), dataPath: data.path
+                course, learner: learner, library: library, store: data.existingStore(), dataPath: data.path
             ).conclusion(of: edition.lab.id)
             for line in after { try Console.print(TerminalText.cleanLine(line)) }
         }

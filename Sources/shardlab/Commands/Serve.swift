@@ -32,6 +32,8 @@ struct Serve: ParsableCommand {
 
     @OptionGroup var workers: WorkerOptions
 
+    @OptionGroup var labs: LabsOptions
+
     @OptionGroup var data: DataFolder
 
     func validate() throws {
@@ -47,7 +49,8 @@ struct Serve: ParsableCommand {
     }
 
     func run() throws {
-        try workers.runIfWorker(data: data)
+        try workers.runIfWorker(data: data, labs: labs)
+        let library = try labs.searchPath(data)
         let store = try data.store()
         try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
         store.onReopening { Console.printError($0) }
@@ -58,8 +61,8 @@ struct Serve: ParsableCommand {
                 _ = try ClassStore(store).setUp(clock: PersistedSession.now())
             }
         }
-        let pool = workers.startWorkers(data: data, isSingleUser: address.access == .owner)
-        let site = LabSite(labs: LabProvider(.current, store: store), access: address.access, workers: pool)
+        let pool = workers.startWorkers(data: data, labs: labs, isSingleUser: address.access == .owner)
+        let site = LabSite(labs: LabProvider(library, store: store), access: address.access, workers: pool)
         try port.run(SiteServer(router: site.router(), address: address.host, publicURL: address.publicURL)) {
             address.greeting(port: $0, store: store)
         }

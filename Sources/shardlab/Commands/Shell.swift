@@ -39,7 +39,7 @@ struct ShellCommand: ParsableCommand {
     func run() throws {
         let session = try ClusterShell.session(
             sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed)
-        let player = SessionPlayer(library: .current, script: script, isJSON: json, isPlain: plain)
+        let player = SessionPlayer(library: .bundled, script: script, isJSON: json, isPlain: plain)
         let result = try player.play(
             PersistedSession(session), ClusterDisplay(base: player.display(RunCall())), resumeCommand: "shardlab shell")
         try result.check()

@@ -14,13 +14,18 @@ struct Show: ParsableCommand {
     @Argument(help: "topic/name, the path of a lab file, or a course name.", completion: .labs)
     var lab: String
 
+    @OptionGroup var labs: LabsOptions
+
+    @OptionGroup var data: DataFolder
+
     func run() throws {
-        if let course = try LabSearchPath.current.course(named: lab) {
-            let text = CourseText(course: course, labs: LabSearchPath.current.labs(of: course))
+        let library = try labs.searchPath(data)
+        if let course = try library.course(named: lab) {
+            let text = CourseText(course: course, labs: library.labs(of: course))
             for line in text.lines { try Console.print(TerminalText.clean(line)) }
             return
         }
-        let edition = try PlayableLab.edition(LabSearchPath.current.texts(of: lab))
+        let edition = try PlayableLab.edition(library.texts(of: lab))
         for line in LabText(edition).lines { try Console.print(TerminalText.clean(line)) }
     }
 }

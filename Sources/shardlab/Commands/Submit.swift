@@ -40,13 +40,15 @@ struct Submit: ParsableCommand {
     @Flag(help: "Overwrite an existing file, even if it is not a submission or has more points.")
     var force = false
 
+    @OptionGroup var labs: LabsOptions
+
     @OptionGroup var data: DataFolder
 
     func run() throws {
         let store = try data.storeToRead()
         let name = try name(in: store)
         let work = try LearnerWork(
-            of: name, store: store, library: .current, course: course, mode: mode,
+            of: name, store: store, library: labs.searchPath(data), course: course, mode: mode,
             unnamed: claim ? .claim(clock: PersistedSession.now()) : .ifAlone)
         let target = SubmissionTarget(output: output, isForCourse: lab == nil)
         for lab in try lab.map({ [$0] }) ?? work.courseLabs() {

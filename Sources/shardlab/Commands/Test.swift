@@ -40,6 +40,8 @@ struct Test: ParsableCommand {
     @Option(help: "Also write a JUnit report to this file.")
     var junit: String?
 
+    @OptionGroup var labs: LabsOptions
+
     func validate() throws {
         guard (1...10_000).contains(seeds) else { throw ValidationError("--seeds must be between 1 and 10000.") }
         if let step, step < 1 { throw ValidationError("--step must be 1 or greater.") }
@@ -47,23 +49,24 @@ struct Test: ParsableCommand {
     }
 
     func run() throws {
-        Lint.printSkippedFiles(paths)
-        if watch { try watchFiles() }
-        guard try runTests() else { throw ExitStatus.failed }
+        let library = try labs.searchPath()
+        Lint.printSkippedFiles(paths, in: library)
+        if watch { try watchFiles(in: library) }
+        guard try runTests(in: library) else { throw ExitStatus.failed }
     }
 
-    private func watchFiles() throws -> Never {
-        var watch = FileWatch(try LabPaths.watchedFiles(paths, in: .current))
+    private func watchFiles(in library: LabSearchPath) throws -> Never {
+        var watch = FileWatch(try LabPaths.watchedFiles(paths, in: library))
         while true {
             do {
-                let diagnostics = try LintPaths.diagnostics(LabPaths.files(paths, in: .current), in: .current)
+                let diagnostics = try LintPaths.diagnostics(LabPaths.files(paths, in: library), in: library)
                 try Lint.printText(diagnostics)
-                if !diagnostics.contains(where: { $0.severity == .error }) { _ = try runTests() }
+                if !diagnostics.contains(where: { $0.severity == .error }) { _ = try runTests(in: library) }
             } catch let error as AuthoringError {
                 Console.printError(error.message)
             }
             try Console.print("Watching for changes. Press Ctrl-C to stop.")
-            while !watch.hasChange((try? LabPaths.watchedFiles(paths, in: .current)) ?? []) {
+            while !watch.hasChange((try? LabPaths.watchedFiles(paths, in: library)) ?? []) {
                 Thread.sleep(forTimeInterval: 0.1)
             }
             try Console.print("")
@@ -71,14 +74,14 @@ struct Test: ParsableCommand {
     }
 
     /// Prints the reports, and returns whether all labs passed.
-    private func runTests() throws -> Bool {
+    private func runTests(in library: LabSearchPath) throws -> Bool {
         var options = LabTest.Options()
         options.seeds = seeds
         options.step = step
         options.mutants = mutants || strict
         options.isStrict = strict
         options.keepsGoing = keepGoing
-        let tests = try LabTests(LabPaths.texts(paths, in: .current), options: options)
+        let tests = try LabTests(LabPaths.texts(paths, in: library), options: options)
         let reports = ProgressLine.during(
             { "\(tests.progress.finished) of \(tests.progress.total) runs finished" },
             isShown: TerminalFacts.now().canRedraw(isPlain: false) && !json, tests.run)
@@ -91,7 +94,7 @@ struct Test: ParsableCommand {
             try Console.print(try JSONText.pretty(reports))
         } else {
             for report in reports {
-                for line in LabReportText.lines(report, in: .current) { try Console.print(TerminalText.clean(line)) }
+                for line in LabReportText.lines(report, in: library) { try Console.print(TerminalText.clean(line)) }
             }
         }
         return reports.allSatisfy(\.passed)

@@ -60,10 +60,6 @@ struct Verify: ParsableCommand {
     @Option(help: "Accept only submissions for this lab, such as scale-out/overview.")
     var lab: String?
 
-    /// Version 0.1.0 read old editions of labs from there. The option is still accepted, and ignored.
-    @Option(name: .customLong("data-dir"), help: .hidden)
-    var ignoredDataFolder: String?
-
     /// Runs this process as a worker, see `WorkerCommand`.
     @Flag(help: .hidden)
     var inProcess = false
@@ -90,7 +86,8 @@ struct Verify: ParsableCommand {
         let options = try GradebookOptions(
             columns: column, maxPoints: maxPoints, matches: match, overwritesGrades: overwriteGrades,
             isSpreadsheet: spreadsheet)
-        let source = try work.source()
+        let library = try work.searchPath()
+        let source = try work.source(in: library)
         if let importOption, roster == nil, !source.hasRoster || spreadsheet || csv == nil {
             throw ValidationError(
                 "\(importOption) requires \(source.hasRoster && csv == nil ? "--csv" : "--class-list").")
@@ -98,7 +95,7 @@ struct Verify: ParsableCommand {
         let file = try csv.flatMap {
             $0 == "-" ? nil : try GradebookFile($0, classList: classList, files: source.inputs)
         }
-        let batch = work.verify(source, deadlines: deadlines, lab: lab)
+        let batch = work.verify(source, in: library, deadlines: deadlines, lab: lab)
         if json { try Console.print(try JSONText.pretty(batch.results)) }
         try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + source.remarks + batch.remarks)
         if batch.results.isEmpty { throw Problem("No submissions found in \(work.paths).") }

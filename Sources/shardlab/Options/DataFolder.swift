@@ -1,20 +1,30 @@
 import ArgumentParser
 import Foundation
+import LabLibrary
 import Progress
 import SystemIO
 
 /// The option `--data-dir` of all commands that use stored progress.
 struct DataFolder: ParsableArguments {
-    @Option(name: .customLong("data-dir"), help: "The folder where progress is stored.", completion: .directory)
+    @Option(
+        name: .customLong("data-dir"), help: "The folder where progress and packs are stored.", completion: .directory)
     var path: String?
 
     func validate() throws {
         if path == "" { throw ValidationError("--data-dir must not be empty.") }
     }
 
-    /// Without the option, `shardlab` in the user's XDG data home.
-    var url: URL {
-        if let path { return URL(filePath: path, directoryHint: .isDirectory) }
+    var url: URL { path.map { URL(filePath: $0, directoryHint: .isDirectory) } ?? Self.defaultURL }
+
+    /// The packs of `--data-dir`, and then the user's, so that a folder for each class needs no packs of its own.
+    static func packStores(_ path: String?) -> [InstalledPacks] {
+        let user = InstalledPacks(dataFolder: defaultURL)
+        let named = path.map { InstalledPacks(dataFolder: URL(filePath: $0, directoryHint: .isDirectory)) } ?? user
+        return named.path == user.path ? [user] : [named, user]
+    }
+
+    /// `shardlab` in the user's XDG data home.
+    private static var defaultURL: URL {
         let environment = ProcessInfo.processInfo.environment
         if let home = environment["XDG_DATA_HOME"], home.hasPrefix("/") {
             return URL(filePath: home, directoryHint: .isDirectory).appending(path: "shardlab")

@@ -16,26 +16,50 @@ struct WorkOptions: ParsableArguments {
         help: ArgumentHelp("The class to read, if the data folder has several.", valueName: "name"))
     var className: String?
 
-    @Option(help: "Grade against the labs in this folder.")
+    @Option(
+        help: ArgumentHelp("Grade only against the labs in this folder or pack file.", valueName: "path"),
+        completion: .file())
     var labs: String?
+
+    @Option(
+        name: .customLong("data-dir"), help: "Also grade against the packs that are installed in this data folder.",
+        completion: .directory)
+    var dataPath: String?
+
+    /// The `--labs` of a server, for its workers. Unlike `labs`, it does not exclude other labs.
+    @Option(help: .private)
+    var ownLabs: String?
 
     var paths: String { files.joined(separator: ", ") }
 
-    func editions() throws -> GradingEditions { try GradingEditions(folder: labs, library: .current) }
+    func searchPath() throws -> LabSearchPath { try LabSearchPath(labs: labs ?? ownLabs, dataPath: dataPath) }
 
-    func source() throws -> any WorkSource {
+    func editions() throws -> GradingEditions { try GradingEditions(folder: labs, library: searchPath()) }
+
+    func source(in library: LabSearchPath) throws -> any WorkSource {
         // A wrong folder of labs is reported once, and not by every worker.
-        _ = try editions()
-        let folder = labs.map { LabsFolder(root: URL(filePath: $0, directoryHint: .isDirectory)) }
-        return try WorkSources.open(files, className: className, library: folder.map(LabSearchPath.init) ?? .current)
+        _ = try GradingEditions(folder: labs, library: library)
+        // Whoever hands in a data folder decides which packs are in it, so they are only used on request.
+        for folder in files where labs == nil {
+            let packs = InstalledPacks(dataFolder: URL(filePath: folder, directoryHint: .isDirectory))
+            guard !packs.folders().isEmpty, !library.packStores.contains(where: { $0.path == packs.path }) else {
+                continue
+            }
+            Console.printError(
+                "Packs are installed in \(folder). To grade against them, add --data-dir \(RunCall.quoted(folder)).")
+        }
+        return try WorkSources.open(files, className: className, library: library)
     }
 
     /// Replays in worker processes, and shows the progress if standard error is a terminal.
-    func verify(_ source: any WorkSource, deadlines: Deadlines = Deadlines(), lab: String? = nil) -> VerifiedBatch {
+    func verify(
+        _ source: any WorkSource, in library: LabSearchPath, deadlines: Deadlines = Deadlines(), lab: String? = nil
+    ) -> VerifiedBatch {
         let done = Mutex(0)
         let text = { @Sendable in "\(done.withLock { $0 }) of \(source.count) files verified" }
         return ProgressLine.during(text, isShown: TerminalFacts.canRedrawErrors) {
-            source.verify(with: .workers(WorkerCommand(labs: labs)), deadlines: deadlines, lab: lab) { count in
+            source.verify(with: .workers(WorkerCommand(labs: labs, library: library)), deadlines: deadlines, lab: lab) {
+                count in
                 done.withLock { $0 = max($0, count) }
             }
         }

@@ -41,7 +41,7 @@ struct WorkerOptions: ParsableArguments {
         WorkerPlan(count: count, memoryBytes: min(memoryMiB.map { $0 << 20 } ?? .max, MachineMemory.bytes))
     }
 
-    func startWorkers(data: DataFolder, isSingleUser: Bool) -> WorkerPool {
+    func startWorkers(data: DataFolder, labs: LabsOptions, isSingleUser: Bool) -> WorkerPool {
         let (plan, role): (WorkerPlan, Role) = (plan, isSingleUser ? .singleUser : .classes)
         let memoryMiB = max(plan.memoryBytes >> 20, Self.memoryRange.lowerBound)
         return WorkerPool(
@@ -49,15 +49,15 @@ struct WorkerOptions: ParsableArguments {
             arguments: [
                 "serve", "--worker-for=\(role.rawValue)", "--workers=\(plan.count)", "--memory=\(memoryMiB)",
                 "--data-dir=\(data.url.path)",
-            ])
+            ] + labs.arguments)
     }
 
     /// Returns only if this process is the server itself.
-    func runIfWorker(data: DataFolder) throws(Problem) {
+    func runIfWorker(data: DataFolder, labs: LabsOptions) throws {
         guard let role else { return }
         SiteWorker.prepareProcess()
         let store = try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: data.url) }
-        let labs = LabProvider(.current, store: store)
+        let labs = LabProvider(try labs.searchPath(data), store: store)
         SiteWorker(labs: labs, addsLearners: role == .singleUser, memory: plan.workerBudget).run()
     }
 }

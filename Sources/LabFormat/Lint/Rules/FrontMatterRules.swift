@@ -61,8 +61,10 @@ enum Prerequisites: LabRule {
 /// A step's enhancement is defined in a topic's enhancement file.
 enum EnhancementReferences: LabRule {
     static func check(_ linted: LintedLab) {
-        guard let known = linted.index?.enhancements else { return }
-        for reference in linted.lab.steps.compactMap(\.enhancement) where !known.contains(reference.name) {
+        guard let index = linted.index else { return }
+        for reference in linted.lab.steps.compactMap(\.enhancement) where !index.enhancements.contains(reference.name) {
+            let known = index.enhancements + index.outer.enhancements()
+            if known.contains(reference.name) { continue }
             let remedy =
                 nearest(reference.name, in: known).map { "Did you mean `\($0)`?" }
                 ?? "Add it to the topic's enhancements.md under `## \(reference.name)`"

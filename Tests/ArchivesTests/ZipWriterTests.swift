@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Grading
+@testable import Archives
 
 @Suite struct ZipWriterTests {
     @Test("Names and contents are read back, and names are marked as UTF-8")

@@ -44,12 +44,13 @@ package final class ZipWriter {
 
     deinit { _ = library.free(writer) }
 
-    package func add(_ name: String, _ content: [UInt8]) throws {
+    /// Without `isDated` the entry has no time, so that the same files always give the same archive.
+    package func add(_ name: String, _ content: [UInt8], isDated: Bool = true) throws {
         guard let entry = library.newEntry() else { throw Failure.failed(reason: "out of memory") }
         defer { library.freeEntry(entry) }
         library.setMode(entry, S_IFREG | 0o644)
         library.setSize(entry, Int64(content.count))
-        library.setModified(entry, time(nil), 0)
+        if isDated { library.setModified(entry, time(nil), 0) }
         let status: Int32 = Archive.withNamesInUTF8 {
             library.setName(entry, name)
             return library.writeHeader(writer, entry)

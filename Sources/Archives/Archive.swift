@@ -3,44 +3,50 @@ import Foundation
 
 /// Reads an archive's entries one after another: zip, tar or 7z, and single compressed files.
 ///
-/// Names of entries are only shown, never used as paths.
-final class Archive {
+/// The names of entries are not checked: they may be absolute or contain `..`.
+package final class Archive {
     /// Why an archive cannot be read, as the end of a sentence.
-    struct ReadError: Error {
-        let reason: String
+    package struct ReadError: Error {
+        package let reason: String
+
+        package init(reason: String) {
+            self.reason = reason
+        }
     }
 
-    struct Entry {
-        let name: String
-        let isFile: Bool
+    package struct Entry {
+        package let name: String
+        package let isFile: Bool
+        package let isFolder: Bool
         /// As the archive states it; 0 where it does not.
-        let sizeBytes: Int
+        package let sizeBytes: Int
     }
 
     /// What an archive may unpack to. More can only be a mistake, or made to fill a disk.
     static let maxBytes = 4 << 30
 
     /// Set once an entry has been skipped.
-    private(set) var damage: ReadError?
+    package private(set) var damage: ReadError?
     private let library: shardlab_archive_library
     private let reader: OpaquePointer
     /// Keeps the bytes that the reader reads.
     private let content: UnsafeMutableRawBufferPointer?
 
-    convenience init(path: String) throws(ReadError) {
+    package convenience init(path: String) throws(ReadError) {
         try self.init(content: nil) { library, reader in library.open_filename(reader, path, 1 << 16) }
     }
 
-    convenience init(bytes: [UInt8]) throws(ReadError) {
+    package convenience init(bytes: [UInt8], isZipOnly: Bool = false) throws(ReadError) {
         let content = UnsafeMutableRawBufferPointer.allocate(byteCount: bytes.count, alignment: 16)
         content.copyBytes(from: bytes)
-        try self.init(content: content) { library, reader in
+        try self.init(content: content, isZipOnly: isZipOnly) { library, reader in
             library.open_memory(reader, content.baseAddress, content.count)
         }
     }
 
     private init(
-        content: UnsafeMutableRawBufferPointer?, open: (shardlab_archive_library, OpaquePointer) -> Int32
+        content: UnsafeMutableRawBufferPointer?, isZipOnly: Bool = false,
+        open: (shardlab_archive_library, OpaquePointer) -> Int32
     ) throws(ReadError) {
         self.content = content
         guard let library = Self.library, let reader = library.read_new() else {
@@ -49,10 +55,13 @@ final class Archive {
         }
         self.library = library
         self.reader = reader
-        for support in [
-            library.support_zip, library.support_tar, library.support_7zip, library.support_raw, library.support_gzip,
-            library.support_bzip2, library.support_xz,
-        ] { _ = support?(reader) }
+        _ = library.support_zip(reader)
+        if !isZipOnly {
+            for support in [
+                library.support_tar, library.support_7zip, library.support_raw, library.support_gzip,
+                library.support_bzip2, library.support_xz,
+            ] { _ = support?(reader) }
+        }
         guard open(library, reader) == ARCHIVE_OK else { throw failure }
     }
 
@@ -62,7 +71,7 @@ final class Archive {
     }
 
     /// Nil after the last entry. Entries with a damaged header are skipped, see `damage`.
-    func next() throws(ReadError) -> Entry? {
+    package func next() throws(ReadError) -> Entry? {
         var entry: OpaquePointer?
         var result = ARCHIVE_RETRY
         while result == ARCHIVE_RETRY {
@@ -79,7 +88,8 @@ final class Archive {
                 EntryName.decoded(Array(UnsafeRawBufferPointer(start: $0, count: strlen($0))))
             }
         }
-        return Entry(name: name ?? "?", isFile: library.filetype(entry) & S_IFMT == S_IFREG, sizeBytes: size)
+        let type: mode_t = library.filetype(entry) & S_IFMT
+        return Entry(name: name ?? "?", isFile: type == S_IFREG, isFolder: type == S_IFDIR, sizeBytes: size)
     }
 
     private func checkSize(adding size: Int) throws(ReadError) {
@@ -89,7 +99,7 @@ final class Archive {
     }
 
     /// The next bytes of the present entry, at most `count`; fewer at its end.
-    func read(_ count: Int) throws(ReadError) -> [UInt8] {
+    package func read(_ count: Int) throws(ReadError) -> [UInt8] {
         var bytes: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: min(count, 1 << 16))
         while bytes.count < count {
@@ -126,14 +136,26 @@ final class Archive {
 
 extension Archive {
     /// How many bytes `isArchive` has to see.
-    static let headBytes = 262
+    package static let headBytes = 262
 
     /// Whether a file with this beginning is an archive or a compressed file; office documents are, too.
-    static func isArchive(_ head: [UInt8]) -> Bool {
+    package static func isArchive(_ head: [UInt8]) -> Bool {
         let starts: [[UInt8]] = [
             Array("PK\u{3}\u{4}".utf8), Array("PK\u{5}\u{6}".utf8), [0x1F, 0x8B], Array("BZh".utf8),
             [0xFD] + Array("7zXZ".utf8), Array("7z".utf8) + [0xBC, 0xAF, 0x27, 0x1C],
         ]
         return starts.contains { head.starts(with: $0) } || head.dropFirst(257).starts(with: Array("ustar".utf8))
+    }
+
+    /// The number of entries that the end record of a zip file states; nil without one, as after an interrupted download.
+    package static func zipEntryCount(_ bytes: [UInt8]) -> Int? {
+        let (recordBytes, maxCommentBytes) = (22, 0xFFFF)
+        let last = bytes.count - recordBytes
+        let signature: [UInt8] = [0x50, 0x4B, 5, 6]
+        for start in stride(from: last, through: max(last - maxCommentBytes, 0), by: -1)
+        where bytes[start] == signature[0] && bytes[start...].starts(with: signature) {
+            return Int(bytes[start + 10]) | Int(bytes[start + 11]) << 8
+        }
+        return nil
     }
 }

@@ -1,0 +1,71 @@
+import Foundation
+package import LabEngine
+import LabFormat
+
+extension LabSearchPath {
+    /// The texts of a lab given as `topic/name` or as a path, with the enhancement files that it needs.
+    package func texts(of name: String) throws(LibraryError) -> LogicTexts {
+        if name.hasSuffix(".md") || name.hasPrefix("/") || name.hasPrefix(".") { return try texts(ofFile: name) }
+        guard let folder = folder(ofLab: name) else {
+            try LabFileName.check(name)
+            throw unknownLab(name)
+        }
+        return try texts(ofLab: name, in: folder)
+    }
+
+    /// The texts of a lab in one of the folders.
+    package func texts(ofLab id: String, in folder: LabsFolder) throws(LibraryError) -> LogicTexts {
+        let position: Int? = folders.firstIndex { $0.origin == folder.origin && $0.diskPath == folder.diskPath }
+        let before = Array(folders.prefix(position ?? 0))
+        let after = position.map { Array(folders.dropFirst($0)) } ?? [folder] + folders
+        return try folder.texts(id + ".md", topic: String(id.prefix { $0 != "/" }) + "/", before: before, after: after)
+    }
+
+    /// A file's own folder is searched first, and then the other topics if it is in a folder named `labs`.
+    private func texts(ofFile path: String) throws(LibraryError) -> LogicTexts {
+        try LabFileName.check(path)
+        let file = URL(filePath: path)
+        let topic = file.deletingLastPathComponent()
+        let root = topic.appending(path: "..")
+        let surrounding = root.standardizedFileURL.lastPathComponent == "labs" ? [LabsFolder(root: root)] : []
+        var texts = try LabsFolder(root: topic).texts(
+            file.lastPathComponent, topic: "", before: [], after: surrounding + folders)
+        texts.path = path
+        return texts
+    }
+}
+
+extension LabsFolder {
+    /// The texts of a lab of this folder, with the enhancements of this folder and the bundled ones.
+    package func texts(ofLab id: String) throws(LibraryError) -> LogicTexts {
+        try LabSearchPath.bundled.texts(ofLab: id, in: self)
+    }
+
+    /// Enhancements are looked up in `before`, then in the folder `topic`, which holds the lab, and then in `after`.
+    fileprivate func texts(
+        _ file: String, topic: String, before: [LabsFolder], after: [LabsFolder]
+    ) throws(LibraryError) -> LogicTexts {
+        let lab = try text(file)
+        let parsed = parseLab(text: lab, path: path(file)).lab
+        var choice = EnhancementChoice(Set(parsed?.steps.compactMap(\.enhancement?.name) ?? []))
+        choice.search(before)
+        let own = topic + Self.enhancements
+        if !choice.isComplete, bytes(own) != nil { choice.add(own: .init(path: path(own), text: try text(own))) }
+        choice.search(after)
+        for linked in (parsed?.linkedFiles ?? []).map({ $0 + ".md" }) where linked.hasSuffix(Self.enhancements) {
+            let isBeside = LabPath.id(of: linked) == LabPath.id(of: path(own)) && bytes(own) != nil
+            choice.add(linked: isBeside ? own : linked, from: isBeside ? [self] : before + after)
+        }
+        return LogicTexts(path: path(file), lab: lab, enhancements: choice.files)
+    }
+
+    func text(_ file: String) throws(LibraryError) -> String {
+        guard let bytes = bytes(file) else {
+            throw LibraryError("Cannot read \(path(file)). Specify a lab as topic/name or as a file path.")
+        }
+        guard let text = String(validating: bytes, as: UTF8.self) else {
+            throw LibraryError("\(path(file)) is not UTF-8. Save it as UTF-8.")
+        }
+        return text
+    }
+}

@@ -1,0 +1,56 @@
+import Wording
+
+/// What installing a pack changes. Labs are named by their ids, and courses as `courses/name`.
+package struct PackChange: Sendable, Equatable {
+    /// No pack of this name is installed.
+    package var isNew = true
+    /// The installed pack has exactly the same files.
+    package var isUnchanged = false
+    package var added: [String] = []
+    /// Those whose Markdown file differs.
+    package var updated: [String] = []
+    package var removed: [String] = []
+    /// Enhancement files, images, data files and scripts that were added, changed or removed.
+    package var otherFiles: [String] = []
+
+    init(from old: Pack?, to new: Pack) {
+        let (before, after) = (old?.folder.documentIDs() ?? [], new.folder.documentIDs())
+        isNew = old == nil
+        isUnchanged = old?.files == new.files && old?.requires == new.requires
+        added = after.filter { !before.contains($0) }
+        updated = after.filter { before.contains($0) && old?.files[$0 + ".md"] != new.files[$0 + ".md"] }
+        removed = before.filter { !after.contains($0) }
+        let paths = Set(new.files.keys).union((old?.files ?? [:]).keys).subtracting((before + after).map { $0 + ".md" })
+        otherFiles = paths.filter { old?.files[$0] != new.files[$0] }.sorted()
+    }
+}
+
+extension InstalledPacks {
+    /// What `install` would do.
+    ///
+    /// - Throws: an error if another pack of this data folder has one of the pack's ids.
+    package func change(for pack: Pack) throws(LibraryError) -> PackChange {
+        let ids = pack.folder.allIDs()
+        for other in folders() where other.origin != pack.folder.origin {
+            let taken = Set(other.allIDs())
+            let shared = ids.filter(taken.contains)
+            guard let name = other.origin.pack, !shared.isEmpty else { continue }
+            throw LibraryError(
+                "Cannot add the pack \(pack.name): the installed pack \(name) also has \(Self.abridged(shared)). Remove \(name) first, or use other ids."
+            )
+        }
+        return PackChange(from: self.pack(named: pack.name), to: pack)
+    }
+
+    /// "a, b, c and 4 more".
+    package static func abridged(_ ids: [String]) -> String {
+        listed(ids.count > 5 ? ids.prefix(4) + ["\(ids.count - 4) more"] : ids)
+    }
+}
+
+extension LabsFolder {
+    /// The ids of its labs, of its courses as `courses/name`, and of its enhancements.
+    package func allIDs() -> [String] { documentIDs() + enhancementIDs() }
+
+    fileprivate func documentIDs() -> [String] { ids() + courseNames().map { "\(Self.courses)/\($0)" } }
+}
