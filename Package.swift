@@ -89,6 +89,7 @@ let package = Package(
         module("LabViews", ["LabSandbox"]),
         module("Scenes", ["LabViews"]),
         module("LabEngine", ["LabFormat", "LabShell"]),
+        module("LabMarkup", ["LabEngine", "Scenes"]),
         module("LabScenes", ["LabEngine", "Scenes"]),
         module("Progress", ["LabEngine", "CSQLite", grdb]),
         module("LabLibrary", ["Progress", "SystemIO", "Archives", "CLabs"]),
@@ -96,9 +97,10 @@ let package = Package(
         module("LabTerminal", ["LabLibrary", "LabScenes", "CEditLine"]),
         module("Classroom", ["LabLibrary", grdb]),
         module("Grading", ["Classroom", "LabViews"]),
-        module("Evidence", ["Grading", "LabTerminal"]),
+        module("Evidence", ["Grading", "LabMarkup"]),
         module("LabHosting", ["LabLibrary", "LabScenes"]),
-        module("LabServer", ["LabHosting", "LabTerminal", "Authoring", "Grading", "CPages", "CZlib"] + web),
+        module(
+            "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CPages", "CZlib"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
             name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", "CBuildInfo", arguments],

@@ -12,6 +12,7 @@ static const struct page_file files[] = {
         #embed "styles/base.css" suffix(,)
         #embed "styles/header.css" suffix(,)
         #embed "styles/layout.css" suffix(,)
+        #embed "styles/prose.css" suffix(,)
         #embed "styles/step.css" suffix(,)
         #embed "styles/tasks.css" suffix(,)
         #embed "styles/shell.css" suffix(,)
@@ -87,6 +88,9 @@ static const struct page_file files[] = {
     }},
     {"preview.js", JS, (text){
         #embed "scripts/preview.js" suffix(, 0)
+    }},
+    {"prose.js", JS, (text){
+        #embed "scripts/prose.js" suffix(, 0)
     }},
     {"review.js", JS, (text){
         #embed "scripts/review.js" suffix(, 0)

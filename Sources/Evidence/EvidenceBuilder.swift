@@ -3,8 +3,8 @@ import CloudPlatform
 import Grading
 import LabEngine
 import LabFormat
+import LabMarkup
 import LabSandbox
-import LabTerminal
 import LabViews
 import ShardCluster
 import SimKernel
@@ -46,7 +46,8 @@ struct EvidenceBuilder {
             .map { Fact("\($0.words.title) (\($0.words.unit))", Self.value(of: $0.shown)) }
         let joined = joined
         let result = ResultBuilder(
-            session: session, steps: evidence.steps, series: series, joined: joined, incidents: history.summary)
+            session: session, steps: evidence.steps, missedGoals: evidence.missedGoals, series: series, joined: joined,
+            incidents: history.summary)
         (report.result, report.resultTables) = (result.sentences, result.tables)
         let events = self.events
         let joins = joined.map { TimelinePicture.Event(time: $0.time, name: "Shard joined", text: $0.text) }
@@ -67,12 +68,15 @@ struct EvidenceBuilder {
     }
 
     /// The first paragraphs of the lab's introduction.
-    private var lead: [String] {
-        let prose = session.plan.lab.intro.compactMap { if case .prose(let prose) = $0 { prose.markdown } else { nil } }
-        let line = ProseLine(surface: .plain, substitute: session.plan.replaced)
-        return prose.flatMap(ProseBlock.blocks).compactMap { block in
-            if case .paragraph(let texts) = block { line.text(texts).replacing("`", with: "") } else { nil }
-        }.prefix(2).map { String($0) }
+    private var lead: [Markup] {
+        let (plan, prose) = (session.plan, ProseMarkup(session.plan))
+        let blocks = plan.lab.intro.flatMap { node -> [ProseBlock] in
+            if case .prose(let text) = node { plan.values.blocks(of: text.markdown) } else { [] }
+        }
+        let paragraphs = blocks.compactMap { if case .paragraph(let texts) = $0 { texts } else { nil } }
+        return paragraphs.prefix(2).map { texts in
+            prose.inline(texts.filter { if case .footnote = $0 { false } else { true } })
+        }
     }
 
     private func facts(_ header: JournalHeader) -> [Fact] {
@@ -80,6 +84,7 @@ struct EvidenceBuilder {
         let help = HelpSummary.text(
             hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions)
         var facts = [Fact("Lab", header.lab), Fact("Lab edition", edition), Fact("Mode", header.mode)]
+        if let author = session.plan.lab.author { facts.insert(Fact("Lab author", author), at: 1) }
         if !header.course.isEmpty { facts.append(Fact("Course", header.course)) }
         if let attempt = header.attempt { facts.append(Fact("Attempt", "\(attempt)")) }
         if let reached = activity.reached {

@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import LabMarkup
 import LabViews
 import SimKernel
 import Wording
@@ -10,12 +11,16 @@ struct EvidenceCollector {
     private(set) var scenes = StepScenes()
     private(set) var inputs = 0
     private var current = 0
+    private var missedByStep: [Int: [String]] = [:]
     /// The current step's predictions that are not graded yet: indices of the quiz and of its answer.
     private var waiting: [(quiz: Int, answer: Int)] = []
 
     /// The most inputs of a step, and the most characters of an input's output, that are shown.
     static let maxInputs = 400
     static let maxOutputLength = 4_000
+
+    /// The titles of the checks and goals that did not hold at the last check of their step.
+    var missedGoals: [String] { steps.indices.flatMap { missedByStep[$0] ?? [] } }
 
     mutating func observe(_ session: Session, _ event: ReplayEvent) {
         switch event {
@@ -24,7 +29,9 @@ struct EvidenceCollector {
             steps = session.plan.steps.map { step in
                 var shown = EvidenceReport.Step(
                     number: step.number, title: session.plan.replaced(step.title), of: step.points)
-                shown.quizzes = step.quizzes.map { .init(ask: $0.ask, isPrediction: $0.predict) }
+                shown.quizzes = step.quizzes.map {
+                    .init(ask: ProseMarkup(session.plan).title($0.ask), isPrediction: $0.predict)
+                }
                 return shown
             }
         case .done(let line, let effects):
@@ -57,7 +64,7 @@ struct EvidenceCollector {
 
     private mutating func note(_ effect: Effect, _ input: Input, _ session: Session) {
         switch effect {
-        case .verdicts(let verdicts): note(verdicts)
+        case .verdicts(let verdicts): note(verdicts, ProseMarkup(session.plan))
         case .hint(let number, _, _, let cost): help("hint \(number)", cost)
         case .revealed(let blank, _, let cost): help("blank \(blank) revealed", cost)
         case .solution: help("solution shown", 0)
@@ -72,18 +79,20 @@ struct EvidenceCollector {
     }
 
     /// Keeps the check that passed, or the latest one before it.
-    private mutating func note(_ verdicts: [Verdict]) {
+    private mutating func note(_ verdicts: [Verdict], _ prose: ProseMarkup) {
         guard !steps[current].hasPassed else { return }
         steps[current].parts = verdicts.map { verdict in
-            let reasons = verdict.reasons.flatMap { reason in
-                [([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: "; ")]
-                    + (reason.message.map { [$0] } ?? [])
+            let reasons = verdict.reasons.flatMap { reason -> [Markup] in
+                let finding = ([reason.assertion] + reason.details).filter { !$0.isEmpty }.joined(separator: "; ")
+                return [.code(finding), prose.inline(reason.message ?? "")]
             }
-            let quantity = verdict.quantity.map { [$0.sentence] } ?? []
+            let quantity: [Markup] = verdict.quantity.map { [.code($0.sentence)] } ?? []
             return .init(
-                kind: verdict.part.rawValue, title: verdict.title, holds: verdict.holds, points: verdict.points,
-                of: verdict.of, reasons: quantity + reasons.filter { !$0.isEmpty })
+                kind: verdict.part.rawValue, title: prose.title(verdict.markdown), holds: verdict.holds,
+                points: verdict.points, of: verdict.of, reasons: quantity + reasons.filter { !$0.isEmpty })
         }
+        let missed = verdicts.filter { !$0.holds && $0.part != .quiz && $0.part != .fill }
+        missedByStep[current] = missed.map { prose.plain($0.title) }
         gradePredictions(verdicts)
     }
 
@@ -101,16 +110,18 @@ struct EvidenceCollector {
         let quiz = number - 1
         guard steps[current].quizzes.indices.contains(quiz) else { return }
         steps[current].quizzes[quiz].answers.append(
-            .init(text: Self.words(text, session.plan.steps[current].quizzes[quiz]), isRight: right))
+            .init(
+                text: Self.words(text, session.plan.steps[current].quizzes[quiz], ProseMarkup(session.plan)),
+                isRight: right))
         if right == nil { waiting.append((quiz, steps[current].quizzes[quiz].answers.count - 1)) }
     }
 
     /// The texts of the chosen options, or the value as entered.
-    private static func words(_ text: String, _ quiz: QuizPlan) -> String {
-        guard case .options(let options) = quiz.response else { return text }
+    private static func words(_ text: String, _ quiz: QuizPlan, _ prose: ProseMarkup) -> Markup {
+        guard case .options(let options) = quiz.response else { return .text(text) }
         let numbers = text.split { $0 == "," || $0 == " " }.compactMap { Int($0) }
-        let chosen = numbers.filter { options.indices.contains($0 - 1) }.map { options[$0 - 1].text }
-        return chosen.isEmpty ? text : chosen.joined(separator: "; ")
+        let chosen = numbers.filter { options.indices.contains($0 - 1) }.map { prose.inline(options[$0 - 1].text) }
+        return chosen.first.map { first in chosen.dropFirst().reduce(first) { "\($0); \($1)" } } ?? .text(text)
     }
 
     private mutating func help(_ text: String, _ cost: Int) {

@@ -10,6 +10,8 @@ import Wording
 struct ResultBuilder {
     let session: Session
     let steps: [EvidenceReport.Step]
+    /// The titles of the checks and goals that do not hold.
+    let missedGoals: [String]
     let series: SeriesCollector
     /// Shards that joined later than the first ones, in order.
     let joined: [TimelinePicture.Event]
@@ -44,7 +46,7 @@ struct ResultBuilder {
 
     private var goals: String {
         let parts = steps.flatMap(\.parts).filter { ["check", "keep", "goal"].contains($0.kind) }
-        let missed = parts.filter { !$0.holds }.map(\.title)
+        let missed = missedGoals
         if parts.isEmpty { return "No step was checked." }
         let open = steps.count { !$0.hasPassed && $0.parts.isEmpty }
         let rest = open == 0 ? "" : " \(counted(open, "step was", plural: "steps were")) not checked."

@@ -63,16 +63,13 @@ struct ProseTableTests {
         #expect(!ProseBlock.blocks(of: markdown).contains { if case .table = $0 { true } else { false } })
     }
 
-    @Test func aPipeInAVariableDoesNotEndACell() throws {
-        let markdown = Substitution(["x": "a|b"]).markdown("`${x}`\n\n| h |\n|-|\n| ${x} |")
-        #expect(markdown.hasPrefix("`a|b`"))
-        #expect(try table(markdown).rows == [row("a|b")])
+    @Test func aPipeInAVariableDoesNotEndACell() {
+        let blocks = Substitution(["x": "a|b"]).blocks(of: "| h |\n|-|\n| ${x} |")
+        #expect(blocks == [.table(ProseTable(alignments: [.left], header: row("h"), rows: [row("a|b")]))])
     }
 
-    @Test func aQuestionIsSplitAtItsTable() {
+    @Test func aQuestionsTitleLeavesOutItsTable() {
         let question = QuestionText("Given:\n\n| a |\n|-|\n| 1 |\n\nWhich one?\n")
-        #expect(question.lead == "Given:")
-        #expect(question.body == "| a |\n|-|\n| 1 |\n\nWhich one?\n")
         #expect(question.title == "Given: Which one?")
         #expect(QuestionText("a | b?\n").title == "a | b?\n")
     }

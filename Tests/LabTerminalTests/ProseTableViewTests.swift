@@ -1,3 +1,4 @@
+import LabFormat
 import LabViews
 import Testing
 
@@ -13,8 +14,7 @@ struct ProseTableViewTests {
         """
 
     private func text(_ surface: Surface) -> String {
-        ProseView(surface: surface) { $0.replacing("${shard}", with: "a|b") }.lines(Self.markdown).joined(
-            separator: "\n")
+        ProseView(surface: surface, values: Substitution(["shard": "a|b"])).lines(Self.markdown).joined(separator: "\n")
     }
 
     @Test("Columns are aligned, also with wide characters and variables")

@@ -28,7 +28,7 @@ struct RunLoopTests {
 
         func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
             lines += EffectText(surface: Surface(width: 200), session: session).lines(effects, promptWidth: nil)
-            json += try effects.map { try JSONLine.encode(EffectRecord(effect: $0)) }
+            json += try effects.map { try JSONLine.encode(EffectRecord(effect: $0, values: session.plan.values)) }
         }
     }
 

@@ -1,4 +1,5 @@
 import LabEngine
+import LabFormat
 import LabScenes
 import LabViews
 import Scenes
@@ -23,7 +24,7 @@ extension StepWalk.View {
                 texts.append(
                     FreeText(source: "the quantity of \"\(verdict.title)\"", text: "\(figure) \(quantity.label)"))
             }
-            texts += verdict.reasons.compactMap(\.message).map {
+            texts += verdict.reasons.compactMap(\.message).map(ProseLiteral.unquoted).map {
                 FreeText(source: "the advice of \"\(verdict.title)\"", text: $0)
             }
         }

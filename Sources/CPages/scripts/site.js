@@ -1,3 +1,4 @@
 // The entry point of every page. All pages also work without scripts.
 import './menu.js'
 import './personal-link.js'
+import './prose.js'

@@ -1,3 +1,4 @@
+import LabFormat
 package import LabViews
 import Wording
 
@@ -63,7 +64,10 @@ package struct ClassReportText {
             .init("learners", isNumeric: true), .init("still failing", isNumeric: true),
         ])
         for check in report.checks.prefix(Self.maxListedChecks) {
-            table.append([check.lab, "\(check.step)", check.check, "\(check.learners)", "\(check.unsolved)"])
+            table.append([
+                check.lab, "\(check.step)", Substitution.empty.plain(check.check), "\(check.learners)",
+                "\(check.unsolved)",
+            ])
         }
         return table
     }
@@ -81,7 +85,8 @@ package struct ClassReportText {
             ]
             let head =
                 "\(work.learner), \(work.lab), step \(open.step): \(facts.compactMap(\.self).joined(separator: ", "))"
-            return [TerminalText.cleanLine(head)] + open.openTasks.map { "  [ ] " + TerminalText.cleanLine($0) }
+            return [TerminalText.cleanLine(head)]
+                + open.openTasks.map { "  [ ] " + TerminalText.cleanLine(Substitution.empty.plain($0)) }
         }
     }
 

@@ -1,3 +1,5 @@
+import LabFormat
+
 /// The result of one part of a step at a `:check`.
 package struct Verdict: Sendable, Hashable {
     package enum Part: String, Sendable, Codable {
@@ -24,6 +26,9 @@ package struct Verdict: Sendable, Hashable {
     package var reasons: [Reason]
     /// Nil unless the check declares one and its limit has a value.
     package var quantity: Quantity?
+
+    /// The title as Markdown, which the name of a file is not.
+    package var markdown: String { part == .fill ? ProseLiteral.quoted(title) : title }
 
     package var holds: Bool { state == .holds }
 

@@ -6,6 +6,8 @@ package struct LabPlan: Sendable {
     package let lab: Lab
     /// The enhancements that the played steps name; in expert mode without their code.
     package let enhancements: [Enhancement]
+    /// The others of the same files, which a text may link to.
+    private let otherEnhancements: [Enhancement]
     package let mode: Mode
     package let variables: [DrawnVariable]
     /// The lab's own set-up blocks.
@@ -37,7 +39,9 @@ package struct LabPlan: Sendable {
         }
         let named = Set(played.compactMap { $0.enhancement?.name })
         self.lab = lab
-        self.enhancements = enhancements.filter { named.contains($0.id) }.map { mode == .expert ? $0.withoutCode : $0 }
+        let shown = mode == .expert ? enhancements.map(\.withoutCode) : enhancements
+        self.enhancements = shown.filter { named.contains($0.id) }
+        otherEnhancements = shown.filter { !named.contains($0.id) }
         self.mode = mode
         self.variables = variables
         setup = lab.setup.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) }
@@ -46,9 +50,31 @@ package struct LabPlan: Sendable {
 
     package var points: Int { steps.reduce(0) { $0 + $1.points } }
 
+    /// This learner's values of the variables.
+    package var values: Substitution { Substitution(variables) }
+
+    package func enhancement(_ id: String) -> Enhancement? { (enhancements + otherEnhancements).first { $0.id == id } }
+
+    /// The enhancement that a link points to; nil if the lab does not come with it.
+    package func enhancement(topic: String, anchor: String?) -> Enhancement? {
+        let all = (enhancements + otherEnhancements).filter { $0.file.hasPrefix(topic.isEmpty ? "" : topic + "/") }
+        let inFileOrder = all.sorted { $0.line < $1.line }
+        return anchor.map(inFileOrder.first(withAnchor:)) ?? inFileOrder.first
+    }
+
+    /// The step that a link within the lab points to, where the introduction belongs to step 1.
+    ///
+    /// Nil if the anchor is unknown, or if its step is not played in this mode.
+    package func step(atAnchor anchor: String?) -> (number: Int, isIntro: Bool, heading: String?)? {
+        guard let anchor else { return (1, true, nil) }
+        guard let place = lab.place(ofAnchor: anchor) else { return nil }
+        guard let id = place.step else { return (1, true, place.heading) }
+        return steps.first { $0.id == id }.map { ($0.number, false, place.heading) }
+    }
+
     /// A text of the lab with `${x}` replaced by this learner's values.
     package func replaced(_ text: String) -> String {
-        text.utf8.contains(UInt8(ascii: "$")) ? Substitution(variables).text(text) : text
+        text.utf8.contains(UInt8(ascii: "$")) ? values.text(text) : text
     }
 }
 

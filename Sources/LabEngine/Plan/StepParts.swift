@@ -73,6 +73,7 @@ package struct QuizPlan: Sendable, Hashable {
 package struct QuizOption: Sendable, Hashable {
     package let text: String
     package let right: Bool
+    /// Markdown in which the front end replaces variables.
     package let why: String
 }
 

@@ -5,6 +5,8 @@ package struct StepPlan: Sendable {
     package let id: String
     /// Variables are not replaced yet: see `LabPlan.replaced`.
     package let title: String
+    /// The title as Markdown.
+    package let heading: String
     /// From 1, among the steps played in this mode.
     package let number: Int
     /// A learner's minutes.
@@ -31,6 +33,7 @@ package struct StepPlan: Sendable {
     package let words: [MethodHelp]
     /// Everything that a learner meets, in file order.
     package let nodes: [PlannedNode]
+    /// Markdown, like `passed`, in which the front end replaces variables.
     package let hints: [String]
     package let passed: String?
     package let solutions: [Route]

@@ -34,14 +34,15 @@ struct StepPlanner {
         let solutions = try solutions()
         let shownWords = shownWords(of: solutions.first)
         return StepPlan(
-            id: step.id, title: step.title, number: number, minutes: step.minutes, points: step.points,
+            id: step.id, title: step.title, heading: step.heading, number: number, minutes: step.minutes,
+            points: step.points,
             enhancement: step.enhancement?.name, line: step.line, scene: step.scene?.name ?? scene,
             parts: step.parts.map { words.text($0.name) }, showsGoal: step.showsGoal, code: code,
             hiddenMethods: HiddenMethods.find(in: solutions, shownIn: nodes, listed: shownWords),
             setup: step.setup.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
             given: step.given.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
-            words: shownWords, nodes: nodes, hints: step.hints.map { words.markdown($0.markdown) },
-            passed: step.passed.map { words.markdown($0.markdown) }, solutions: solutions, wrongs: try wrongs())
+            words: shownWords, nodes: nodes, hints: step.hints.map(\.markdown),
+            passed: step.passed?.markdown, solutions: solutions, wrongs: try wrongs())
     }
 
     private var code: String {
@@ -131,7 +132,7 @@ struct StepPlanner {
             case .options(let options):
                 .options(
                     ordered(options).map { option in
-                        QuizOption(text: words.text(option.text), right: option.right, why: words.markdown(option.why))
+                        QuizOption(text: words.text(option.text), right: option.right, why: option.why)
                     })
             case .expression(let source, let within): .expression(words.shell(source.text), within: within)
             case .text(let spellings): .text(spellings.map(words.text))

@@ -76,7 +76,7 @@ struct StepProof {
         }
         var result = result(.wrong, route.name, line: route.line, failure: failure)
         let advice = verdicts.flatMap(\.reasons).compactMap(\.message).first { $0.contains(FilledText.placeholder) }
-        result.warning = advice.map { "A {{= ...}} in this advice has no value: \($0)" }
+        result.warning = advice.map { "A {{= ...}} in this advice has no value: \(ProseLiteral.unquoted($0))" }
         return result
     }
 

@@ -27,6 +27,7 @@ extension Session {
     var evaluator: CheckEvaluator {
         var evaluator = state.evaluator(stepStart)
         evaluator.numberStyle = plan.lab.numberStyle
+        evaluator.variables = plan.values
         return evaluator
     }
 

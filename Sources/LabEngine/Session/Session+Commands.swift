@@ -22,7 +22,7 @@ extension Session {
             state = before
             return [
                 .refused(
-                    "Make a prediction before you change anything: \(question.ask)",
+                    "Make a prediction before you change anything: \(plan.values.plain(question.ask))",
                     .answer(question: question.number, isOnly: step.quizzes.count == 1))
             ]
         }

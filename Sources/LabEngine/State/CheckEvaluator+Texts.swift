@@ -23,18 +23,14 @@ extension CheckEvaluator {
     func filled(_ markdown: String, constants: String = "") -> FilledText {
         var result = FilledText()
         var lineOffset = 0
-        var isInCode = false
         for piece in TextValues.pieces(markdown) {
             switch piece {
             case .text(let literal):
                 result.markdown += literal
                 lineOffset += literal.utf8.count { $0 == UInt8(ascii: "\n") }
-                if !literal.utf8.split(whereSeparator: { $0 != UInt8(ascii: "`") }).count.isMultiple(of: 2) {
-                    isInCode.toggle()
-                }
             case .value(let source):
-                switch text(of: source, constants: constants) {
-                case .success(let text): result.markdown += Self.escaped(text, isInCode: isInCode)
+                switch text(of: variables.text(source), constants: constants) {
+                case .success(let text): result.markdown += ProseLiteral.quoted(text.replacing("\n", with: " "))
                 case .failure(let error):
                     result.markdown += FilledText.placeholder
                     result.failures.append(.init(expression: source, lineOffset: lineOffset, reason: error.message))
@@ -55,26 +51,5 @@ extension CheckEvaluator {
             }
             return .success(text)
         }
-    }
-
-    /// A value may contain names that a learner chose, which must not turn into markup or links.
-    private static func escaped(_ text: String, isInCode: Bool) -> String {
-        let characters = text.map { $0.isNewline ? " " : $0 }
-        if isInCode { return String(characters.map { $0 == "`" ? "'" : $0 }) }
-        let isWord = { (index: Int) in
-            characters.indices.contains(index) && (characters[index].isLetter || characters[index].isNumber)
-        }
-        var result = ""
-        for (index, character) in characters.enumerated() {
-            let isMarkup =
-                switch character {
-                case "_": !isWord(index - 1) || !isWord(index + 1)
-                case ":": characters[index...].starts(with: "://")
-                case ".": String(characters[..<index].suffix(3)).lowercased() == "www"
-                default: "\\`*[]<&~|@".contains(character)
-                }
-            result += isMarkup ? "\\\(character)" : String(character)
-        }
-        return result
     }
 }

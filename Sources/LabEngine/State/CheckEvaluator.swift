@@ -1,4 +1,5 @@
 import BSON
+import LabFormat
 import LabSandbox
 import LabShell
 import ShellSyntax
@@ -14,6 +15,8 @@ struct CheckEvaluator {
     let sandbox: Sandbox
     /// The sandbox at the start of the step.
     let start: Sandbox
+    /// For the expressions in texts.
+    var variables = Substitution.empty
     var numberStyle = NumberStyle.point
 
     /// Which assertions of a check hold, and why others do not.

@@ -18,6 +18,9 @@ package struct Enhancement: Sendable, Hashable {
     /// The texts of the deeper headings.
     var subheadings: [String] = []
 
+    /// `topic/enhancements`, from which its links start.
+    package var file: String { LabPath.id(of: path) }
+
     /// Blanks and questions have letters, since numbers belong to the step: A, B ... Z, A1, B1 ...
     package static func letter(ofExercise index: Int) -> String {
         let letter = String(UnicodeScalar(UInt8(65 + index % 26)))

@@ -1,6 +1,9 @@
 extension Lab {
-    /// Replaces `${x}` in a text where no learner is known, whose value it would be.
-    package func withoutValues(_ text: String) -> String {
-        Substitution(Dictionary(variables.map { ($0.name, "…") }, uniquingKeysWith: { first, _ in first })).text(text)
+    /// Replaces every variable by "…", for texts that are shown without a learner.
+    package var valuesLeftOut: Substitution {
+        Substitution(Dictionary(variables.map { ($0.name, "…") }, uniquingKeysWith: { first, _ in first }))
     }
+
+    /// A plain text, such as a title, with its values left out.
+    package func withoutValues(_ text: String) -> String { valuesLeftOut.text(text) }
 }

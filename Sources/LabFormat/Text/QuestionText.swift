@@ -1,21 +1,18 @@
-/// The text of a question, split at its first table, which cannot be part of a label or a list of results.
+/// The text of a question.
 package struct QuestionText: Sendable, Hashable {
-    /// The text above the first table; the whole text if there is no table.
-    package let lead: String
-    /// The Markdown from the first table on; empty if there is no table.
-    package let body: String
-    /// The text without its tables.
+    /// As it is written.
+    package let markdown: String
+    /// The text without its tables. Journals store it, so it must not change for an existing lab.
     package let title: String
 
     package init(_ ask: String) {
+        markdown = ask
         let tableLines = PipeTable.lineNumbers(in: ask)
-        guard let first = tableLines.min() else {
-            (lead, body, title) = (ask, "", ask)
+        guard !tableLines.isEmpty else {
+            title = ask
             return
         }
         let lines = ask.split(separator: "\n", omittingEmptySubsequences: false)
-        lead = lines.prefix(first).joined(separator: "\n").trimmed
-        body = lines.dropFirst(first).joined(separator: "\n")
         let rest = lines.indices.filter { !tableLines.contains($0) && !lines[$0].isEmpty }.map { lines[$0] }
         title = rest.isEmpty ? "Question" : rest.joined(separator: " ")
     }

@@ -2,6 +2,9 @@
 package struct Substitution: Sendable, Hashable {
     package let values: [String: String]
 
+    /// For texts that have no variables.
+    package static let empty = Substitution([:])
+
     package init(_ values: [String: String]) {
         self.values = values
     }
@@ -10,16 +13,6 @@ package struct Substitution: Sendable, Hashable {
     package func text(_ text: String) -> String {
         let bytes = Array(text.utf8)
         return replaced(bytes, VariableSyntax.occurrences(in: bytes)) ?? text
-    }
-
-    /// Markdown that is parsed afterwards: as `text`, but a pipe in a value does not end a table cell.
-    package func markdown(_ markdown: String) -> String {
-        guard values.values.contains(where: { $0.utf8.contains(Byte.bar) }) else { return text(markdown) }
-        let tableLines = PipeTable.lineNumbers(in: markdown)
-        let inCells = Substitution(values.mapValues { $0.replacing("|", with: "\\|") })
-        return markdown.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
-            .map { number, line in (tableLines.contains(number) ? inCells : self).text(String(line)) }
-            .joined(separator: "\n")
     }
 
     /// Commands, checks and expressions: as `text`, but in a template literal `${...}` is left to JavaScript, where the

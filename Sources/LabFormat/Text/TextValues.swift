@@ -11,7 +11,13 @@ package enum TextValues {
         guard text.containsBytes(of: "{{=") else { return text.isEmpty ? [] : [.text(text)] }
         let bytes = Array(text.utf8)
         func find(_ mark: [UInt8], from start: Int) -> Int? {
-            (start..<bytes.count).first { bytes[$0] == mark[0] && bytes[$0...].starts(with: mark) }
+            var at = start
+            while at < bytes.count {
+                if bytes[at] == mark[0], bytes[at...].starts(with: mark) { return at }
+                // The brace of `${name}` closes nothing else.
+                at = VariableSyntax.occurrence(at, in: bytes, inTemplate: false)?.range.upperBound ?? at + 1
+            }
+            return nil
         }
         func string(_ range: Range<Int>) -> String { String(decoding: bytes[range], as: UTF8.self) }
         var pieces: [Piece] = []

@@ -26,7 +26,7 @@ struct CatalogueOverview {
 
     /// The attempts that have inputs, the most recent first.
     private let recent: [AttemptSummary]
-    private let catalogue: Catalogue
+    let catalogue: Catalogue
 
     init(_ labs: LabProvider, visitor: Visitor) throws {
         let classes = visitor.isOwner ? [] : try ClassStore(labs.store).scheduledClasses(of: visitor.person)

@@ -1,5 +1,6 @@
 import Classroom
 import LabFormat
+import LabMarkup
 import LabViews
 import Progress
 import Wording
@@ -84,16 +85,19 @@ struct CataloguePage {
 
     private func section(_ section: CourseSection) -> Markup {
         let course = section.course
-        let title: Markup = course.map { "<a href=\"\($0.pagePath())\">\($0.title)</a>" } ?? "\(section.title)"
-        let (subtitle, story) = (course?.subtitle ?? "", course?.story ?? "")
+        let title: Markup =
+            course.map { "<a href=\"\($0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" }
+            ?? "\(section.title)"
+        let prose = course.map(overview.prose(of:)) ?? ProseMarkup(file: "")
+        let (subtitle, story) = (course?.subtitle ?? "", course?.description ?? course?.story ?? "")
         return """
             <section class="course">
               <div class="course-head">
                 <h2>\(title)</h2>
-                \(if: !subtitle.isEmpty, "<p class=\"subtitle\">\(Markup.prose(subtitle))</p>")
+                \(if: !subtitle.isEmpty, "<p class=\"subtitle\">\(prose.inline(subtitle))</p>")
                 \(LabCards.progress(in: section))
               </div>
-              \(if: !story.isEmpty, "<p class=\"story\">\(Markup.prose(story))</p>")
+              \(if: !story.isEmpty, "<p class=\"story\">\(prose.inline(story))</p>")
               \(LabCards.grid(section.labs))
             </section>
             """

@@ -1,4 +1,5 @@
 import LabFormat
+import LabMarkup
 import LabViews
 import Wording
 
@@ -8,6 +9,8 @@ struct CoursePage {
     let section: CourseSection
     let overview: CatalogueOverview
     let visitor: Visitor
+
+    private var prose: ProseMarkup { overview.prose(of: course) }
 
     func markup() -> String {
         SiteFrame.page(
@@ -32,8 +35,10 @@ struct CoursePage {
             <section class="feature card result">
               <div>
                 <p class="kicker\(if: section.isDone, " complete")">\(section.isDone ? "\u{2713} Course complete" : facts)</p>
-                <h1>\(course.title)</h1>
-                \(if: !course.story.isEmpty, "<p class=\"lead\">\(Markup.prose(course.story))</p>")
+                <h1\(Markup.language(course.language))>\(course.title)</h1>
+                \(course.author.map { "<p class=\"note\">By <bdi>\($0)</bdi></p>" })
+                \(course.description.map { "<p class=\"lead\">\(prose.inline($0))</p>" })
+                \(if: !course.story.isEmpty, "<p class=\"lead\">\(prose.inline(course.story))</p>")
                 <p class="buttons">\(nextLab)\(if: section.hasWork, download)</p>
                 \(if: section.hasWork, "<p class=\"note\">A zip file with one submission for each lab that you have started.</p>")
               </div>
@@ -45,7 +50,7 @@ struct CoursePage {
     private var nextLab: Markup? {
         section.next(after: nil).map { lab in
             let action = lab.best == nil ? "Start" : "Continue"
-            return "<a class=\"button main\" href=\"\(lab.address.path())\">\(action): \(lab.title)</a>"
+            return "<a class=\"button main\" href=\"\(lab.address.path())\">\(action): \(lab.markedTitle)</a>"
         }
     }
 
@@ -65,22 +70,22 @@ struct CoursePage {
     }
 
     private var about: Markup? {
-        let prose = ProseMarkup { $0 }
+        let prose = prose
         let parts = course.nodes.flatMap { node -> [Markup] in
             switch node {
-            case .prose(let text): prose.parts(text.markdown)
-            case .code(let block): [ProseMarkup.code(block.text)]
+            case .prose(let text): [prose.blocks(text.markdown)]
+            case .code(let block): [ProseMarkup.code(block.text, language: block.language)]
             default: []
             }
         }
-        let audience: Markup = "\(if: !course.audience.isEmpty, "<p><b>For:</b> \(Markup.prose(course.audience))</p>")"
+        let audience: Markup = "\(if: !course.audience.isEmpty, "<p><b>For:</b> \(prose.inline(course.audience))</p>")"
         return SiteFrame.panel("About this course", "\(audience)\(parts)")
     }
 
     /// Only after the labs, because the answers would give some of their solutions away.
     private var questions: Markup? {
         let rows: [Markup] = course.questions.map {
-            "<details><summary>\(Markup.prose($0.ask))</summary><p>\(Markup.prose($0.answer))</p></details>"
+            "<details><summary>\(prose.inline($0.ask))</summary><p>\(prose.inline($0.answer))</p></details>"
         }
         return rows.isEmpty ? about : SiteFrame.panel("Can you answer these?", "\(rows)")
     }
@@ -88,8 +93,9 @@ struct CoursePage {
     private var resources: Markup? {
         let rows = course.resources.map { resource -> Markup in
             let isWeb = resource.url.hasPrefix("https://") || resource.url.hasPrefix("http://")
-            let link: Markup = "<a href=\"\(resource.url)\" rel=\"noreferrer\" target=\"_blank\">\(resource.title)</a>"
-            return "<dt>\(isWeb ? link : .text(resource.title))</dt><dd>\(Markup.prose(resource.reason))</dd>"
+            let title = prose.title(resource.title, allowsLinks: !isWeb)
+            let link: Markup = "<a href=\"\(resource.url)\" rel=\"noreferrer\" target=\"_blank\">\(title)</a>"
+            return "<dt>\(isWeb ? link : title)</dt><dd>\(prose.inline(resource.reason))</dd>"
         }
         return rows.isEmpty ? nil : SiteFrame.panel("Further reading", "<dl>\(rows)</dl>")
     }

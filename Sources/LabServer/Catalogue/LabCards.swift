@@ -14,8 +14,8 @@ enum LabCards {
         <section class="feature card continue" aria-labelledby="feature-title">
           <div>
             <p class="kicker">\(kicker)</p>
-            <h2 id="feature-title">\(lab.title)</h2>
-            \(if: !lab.description.isEmpty, "<p class=\"lead\">\(Markup.prose(lab.description))</p>")
+            <h2 id="feature-title">\(lab.markedTitle)</h2>
+            \(if: !lab.description.isEmpty, "<p class=\"lead\">\(lab.description)</p>")
             \(deadline(lab))
             <a class="button\(if: isMain, " main")" href="\(lab.address.path())"
               aria-describedby="feature-title">\(action)</a>
@@ -43,13 +43,13 @@ enum LabCards {
 
     private static func card(_ lab: ListedLab) -> Markup {
         let isLocked = !lab.requires.isEmpty
-        let title: Markup = isLocked ? "\(lab.title)" : "<a href=\"\(lab.address.path())\">\(lab.title)</a>"
+        let title: Markup = isLocked ? "\(lab.markedTitle)" : "<a href=\"\(lab.address.path())\">\(lab.markedTitle)</a>"
         let prerequisites = listed(lab.requires.map { "\u{201C}\($0)\u{201D}" })
         return """
             <li class="card\(if: isLocked, " locked")">
               <img src="\(lab.thumbnailPath)" alt="" loading="lazy">
               <h3>\(title)</h3>
-              \(if: !lab.description.isEmpty, "<p>\(Markup.prose(lab.description))</p>")
+              \(if: !lab.description.isEmpty, "<p>\(lab.description)</p>")
               \(deadline(lab))
               <p class="lab-facts">
                 \(if: isLocked, "<span class=\"requires\">Finish \(prerequisites) first.</span>")

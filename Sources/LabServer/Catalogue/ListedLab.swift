@@ -1,5 +1,7 @@
 import LabEngine
 import LabFormat
+import LabMarkup
+import LabViews
 import Progress
 
 /// A lab in the catalogue, with one learner's progress.
@@ -19,7 +21,10 @@ struct ListedLab {
     }
 
     let title: String
-    let description: String
+    /// In the lab's language.
+    let markedTitle: Markup
+    /// Without links: the whole card is one.
+    let description: Markup
     let minutes: Int
     let difficulty: Difficulty
     var address: LabAddress
@@ -41,7 +46,9 @@ struct ListedLab {
     init(_ lab: Lab, address: LabAddress, mode: Mode? = nil) {
         let played = lab.steps(in: mode ?? address.mode)
         title = lab.withoutValues(lab.title)
-        description = lab.withoutValues(lab.description ?? "")
+        let prose = ProseMarkup(lab)
+        markedTitle = prose.marked(lab.title)
+        description = prose.title(lab.description ?? "", allowsLinks: false)
         (minutes, difficulty, self.address) = (lab.minutes, lab.difficulty, address)
         steps = played.count
         points = played.reduce(0) { $0 + $1.points }

@@ -2,6 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabLibrary
+import LabMarkup
 import LabTerminal
 import LabViews
 import Progress
@@ -100,7 +101,9 @@ struct LearnerTable {
         guard let work = row.work, !work.isFinished else { return "<td></td>" }
         if work.status.isDoneUnchecked { return "<td class=\"open-task\"><span>done, not checked</span></td>" }
         guard let title = work.openTask else { return "<td></td>" }
-        return "<td class=\"open-task\" title=\"\(title)\"><span>\(Markup.prose(title))</span></td>"
+        let prose = ProseMarkup(board.lab)
+        let text = prose.title(title, allowsLinks: false)
+        return "<td class=\"open-task\" title=\"\(prose.plain(title))\"><span>\(text)</span></td>"
     }
 
     private func remarks(_ row: LearnerRow) -> [String] {

@@ -1,4 +1,5 @@
 import LabLibrary
+import LabMarkup
 import LabViews
 import Progress
 import Wording
@@ -78,13 +79,15 @@ struct TaskCharts {
 
     private func card(_ id: String, _ title: String, _ bars: [Bar], of total: Int, empty: String) -> Markup {
         let items: [Markup] = bars.map { bar in
-            """
-            <li>
-              <span class="label" title="\(bar.task.label)">\(Markup.prose(bar.task.title))</span>
-              <span class="figure"\(bar.note.map { " title=\"\($0)\"" })>\(bar.figure)</span>
-              <progress class="meter" max="\(total)" value="\(bar.value)" aria-hidden="true"></progress>
-            </li>
-            """
+            // Without a step it is a label of this page, not a text of the lab.
+            let prose = bar.task.step > 0 ? ProseMarkup(board.lab) : ProseMarkup(file: "")
+            return """
+                <li>
+                  <span class="label" title="\(prose.plain(bar.task.label))">\(prose.title(bar.task.title, allowsLinks: false))</span>
+                  <span class="figure"\(bar.note.map { " title=\"\($0)\"" })>\(bar.figure)</span>
+                  <progress class="meter" max="\(total)" value="\(bar.value)" aria-hidden="true"></progress>
+                </li>
+                """
         }
         let list: Markup =
             bars.isEmpty ? "<p class=\"dim\">\(empty)</p>" : "<ul class=\"bars\" role=\"list\">\(items)</ul>"

@@ -2,6 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabScenes
 import LabViews
 import Progress
@@ -22,6 +23,12 @@ struct FinishPage {
     private var plan: LabPlan { live.session.plan }
     private var enrolment: Enrolment? { visitor.enrolment }
     private var canSubmit: Bool { overview != nil && session.journal.header.isGraded }
+
+    private var prose: ProseMarkup {
+        var prose = ProseMarkup(plan)
+        prose.address = { overview?.address(of: $0, course: address.course) }
+        return prose
+    }
 
     func markup() -> String {
         let title = plan.replaced(plan.lab.title)
@@ -45,8 +52,8 @@ struct FinishPage {
             <section class="feature card result">
               <div>
                 <p class="kicker\(if: session.isFinished, " complete")">\(state)</p>
-                <h1>\(title)</h1>
-                \(plan.lab.description.map { "<p class=\"lead\">\(Markup.prose(plan.replaced($0)))</p>" })
+                <h1\(Markup.language(plan.lab.language))>\(title)</h1>
+                \(plan.lab.description.map { "<p class=\"lead\">\(prose.inline($0))</p>" })
                 <p class="buttons">\(buttons(in: section))</p>
                 <p class="note">\(note)</p>
               </div>
@@ -107,7 +114,7 @@ struct FinishPage {
     }
 
     private func step(_ step: StepPlan) -> Markup {
-        let (number, title) = (step.number, plan.replaced(step.title))
+        let (number, title) = (step.number, prose.marked(step.title))
         let hasPassed = session.hasPassed(step: number)
         let mark: Markup = hasPassed ? "<i role=\"img\" aria-label=\"Passed\">\u{2713}</i>" : "<i>\(number)</i>"
         let link: Markup = "<a href=\"\(address.path("", [("step", String(number))]))\">\(title)</a>"
@@ -116,7 +123,7 @@ struct FinishPage {
         return """
             <li\(class: hasPassed ? "complete" : "")>
               \(mark)
-              <p>\(number <= session.stepNumber ? link : .text(title))</p>
+              <p>\(number <= session.stepNumber ? link : title)</p>
               \(if: plan.mode.counts && step.points > 0, points)
             </li>
             """
@@ -124,7 +131,7 @@ struct FinishPage {
 
     private var concepts: Markup? {
         let rows: [Markup] = plan.lab.concepts.map {
-            "<div><dt>\($0.term)</dt><dd>\(Markup.prose(plan.replaced($0.means)))</dd></div>"
+            "<div><dt>\(prose.inline($0.term))</dt><dd>\(prose.inline($0.means))</dd></div>"
         }
         return rows.isEmpty ? nil : SiteFrame.panel("What you learned", "<dl class=\"learned\">\(rows)</dl>")
     }
@@ -135,7 +142,7 @@ struct FinishPage {
                 <section class="feature card course-done">
                   <div>
                     <p class="kicker complete">\u{2713} Course complete</p>
-                    <h2>\(course.title)</h2>
+                    <h2\(Markup.language(course.language))>\(course.title)</h2>
                     <p class="lead">You have finished every lab of this course.</p>
                   </div>
                 </section>

@@ -1,4 +1,5 @@
 import Classroom
+import LabMarkup
 import LabViews
 
 /// A help request as the staff see it, with the form for a reply while it is open.

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 
 /// A file with blanks or a question in an enhancement, with the verdict on the answer that was sent.
@@ -8,13 +9,17 @@ import LabViews
 /// Nothing is stored. All exercises of an enhancement share one form, so each response judges all of them again.
 struct ExerciseBox {
     let page: LabPage
+    let prose: ProseMarkup
+    /// Tells it from the exercises of other enhancements on the page.
+    let idPrefix: String
     /// Among the enhancement's nodes.
     let index: Int
     /// The submitted form; nil if it has not been sent.
     let fields: FormFields?
 
     private var session: Session { page.live.session }
-    private var id: String { "exercise-\(index)" }
+    private var name: String { "exercise-\(index)" }
+    private var id: String { idPrefix + name }
     private var showsAnswer: Bool { fields?.number("show") == index }
 
     /// What was typed for a blank or a question.
@@ -35,39 +40,38 @@ struct ExerciseBox {
                 return .text(page.replaced(literal))
             case .blank(let blank):
                 let letter = Enhancement.letter(ofExercise: entries.count)
-                let entry = entry(.blank(blank), name: "\(id)-\(letter)")
+                let entry = entry(.blank(blank), name: "\(name)-\(letter)")
                 entries.append(entry)
-                if !blank.hint.isEmpty { hints.append("<li><b>\(letter)</b> \(text(blank.hint))</li>") }
+                if !blank.hint.isEmpty { hints.append("<li><b>\(letter)</b> \(prose.inline(blank.hint))</li>") }
                 return field(entry, label: "Blank \(letter)", placeholder: letter)
             }
         }
-        guard !entries.isEmpty else { return ProseMarkup.code(page.replaced(block.fragment.filled)) }
+        guard !entries.isEmpty else { return ProseMarkup.code(page.replaced(block.fragment.filled), language: "") }
         let content: Markup = "<pre><code>\(code)</code></pre>\(if: !hints.isEmpty, "<ul role=\"list\">\(hints)</ul>")"
         return box("Complete \(page.replaced(block.file))", content, typed: entries)
     }
 
     func markup(_ quiz: QuizBlock) -> Markup {
-        let ask = QuestionText(quiz.ask)
-        let body: Markup = ask.body.isEmpty ? "" : page.prose(ask.body)
+        let (lead, body) = prose.question(quiz.ask)
         let options = session.options(of: quiz, index: index)
         guard !options.isEmpty else {
-            let entry = entry(.question(quiz), name: id)
-            return box(text(ask.lead), "\(body)\(field(entry, label: "Your answer"))", typed: [entry])
+            let entry = entry(.question(quiz), name: name)
+            return box(lead, "\(body)\(field(entry, label: "Your answer"))", typed: [entry])
         }
-        let chosen = Set((fields?.all(id) ?? []).compactMap { Int($0) }).filter(options.indices.contains)
+        let chosen = Set((fields?.all(name) ?? []).compactMap { Int($0) }).filter(options.indices.contains)
         let type = quiz.rightOptions.count > 1 ? "checkbox" : "radio"
         let rows = options.enumerated().map { place, option -> Markup in
             """
             <label>
-              <input type="\(type)" name="\(id)" value="\(place)"\(if: chosen.contains(place), " checked")>
-              <span>\(text(option.text))</span>
+              <input type="\(type)" name="\(name)" value="\(place)"\(if: chosen.contains(place), " checked")>
+              <span>\(prose.inline(option.text))</span>
             </label>
             """
         }
         let judgement = chosen.isEmpty ? nil : Exercise.Judgement(choosing: chosen, of: options)
-        let reasons = (judgement?.reasons ?? []).map(page.prose)
+        let reasons = (judgement?.reasons ?? []).map(prose.blocks)
         return box(
-            text(ask.lead), "\(body)\(rows)", feedback: verdict(judgement?.isCorrect, "\(reasons)"), offersAnswer: false
+            lead, "\(body)\(rows)", feedback: verdict(judgement?.isCorrect, "\(reasons)"), offersAnswer: false
         )
     }
 
@@ -125,6 +129,4 @@ struct ExerciseBox {
             </fieldset>
             """
     }
-
-    private func text(_ text: String) -> Markup { .prose(page.replaced(text)) }
 }

@@ -1,33 +1,44 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 
 /// A step's enhancement, collapsed. Its exercises earn no points, and their answers stay on the server until requested.
 struct FurtherReading {
     let page: LabPage
     let enhancement: Enhancement
+    /// Whether it is on the page because of a link, next to the step's own.
+    var isLinked = false
+
+    private var prose: ProseMarkup { page.prose.reading(enhancement) }
+
+    /// Links point into the folded part, so that browsers unfold it.
+    static func contentID(of enhancement: Enhancement) -> String { "reading-\(enhancement.id)" }
 
     func markup(id: String) -> Markup {
         let answers = page.exerciseAnswers?["reading"] == enhancement.id ? page.exerciseAnswers : nil
         let parts = enhancement.nodes.enumerated().map { index, node -> Markup in
-            switch node {
-            case .prose(let text): page.prose(text.markdown)
-            case .code(let block): ProseMarkup.code(page.replaced(block.text))
-            case .shell(let block), .given(let block): ProseMarkup.code(page.replaced(block.fragment.filled))
-            case .fill(let block): ExerciseBox(page: page, index: index, fields: answers).markup(block)
-            case .quiz(let quiz): ExerciseBox(page: page, index: index, fields: answers).markup(quiz)
+            let exercise = ExerciseBox(
+                page: page, prose: prose, idPrefix: isLinked ? "\(id)-" : "", index: index, fields: answers)
+            return switch node {
+            case .prose(let text): prose.blocks(text.markdown)
+            case .code(let block): ProseMarkup.code(block.text, language: block.language)
+            case .shell(let block), .given(let block):
+                ProseMarkup.code(prose.values.shell(block.fragment.filled), language: "mongosh")
+            case .fill(let block): exercise.markup(block)
+            case .quiz(let quiz): exercise.markup(quiz)
             default: ""
             }
         }
-        let tips: [Markup] = enhancement.tips.map { "<li>\(page.prose($0.markdown))</li>" }
+        let tips: [Markup] = enhancement.tips.map { "<li>\(prose.blocks($0.markdown))</li>" }
         let problems: [Markup] = enhancement.troubleshooting.map {
-            "<dt>\(text($0.symptom))</dt><dd>\(text($0.cause)) \(text($0.remedy))</dd>"
+            "<dt>\(prose.inline($0.symptom))</dt><dd>\(prose.inline($0.cause)) \(prose.inline($0.remedy))</dd>"
         }
         return """
             <details id="\(id)"\(if: answers != nil, " open")>
-              <summary>More on this</summary>
-              \(form(parts))
+              <summary>\(isLinked ? "More on \(enhancement.id)" : "More on this")</summary>
+              <div id="\(Self.contentID(of: enhancement))" tabindex="-1">\(form(parts))</div>
               \(if: !tips.isEmpty, "<h3>Tips</h3><ul>\(tips)</ul>")
               \(if: !problems.isEmpty, "<h3>Troubleshooting</h3><dl>\(problems)</dl>")
             </details>
@@ -43,6 +54,4 @@ struct FurtherReading {
             \(parts)
             """)
     }
-
-    private func text(_ text: String) -> Markup { .prose(page.replaced(text)) }
 }

@@ -2,6 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 import Progress
 import Wording
@@ -16,8 +17,8 @@ struct LabHeader {
         """
         <header class="bar" id="bar">
           \(Logo.markup(showsName: false))
-          \(page.course.map { "<a class=\"crumb\" href=\"\($0.pagePath())\">\($0.title)</a>" })
-          <h1>\(title)</h1>
+          \(page.course.map { "<a class=\"crumb\" href=\"\($0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" })
+          <h1\(Markup.language(session.plan.lab.language))>\(title)</h1>
           \(page.address.isSandbox ? "<p class=\"facts end\">Not graded</p>" : progress)
           \(AskForHelp(page: page).markup())
           \(LabMenu(page: page).markup())

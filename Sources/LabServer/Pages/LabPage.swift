@@ -2,6 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabScenes
 import LabViews
 import Progress
@@ -51,6 +52,10 @@ final class LabPage {
 
     func markup() -> String {
         let title = replaced(live.session.plan.lab.title)
+        // The step's text comes last, because it includes the enhancements that the other parts link to.
+        let tasks = address.isSandbox ? SandboxPanel(page: self).markup() : TaskList(page: self).markup()
+        let shell = shell
+        let text = StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup()
         return PageFrame.page(
             review.map { "\($0.work.who) - \(title)" } ?? title, style: isReadOnly ? "lab review" : "lab",
             head: """
@@ -64,9 +69,9 @@ final class LabPage {
               data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
               <div id="reading">
                 \(help)
-                \(StepText(page: self, number: earlierStep ?? live.session.stepNumber).markup())
+                \(text)
                 <button id="more-text" tabindex="-1" aria-hidden="true" hidden data-keep>More</button>
-                \(address.isSandbox ? SandboxPanel(page: self).markup() : TaskList(page: self).markup())
+                \(tasks)
               </div>
               <div id="side"\(class: isOnCopy ? "copy" : "")>
                 \(StageView(page: self).markup())
@@ -118,9 +123,15 @@ final class LabPage {
 
     private var sceneOptions: RenderOptions { isReadOnly ? RenderOptions() : .interactive }
 
-    private lazy var proseMarkup = ProseMarkup(names: PartNames(renderedScene.parts)) { [plan = live.session.plan] in
-        plan.replaced($0)
-    }
+    private(set) lazy var links = PageLinks(self)
+
+    /// Renders the lab's texts.
+    private(set) lazy var prose: ProseMarkup = {
+        var prose = ProseMarkup(live.session.plan)
+        prose.names = PartNames(renderedScene.parts)
+        prose.address = links.address(of:)
+        return prose
+    }()
 
     /// `shownStep`, if it is before the current step.
     var earlierStep: Int? { shownStep.flatMap { (1..<live.session.stepNumber).contains($0) ? $0 : nil } }
@@ -151,7 +162,4 @@ final class LabPage {
 
     /// A text of the lab with the learner's values for its variables.
     func replaced(_ text: String) -> String { live.session.plan.replaced(text) }
-
-    /// The lab's Markdown as HTML.
-    func prose(_ markdown: String) -> Markup { "\(proseMarkup.parts(markdown))" }
 }

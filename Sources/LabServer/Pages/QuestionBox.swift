@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 import Wording
 
@@ -13,11 +14,11 @@ struct QuestionBox {
     func markup(_ quiz: QuizPlan) -> Markup {
         let answers = isCurrent ? page.live.session.answers : []
         let state = answers.indices.contains(quiz.number - 1) ? answers[quiz.number - 1] : .open
-        let text = quiz.text
+        let (lead, body) = page.prose.question(quiz.text.markdown)
         let fieldset: Markup = """
             <fieldset class="question" id="question-\(quiz.number)">
-              <legend>\(if: quiz.predict, "<span class=\"tag on\">Predict</span> ")\(Markup.prose(page.replaced(text.lead)))</legend>
-              \(if: !text.body.isEmpty, page.prose(text.body))
+              <legend>\(if: quiz.predict, "<span class=\"tag on\">Predict</span> ")\(lead)</legend>
+              \(body)
               \(state == .open && isCurrent ? controls(quiz) : result(quiz, state))
             </fieldset>
             """
@@ -49,7 +50,7 @@ struct QuestionBox {
             <label class="option">
               <input type="\(isExclusive ? "radio" : "checkbox")" name="choice" value="\(number)"
                 id="choice-\(quiz.number)-\(number)">
-              <span>\(Markup.prose(option.text))</span>
+              <span>\(page.prose.inline(option.text))</span>
             </label>
             """
         }
@@ -61,7 +62,7 @@ struct QuestionBox {
         switch (quiz.response, state) {
         case (.options(let options), .right): return "\(options.map(marked))"
         case (.options(let options), _):
-            let rows: [Markup] = options.map { "<p class=\"option other\">\(Markup.prose($0.text))</p>" }
+            let rows: [Markup] = options.map { "<p class=\"option other\">\(page.prose.inline($0.text))</p>" }
             return "\(rows)\(if: state != .open, pending)"
         case (_, .waiting(let text)): return "<p>You predicted \(text).</p>\(pending)"
         case (_, .right):
@@ -82,7 +83,7 @@ struct QuestionBox {
     }
 
     private func marked(_ option: QuizOption) -> Markup {
-        let text: Markup = "<span>\(Markup.prose(option.text))</span>"
+        let text: Markup = "<span>\(page.prose.inline(option.text))</span>"
         return option.right
             ? "<p class=\"option right\">\(Markup.tick)<span class=\"visually-hidden\">Correct: </span>\(text)</p>"
             : "<p class=\"option other\">\(text)</p>"
@@ -95,7 +96,7 @@ struct QuestionBox {
                 return """
                     <div class="mistake" id="mistake-\(exchange.number)" data-feedback>
                       <p class="error">Incorrect.</p>
-                      \(explanations.map(page.prose))
+                      \(explanations.map(page.prose.blocks))
                     </div>
                     """
             }

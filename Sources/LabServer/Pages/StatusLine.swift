@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabShell
 import LabViews
 import Wording
@@ -25,7 +26,7 @@ struct StatusLine {
         if let reply = page.reply { return Self.short(reply.output.lines.first ?? "Done.") }
         guard let last = page.live.shown.exchanges.last else { return progress }
         let outcome =
-            last.effects.compactMap(Self.summary).first ?? (last.isCheck ? checkResult : Self.output(of: last))
+            last.effects.compactMap(summary).first ?? (last.isCheck ? checkResult : Self.output(of: last))
         return page.isOnCopy ? "On the copy: \(outcome)" : "\(outcome) \(progress)"
     }
 
@@ -58,17 +59,17 @@ struct StatusLine {
     }
 
     /// Nil for effects that other effects of the same input say more about.
-    private static func summary(_ effect: Effect) -> String? {
+    private func summary(_ effect: Effect) -> String? {
         switch effect {
-        case .error(let error, _): short(error.text)
-        case .failed(let text): short(text)
-        case .refused(let refusal): short(refusal.pageText)
-        case .broken(let title, _): "Requirement no longer met: \(title)."
+        case .error(let error, _): Self.short(error.text)
+        case .failed(let text): Self.short(text)
+        case .refused(let refusal): Self.short(refusal.pageText)
+        case .broken(let title, _): "Requirement no longer met: \(page.prose.plain(title))."
         case .passed(let step, _): "Step \(step) passed."
         case .entered(let step): "Started step \(step)."
         case .finished: "Lab complete."
         case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction saved."
-        case .undone(let inputs): short("Undone: \(inputs.joined(separator: ", ")).")
+        case .undone(let inputs): Self.short("Undone: \(inputs.joined(separator: ", ")).")
         case .hint(let number, let count, _, _): "Hint \(number) of \(count)."
         case .revealed(let blank, _, _): "Filled in blank \(blank)."
         case .solution: "The solution is shown below the step's text."

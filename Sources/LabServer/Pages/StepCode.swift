@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 import Wording
 
@@ -80,7 +81,8 @@ struct StepCode {
 
     /// A blank's hint, and a button that reveals its answer.
     private func help(_ blank: OpenBlank) -> Markup {
-        let hint: Markup = "<span>Blank \(blank.number): \(blank.hint.isEmpty ? "Fill it in." : blank.hint)</span>"
+        let text: Markup = blank.hint.isEmpty ? "Fill it in." : page.prose.inline(blank.hint)
+        let hint: Markup = "<span>Blank \(blank.number): \(text)</span>"
         if let answer = page.live.session.revealedAnswers[blank.number] {
             return "<p class=\"blank\">\(hint) Answer: <code>\(answer)</code></p>"
         }

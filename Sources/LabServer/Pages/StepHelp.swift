@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 
 /// What follows the text of the current step: requested hints and solutions, and the explanation once it has passed.
@@ -10,13 +11,20 @@ struct StepHelp {
     private var session: Session { page.live.session }
     private var hasPassed: Bool { session.hasPassed(step: session.stepNumber) }
 
+    /// A callout has a heading of its own.
+    private var prose: ProseMarkup {
+        var prose = page.prose
+        prose.headingLevel = 4
+        return prose
+    }
+
     func markup() -> Markup {
         let hints = zip(1..., session.hintsShown).map { number, text in
-            callout("Hint \(number) of \(session.step.hints.count)", id: "hint-\(number)", page.prose(text))
+            callout("Hint \(number) of \(session.step.hints.count)", id: "hint-\(number)", prose.blocks(text))
         }
         let solutions = zip(1..., shownSolutions).map { number, solution in
             let title = solution.name.isEmpty ? "Solution" : "Solution: \(solution.name)"
-            return callout(title, id: "solution-\(number)", ProseMarkup.code(solution.text))
+            return callout(title, id: "solution-\(number)", ProseMarkup.code(solution.text, language: "mongosh"))
         }
         return "<div id=\"feedback\">\(hints)\(solutions)\(if: hasPassed, debrief)</div>"
     }
@@ -35,7 +43,7 @@ struct StepHelp {
 
     private var debrief: Markup {
         let title = session.isFinished ? "Lab complete" : "Step \(session.stepNumber) passed"
-        return callout(title, id: "debrief", style: "callout debrief", session.closingText.map(page.prose) ?? "")
+        return callout(title, id: "debrief", style: "callout debrief", session.closingText.map(prose.blocks) ?? "")
     }
 
     private func callout(_ title: String, id: String, style: String = "callout", _ content: Markup) -> Markup {

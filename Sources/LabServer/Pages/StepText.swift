@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabScenes
 import LabShell
 import LabViews
@@ -28,13 +29,13 @@ struct StepText {
               \(if: !notices.isEmpty, "<div class=\"notice\" id=\"notice\">\(notices)</div>")
               \(if: page.visitor.needsLinkReminder && page.live.version == 0, LinkReminder.markup)
               <h2 id="step" tabindex="-1">
-                <span class="dim">\(position)</span> \(page.replaced(step.title))
+                <span class="dim">\(position)</span> \(page.prose.inline(step.heading))
               </h2>
               \(if: number == 1, introduction)
               \(step.shownNodes.map(node))
               \(if: !step.words.isEmpty, methods)
               \(help?.markup())
-              <div class="extras" id="extras">\(if: !page.isReadOnly, "\(help?.solutionOffer)\(furtherReading)")\(terms)</div>
+              <div class="extras" id="extras">\(extras(help))</div>
             </article>
             """
     }
@@ -42,19 +43,19 @@ struct StepText {
     private var introduction: Markup {
         let parts = plan.lab.intro.map { node -> Markup in
             switch node {
-            case .prose(let text): page.prose(text.markdown)
-            case .code(let block): ProseMarkup.code(block.text)
+            case .prose(let text): page.prose.blocks(text.markdown)
+            case .code(let block): ProseMarkup.code(block.text, language: block.language)
             case .view(let block): picture(block)
             default: ""
             }
         }
-        return "\(parts)"
+        return "\(plan.lab.author.map { "<p class=\"dim\" id=\"author\">By <bdi>\($0)</bdi></p>" })\(parts)"
     }
 
     private func node(_ node: PlannedNode) -> Markup {
         switch node {
-        case .prose(let text): page.prose(text.markdown)
-        case .code(let block): ProseMarkup.code(page.replaced(block.text))
+        case .prose(let text): page.prose.blocks(text.markdown)
+        case .code(let block): ProseMarkup.code(block.text, language: block.language)
         case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
         case .given(let source, let summary): given(source, summary: summary)
         case .fill(let fill): StepCode(page: page, isCurrent: isCurrent).file(fill)
@@ -65,11 +66,11 @@ struct StepText {
     }
 
     private func given(_ source: String, summary: String?) -> Markup {
-        let sentence = Markup.prose(page.replaced(summary ?? "Already defined in your shell."))
+        let sentence: Markup = summary.map(page.prose.inline) ?? "Already defined in your shell."
         return """
             <details class="given">
               <summary>\(sentence) <span class="more">Show the code</span></summary>
-              \(ProseMarkup.code(source))
+              \(ProseMarkup.code(source, language: "mongosh"))
             </details>
             """
     }
@@ -120,15 +121,31 @@ struct StepText {
             """
     }
 
-    private var furtherReading: Markup? {
-        guard let id = step.enhancement, let enhancement = plan.enhancements.first(where: { $0.id == id }) else {
-            return nil
+    private func extras(_ help: StepHelp?) -> Markup {
+        // A term may link to an enhancement too.
+        let terms = terms
+        return "\(if: !page.isReadOnly, "\(help?.solutionOffer)\(furtherReading)")\(terms)"
+    }
+
+    /// The step's enhancement, and those that the page links to. Each of them may link to more.
+    private var furtherReading: [Markup] {
+        let own = step.enhancement.flatMap(plan.enhancement)
+        var parts = own.map { [FurtherReading(page: page, enhancement: $0).markup(id: "more-\(number)")] } ?? []
+        var index = 0
+        while index < page.links.enhancements.count {
+            let linked = page.links.enhancements[index]
+            index += 1
+            guard linked.id != own?.id else { continue }
+            let reading = FurtherReading(page: page, enhancement: linked, isLinked: true)
+            parts.append(reading.markup(id: "more-\(linked.id)"))
         }
-        return FurtherReading(page: page, enhancement: enhancement).markup(id: "more-\(number)")
+        return parts
     }
 
     private var terms: Markup? {
-        let rows: [Markup] = plan.lab.concepts.map { "<dt>\($0.term)</dt><dd>\(page.replaced($0.means))</dd>" }
+        let rows: [Markup] = plan.lab.concepts.map {
+            "<dt>\(page.prose.inline($0.term))</dt><dd>\(page.prose.inline($0.means))</dd>"
+        }
         return rows.isEmpty ? nil : "<details id=\"terms\"><summary>Terms</summary><dl>\(rows)</dl></details>"
     }
 }

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 import Wording
 
@@ -53,7 +54,7 @@ struct TaskList {
               class="visually-hidden"> \(inflected("point", for: verdict.of))</span></span>
             """
         let advice = (showsAdvice ? verdict.advice : nil).map { text -> Markup in
-            "<p class=\"advice\" id=\"advice-\(verdict.id)\" data-feedback>\(Markup.prose(text))</p>"
+            "<p class=\"advice\" id=\"advice-\(verdict.id)\" data-feedback>\(page.prose.inline(text))</p>"
         }
         return """
             <li class="task \(style)" id="task-\(verdict.id)">
@@ -71,8 +72,9 @@ struct TaskList {
     }
 
     private func title(of verdict: Verdict) -> Markup {
-        let title = Markup.prose(verdict.title)
-        guard let number = question(of: verdict) else { return "<span class=\"title\">\(title)</span>" }
+        let number = question(of: verdict)
+        let title = page.prose.title(verdict.markdown, allowsLinks: number == nil)
+        guard let number else { return "<span class=\"title\">\(title)</span>" }
         return "<a class=\"title\" href=\"#question-\(number)\">\(title)</a>"
     }
 

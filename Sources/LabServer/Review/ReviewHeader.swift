@@ -2,6 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
+import LabMarkup
 import LabViews
 import Progress
 import Wording
@@ -24,7 +25,7 @@ struct ReviewHeader {
           <div class="bar">
             \(Logo.markup(showsName: false))
             <a class="crumb" href="\(work.dashboardPath)">\(work.membership.labClass.name)</a>
-            <h1>\(title)</h1>
+            <h1\(Markup.language(session.plan.lab.language))>\(title)</h1>
             <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
             <p class="facts end">\(session.points) of \(counted(session.plan.points, "point"))</p>
             \(chooser)
@@ -35,8 +36,8 @@ struct ReviewHeader {
 
     /// A step that the learner has reached leads to its last input.
     private func step(_ step: StepPlan) -> Markup {
-        let last = review.replay.inputs.last { $0.step == step.number }?.number ?? (step.number == 1 ? 0 : nil)
-        return StepLink(page: page, step: step).markup(path: last.map { page.address.at(input: $0).path() })
+        let path = review.lastInput(ofStep: step.number).map { page.address.at(input: $0).path() }
+        return StepLink(page: page, step: step).markup(path: path)
     }
 
     private var chooser: Markup? {
@@ -68,5 +69,12 @@ struct ReviewHeader {
 
     private static func title(of header: JournalHeader) -> String {
         "\(capitalised(header.mode)) mode, \(header.practice ? "practice" : "attempt") \(header.number)"
+    }
+}
+
+extension Review {
+    /// Nil for a step that the learner has not worked on.
+    func lastInput(ofStep number: Int) -> Int? {
+        replay.inputs.last { $0.step == number }?.number ?? (number == 1 ? 0 : nil)
     }
 }

@@ -128,6 +128,9 @@ struct LabRoutes: Sendable {
                 ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             page.course = course
             page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
+            if case .library(let labs) = host.source {
+                page.links.loadOverview = { try? CatalogueOverview(labs, visitor: visit.visitor) }
+            }
             configure(page)
             return page.markup()
         }

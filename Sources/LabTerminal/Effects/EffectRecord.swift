@@ -1,9 +1,11 @@
 import LabEngine
+import LabFormat
 import LabShell
 
 /// An effect as a JSON object: `{"type": "output", "text": "..."}`.
 struct EffectRecord: Encodable {
     let effect: Effect
+    var values = Substitution.empty
 
     enum Key: String, CodingKey {
         case type, text, cost, number, of, step, points, verdicts, solutions, blank, file, quiz, right, why, title
@@ -18,7 +20,7 @@ struct EffectRecord: Encodable {
         init(_ reason: Reason) {
             assertion = reason.assertion
             details = reason.details
-            message = reason.terminalAdvice
+            message = reason.terminalAdvice.map(ProseLiteral.unquoted)
         }
     }
 
@@ -73,7 +75,7 @@ struct EffectRecord: Encodable {
             try fields.encode("points", forKey: .type)
             try fields.encode(points, forKey: .points)
         case .hint(let number, let of, let text, let cost):
-            try text.put("hint", &fields)
+            try values.source(of: text).put("hint", &fields)
             try fields.encode(number, forKey: .number)
             try fields.encode(of, forKey: .of)
             try fields.encode(cost, forKey: .cost)
@@ -98,7 +100,7 @@ struct EffectRecord: Encodable {
             try fields.encode("answered", forKey: .type)
             try fields.encode(quiz, forKey: .quiz)
             try fields.encodeIfPresent(right, forKey: .right)
-            try fields.encode(why, forKey: .why)
+            try fields.encode(why.map(values.source), forKey: .why)
         case .broken(let title, let reasons):
             try fields.encode("broken", forKey: .type)
             try fields.encode(title, forKey: .title)
@@ -110,7 +112,7 @@ struct EffectRecord: Encodable {
         case .passed(let step, let words):
             try fields.encode("passed", forKey: .type)
             try fields.encode(step, forKey: .step)
-            try fields.encode(words, forKey: .why)
+            try fields.encode(words.map(values.source), forKey: .why)
         case .entered(let step):
             try fields.encode("entered", forKey: .type)
             try fields.encode(step, forKey: .step)

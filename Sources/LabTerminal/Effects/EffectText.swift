@@ -11,7 +11,7 @@ struct EffectText {
     let session: Session
 
     private var plan: LabPlan { session.plan }
-    private var prose: ProseView { ProseView(surface: surface, substitute: plan.replaced) }
+    private var prose: ProseView { ProseView(session, surface: surface) }
 
     /// The prefix of an echoed command.
     private static let echoMark = "> "
@@ -52,7 +52,7 @@ struct EffectText {
         case .echo(let text):
             surface.command(TerminalText.clean(text), indent: Self.echoMark.count).enumerated()
                 .map { surface.paint(($0 == 0 ? Self.echoMark : "  ") + $1, .dim) }
-        case .verdicts(let verdicts): VerdictText(surface: surface).lines(verdicts)
+        case .verdicts(let verdicts): VerdictText(prose: prose).lines(verdicts)
         case .points(let points): plan.mode.counts ? [Self.sentence(points)] : []
         case .hint(let number, let count, let text, let cost): hint(number, count, text, cost)
         case .solution(let solutions): solutions.flatMap(solution)
@@ -110,7 +110,7 @@ struct EffectText {
 
     private func broken(_ title: String, _ reasons: [Reason]) -> [String] {
         let verdict = Verdict(.keep, title, .fails, points: 0, of: 0, reasons: reasons)
-        return [surface.paint("This no longer holds:", .boldRed)] + VerdictText(surface: surface).lines([verdict])
+        return [surface.paint("This no longer holds:", .boldRed)] + VerdictText(prose: prose).lines([verdict])
             + ["    Type :undo to revert the last input."]
     }
 

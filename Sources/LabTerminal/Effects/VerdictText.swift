@@ -1,9 +1,12 @@
 import LabEngine
+import LabFormat
 import LabViews
 
 /// The result of a check: parts that hold in short, others with their quantity and the author's advice.
 struct VerdictText {
-    let surface: Surface
+    let prose: ProseView
+
+    private var surface: Surface { prose.surface }
 
     private static let maxTitleWidth = 36
 
@@ -50,8 +53,11 @@ struct VerdictText {
     }
 
     private func advice(_ verdict: Verdict) -> [String] {
-        verdict.reasons.compactMap(\.terminalAdvice).flatMap { indented(TerminalText.clean($0)) }
-            .map { surface.paint($0, .yellow) }
+        verdict.reasons.flatMap { reason -> [String] in
+            let remedy = reason.remedy.map { surface.paintWords($0.terminalText, .yellow) }
+            let parts = [reason.message.map { prose.inline($0, .yellow) }, remedy].compactMap(\.self)
+            return parts.isEmpty ? [] : indented(parts.joined(separator: " "))
+        }
     }
 
     private func indented(_ text: String) -> [String] {
@@ -59,10 +65,11 @@ struct VerdictText {
     }
 
     private func title(_ verdict: Verdict) -> String {
-        let title = TerminalText.cleanLine(verdict.title)
         if verdict.part == .quiz {
-            return surface.isPlain ? "question: \(title)" : "question: \(title)".cutAtWord(to: Self.maxTitleWidth)
+            let title = "question: \(TerminalText.cleanLine(prose.values.plain(verdict.title)))"
+            return surface.isPlain ? title : title.cutAtWord(to: Self.maxTitleWidth)
         }
+        let title = prose.title(verdict.markdown)
         return verdict.part == .goal && verdict.of > 0 ? "\(title) (\(verdict.points) of \(verdict.of))" : title
     }
 }

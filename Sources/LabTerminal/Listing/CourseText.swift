@@ -21,8 +21,10 @@ package struct CourseText {
             "\(course.title) (course \(course.id))",
             "\(counted(course.labs.count, "lab")), \(minutes) min, \(counted(points, "point")), modes: \(course.modes.map(\.rawValue).joined(separator: ", "))",
         ]
-        if !course.audience.isEmpty { lines.append("For: \(course.audience)") }
-        if !course.story.isEmpty { lines += ["", course.story] }
+        if let description = course.description { lines.append(view.inline(description)) }
+        if let author = course.author { lines.append("By \(author)") }
+        if !course.audience.isEmpty { lines.append("For: \(view.inline(course.audience))") }
+        if !course.story.isEmpty { lines += ["", view.inline(course.story)] }
         lines += prose
         lines += ["", "Labs:"]
         for (index, entry) in course.labs.enumerated() {
@@ -34,22 +36,28 @@ package struct CourseText {
         }
         if !course.resources.isEmpty {
             lines += ["", "Further reading:"]
-            lines += course.resources.flatMap { ["  \($0.title): \($0.url)", "    \($0.reason)"] }
+            lines += course.resources.flatMap {
+                ["  \(view.inline($0.title)): \($0.url)", "    \(view.inline($0.reason))"]
+            }
         }
         if !course.questions.isEmpty {
             lines += ["", "Questions, with model answers:"]
             for (index, question) in course.questions.enumerated() {
-                lines += ["  \(index + 1). \(question.ask)", "     \(question.answer)"]
+                lines += ["  \(index + 1). \(view.inline(question.ask))", "     \(view.inline(question.answer))"]
             }
         }
         return lines + ["", "Start with: shardlab run --course \(course.id)"]
     }
 
+    private var view: ProseView { ProseView(surface: .plain, links: LinkHints(file: "courses/\(course.id)")) }
+
     private var prose: [String] {
-        let view = ProseView(surface: .plain)
-        return course.nodes.flatMap { node -> [String] in
-            guard case .prose(let prose) = node else { return [] }
-            return [""] + view.lines(prose.markdown)
+        course.nodes.flatMap { node -> [String] in
+            switch node {
+            case .prose(let prose): [""] + view.lines(prose.markdown)
+            case .code(let block): [""] + view.code(block.text)
+            default: []
+            }
         }
     }
 }

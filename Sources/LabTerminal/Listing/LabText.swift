@@ -1,5 +1,6 @@
 package import LabEngine
 import LabFormat
+import LabViews
 import Wording
 
 /// A lab for `shardlab show`. It contains none of the values that are drawn for a learner.
@@ -12,25 +13,26 @@ package struct LabText {
 
     package var lines: [String] {
         let lab = edition.lab
-        let words = lab.withoutValues
+        let (words, prose) = (lab.withoutValues, ProseView(lab, surface: .plain))
         var lines = [
             "\(words(lab.title)) (\(lab.id))",
             "\(lab.difficulty.rawValue), \(lab.minutes) min, \(counted(lab.points, "point")), modes: \(lab.modes.map(\.rawValue).joined(separator: ", ")), edition \(edition.name)",
         ]
-        if let description = lab.description { lines.append(words(description)) }
+        if let description = lab.description { lines.append(prose.inline(description)) }
+        if let author = lab.author { lines.append("By \(author)") }
         if !lab.prerequisites.isEmpty {
             lines.append("Prerequisites: \(lab.prerequisites.map(\.name).joined(separator: ", "))")
         }
         if !lab.concepts.isEmpty {
-            lines += ["", "Concepts:"] + lab.concepts.map { "  \($0.term): \(words($0.means))" }
+            lines += ["", "Concepts:"] + lab.concepts.map { "  \(prose.inline($0.term)): \(prose.inline($0.means))" }
         }
         for (index, step) in lab.steps.enumerated() {
             lines += [
                 "",
                 "Step \(index + 1): \(words(step.title)) (\(counted(step.points, "point")), about \(step.minutes) min)",
             ]
-            lines += step.checks.map { "  [ ] \(words($0.title)) (\($0.points))" }
-            lines += step.goals.map { "  [ ] \(words($0.title)) (\($0.points), optional)" }
+            lines += step.checks.map { "  [ ] \(prose.title($0.title)) (\($0.points))" }
+            lines += step.goals.map { "  [ ] \(prose.title($0.title)) (\($0.points), optional)" }
             if !step.quizzes.isEmpty { lines.append("  [ ] \(questions(step.quizzes))") }
             lines += step.fills.map { "  [ ] \(words($0.file)) filled in (\($0.points))" }
         }

@@ -53,7 +53,7 @@ package struct ProgressText {
         for row in attempts where !row.isDone && row.inputs > 0 {
             table.append([
                 row.learner, row.lab, "\(row.step)", row.lastInput.map { Elapsed.ago($0, now: now) } ?? "",
-                row.doneNotChecked ? "done, not checked" : row.openTasks?.first ?? "",
+                row.doneNotChecked ? "done, not checked" : Substitution.empty.plain(row.openTasks?.first ?? ""),
             ])
         }
         return table

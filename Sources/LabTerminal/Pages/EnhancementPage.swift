@@ -7,11 +7,11 @@ import LabViews
 /// their answers are on a page of their own.
 struct EnhancementPage {
     let enhancement: Enhancement
-    let surface: Surface
-    let substitute: (String) -> String
+    /// Set up for the enhancement's file.
+    let prose: ProseView
     let showsAnswers: Bool
 
-    private var prose: ProseView { ProseView(surface: surface, substitute: substitute) }
+    private var surface: Surface { prose.surface }
 
     func lines() -> [String] {
         var sections = [[surface.paint(TerminalText.cleanLine(enhancement.id), .bold)]]
@@ -19,28 +19,28 @@ struct EnhancementPage {
         for node in enhancement.nodes {
             switch node {
             case .prose(let text): sections.append(prose.lines(text.markdown))
-            case .code(let block): sections.append(prose.code(block.text))
+            case .code(let block): sections.append(prose.code(block.text, language: block.language))
             case .fill(let block): sections.append(file(block, &answers))
             case .quiz(let quiz): sections.append(question(quiz, &answers))
-            case .given(let block): sections.append(prose.code(block.fragment.filled))
-            case .shell(let block): sections.append(prose.code(block.fragment.filled))
+            case .given(let block), .shell(let block):
+                sections.append(prose.code(prose.values.shell(block.fragment.filled), language: "mongosh"))
             default: break
             }
         }
         if showsAnswers, !answers.isEmpty { return [surface.paint("Answers", .bold)] + answers }
         if !enhancement.tips.isEmpty {
+            let items = enhancement.tips.map { prose.values.blocks(of: $0.markdown) }
             sections.append(
-                [surface.paint("Tips", .bold)]
-                    + prose.lines(enhancement.tips.map { "- " + $0.markdown }.joined(separator: "\n")))
+                [surface.paint("Tips", .bold)] + prose.lines([.list(start: nil, isTight: true, items: items)]))
         }
         if !enhancement.troubleshooting.isEmpty {
-            let troubles = enhancement.troubleshooting.flatMap { TroubleshootingText.lines($0, surface: surface) }
+            let troubles = enhancement.troubleshooting.flatMap { TroubleshootingText.lines($0, prose: prose) }
             sections.append([surface.paint("Troubleshooting", .bold)] + troubles)
         }
         if !answers.isEmpty {
             sections.append([surface.paint("Answers: :text \(TerminalText.cleanLine(enhancement.id)) answers", .dim)])
         }
-        return Array(sections.joined(separator: [""]))
+        return Array(sections.filter { !$0.isEmpty }.joined(separator: [""]))
     }
 
     /// A file with its blanks as `____(A)`, and their hints.
@@ -49,27 +49,26 @@ struct EnhancementPage {
         var hints: [String] = []
         for piece in block.fragment.pieces {
             switch piece {
-            case .literal(let literal): text += literal
+            case .literal(let literal): text += prose.values.file(literal)
             case .blank(let blank):
                 let letter = Enhancement.letter(ofExercise: answers.count)
                 text += "____(\(letter))"
                 hints += line("  \(letter)  ", blank.hint)
-                answers += line("  \(letter)  ", blank.answer)
+                answers += line("  \(letter)  ", literal(blank.answer))
             }
         }
-        return [surface.paint(TerminalText.cleanLine(substitute(block.file)), .bold)] + prose.code(text) + hints
+        return [surface.paint(TerminalText.cleanLine(prose.values.text(block.file)), .bold)] + prose.code(text) + hints
     }
 
     private func question(_ quiz: QuizBlock, _ answers: inout [String]) -> [String] {
         let letter = Enhancement.letter(ofExercise: answers.count)
-        let text = QuestionText(quiz.ask)
-        let ask = line("  \(letter)  ", text.lead) + prose.lines(text.body)
+        let ask = prose.question(quiz.ask, first: "  \(letter)  ", rest: "     ")
         switch quiz.response {
         case .text(let spellings):
-            answers += line("  \(letter)  ", spellings.joined(separator: " or "))
+            answers += line("  \(letter)  ", literal(spellings.joined(separator: " or ")))
             return ask
         case .expression(let answer, _):
-            answers += line("  \(letter)  ", answer.text)
+            answers += line("  \(letter)  ", literal(answer.text))
             return ask
         case .options(let options):
             let reasons = options.enumerated().map { index, option in
@@ -80,10 +79,11 @@ struct EnhancementPage {
         }
     }
 
-    /// A text behind a mark, wrapped and indented.
-    private func line(_ mark: String, _ text: String) -> [String] {
-        TextWrapping.wrap(
-            TerminalText.cleanLine(substitute(text)), width: min(surface.width, 92), first: mark,
-            rest: String(repeating: " ", count: mark.count))
+    /// An answer is not Markdown.
+    private func literal(_ text: String) -> String { ProseLiteral.quoted(prose.values.text(text)) }
+
+    /// A short text behind a mark, wrapped and indented.
+    private func line(_ mark: String, _ markdown: String) -> [String] {
+        prose.wrapped(markdown, first: mark, rest: String(repeating: " ", count: mark.count))
     }
 }

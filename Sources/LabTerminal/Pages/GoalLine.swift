@@ -1,4 +1,5 @@
 import LabEngine
+import LabFormat
 import LabViews
 
 /// The parts of a step that earn points, each with whether it held at the last check.
@@ -7,14 +8,15 @@ struct GoalLine {
     let held: Set<String>
     /// By the titles of their checks.
     let quantities: [String: Quantity]
-    let surface: Surface
-    let replaced: (String) -> String
+    let prose: ProseView
+
+    private var surface: Surface { prose.surface }
 
     func lines() -> [String] {
         let parts = self.parts
         guard !parts.isEmpty else { return [] }
         let texts = parts.map { part in
-            let title = TerminalText.cleanLine(replaced(part.title))
+            let title = prose.title(part.title)
             let points = part.points > 0 ? " (\(part.points))" : ""
             let isHeld = held.contains(part.key)
             let quantity = quantities[part.key].map { ": " + TerminalText.cleanLine($0.sentence) } ?? ""
@@ -69,6 +71,6 @@ struct GoalLine {
                     title: step.quizzes.count > 1 ? "question \($0.number)" : "question", key: $0.ask, points: $0.points
                 )
             }
-            + step.fills.map { Part(title: $0.file, key: $0.file, points: $0.points) }
+            + step.fills.map { Part(title: ProseLiteral.quoted($0.file), key: $0.file, points: $0.points) }
     }
 }

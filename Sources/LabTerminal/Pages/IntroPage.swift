@@ -4,25 +4,20 @@ import LabViews
 
 /// The page before a lab's first step: its introduction and the terms that it explains.
 struct IntroPage {
-    let plan: LabPlan
+    let session: Session
     let surface: Surface
 
     func lines() -> [String] {
-        let prose = ProseView(surface: surface, substitute: plan.replaced)
+        let (plan, prose) = (session.plan, ProseView(session, surface: surface))
         var sections = plan.lab.intro.compactMap { node -> [String]? in
             switch node {
             case .prose(let text): prose.lines(text.markdown)
-            case .code(let block): prose.code(block.text)
+            case .code(let block): prose.code(block.text, language: block.language)
             case .view(let block): ViewNote.lines(block, plan: plan, surface: surface)
             default: nil
             }
         }
-        let concepts = plan.lab.concepts.flatMap { concept in
-            TextWrapping.wrap(
-                TerminalText.clean(plan.replaced(concept.means)), width: min(surface.width, 92),
-                first: surface.paint(TerminalText.cleanLine(concept.term), .bold) + ": ", rest: "  ")
-        }
-        if !concepts.isEmpty { sections.append(concepts) }
-        return Array(sections.joined(separator: [""]))
+        sections.append(plan.lab.concepts.flatMap { prose.lines($0) })
+        return Array(sections.filter { !$0.isEmpty }.joined(separator: [""]))
     }
 }

@@ -15,10 +15,19 @@ struct ReachedStep {
         let page =
             isPast
             ? StepPage(
-                plan: session.plan, step: step, surface: surface, entered: entered, held: Set(titles), isPast: true)
+                plan: session.plan, step: step, surface: surface, entered: entered, held: Set(titles),
+                currentStep: session.stepNumber)
             : StepPage(session, surface: surface, held: CompletedParts.titles(in: session))
-        guard session.hasPassed(step: step.number), let words = step.passed else { return page.lines() }
-        return page.lines() + [""] + ProseView(surface: surface, substitute: session.plan.replaced).lines(words)
+        guard session.hasPassed(step: step.number), let words = closingText(isPast: isPast) else { return page.lines() }
+        return page.lines() + [""] + ProseView(session, surface: surface).lines(words)
+    }
+
+    /// The sandbox of a past step is gone, and its values with it.
+    private func closingText(isPast: Bool) -> String? {
+        guard isPast else { return session.closingText }
+        return step.passed.map { text in
+            TextValues.pieces(text).map { if case .text(let literal) = $0 { literal } else { "..." } }.joined()
+        }
     }
 
     /// The last text that the learner gave each blank.

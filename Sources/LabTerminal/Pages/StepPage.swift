@@ -13,14 +13,15 @@ struct StepPage {
     let entered: [Int: String]
     /// Titles of the parts that held at the last check.
     let held: Set<String>
-    /// Whether the learner looks back at the step: then nothing of it can be run, filled or answered.
-    var isPast = false
     /// By the titles of their checks.
     var quantities: [String: Quantity] = [:]
     /// The points that a wrong answer costs, by the number of the question.
     var costs: [Int: Int] = [:]
+    /// The step that the learner is in, if they look back at this one. Then nothing can be run, filled or answered.
+    var currentStep: Int?
 
-    private var prose: ProseView { ProseView(surface: surface, substitute: plan.replaced) }
+    private var isPast: Bool { currentStep != nil }
+    private var prose: ProseView { ProseView(plan, currentStep: currentStep ?? step.number, surface: surface) }
 
     func lines() -> [String] {
         var lines = heading
@@ -31,12 +32,12 @@ struct StepPage {
     }
 
     private var heading: [String] {
-        let title = TerminalText.cleanLine(plan.replaced(step.title))
+        let title = prose.inline(step.heading, .bold)
         let points = counted(step.points, "point")
         let facts = step.points == 0 ? "reading" : points
         let length = step.minutes > 0 ? ", about \(step.minutes) min" : ""
         return surface.sentence(
-            surface.paintWords("Step \(step.number) of \(plan.steps.count): \(title)", .bold) + " (\(facts)\(length))")
+            surface.paintWords("Step \(step.number) of \(plan.steps.count):", .bold) + " \(title) (\(facts)\(length))")
     }
 
     /// Prose and blocks in file order.
@@ -46,7 +47,7 @@ struct StepPage {
             case .prose(let text): prose.lines(text.markdown)
             case .shell(let shell): commands(shell.commands)
             case .given(let source, let summary): given(source, summary)
-            case .code(let block): prose.code(block.text)
+            case .code(let block): prose.code(block.text, language: block.language)
             case .quiz(let quiz): question(quiz)
             case .fill(let fill): file(fill)
             case .picture(let block): ViewNote.lines(block, plan: plan, surface: surface)
@@ -56,9 +57,11 @@ struct StepPage {
     }
 
     private func given(_ source: String, _ summary: String?) -> [String] {
-        guard let summary else { return [surface.paint("Already defined in your shell:", .dim)] + prose.code(source) }
+        guard let summary else {
+            return [surface.paint("Already defined in your shell:", .dim)] + prose.code(source, language: "mongosh")
+        }
         let call = isPast ? [] : [surface.paint("Already defined in your shell. See the source with :text given", .dim)]
-        return prose.lines(summary) + call
+        return prose.wrapped(summary) + call
     }
 
     private func commands(_ commands: [ShownCommand]) -> [String] {
@@ -81,12 +84,12 @@ struct StepPage {
             }
         }
         let title = surface.paint(TerminalText.cleanLine(fill.file), .bold)
-        return ["\(title)\(surface.isPlain ? ":" : "")"] + ProseView(surface: surface).code(text)
+        return ["\(title)\(surface.isPlain ? ":" : "")"] + prose.code(text)
     }
 
     private func question(_ quiz: QuizPlan) -> [String] {
         let name = step.quizzes.count > 1 ? "Question \(quiz.number)" : "Question"
-        let ask = prose.lines("**\(name):** \(quiz.text.lead)\n\n\(quiz.text.body)")
+        let ask = prose.question(quiz.text.markdown, first: surface.paintWords("\(name):", .bold) + " ")
         let call = step.quizzes.count > 1 ? ":answer \(quiz.number) " : ":answer "
         func usage(_ text: String) -> [String] {
             let cost = costs[quiz.number] ?? 0
@@ -98,9 +101,7 @@ struct StepPage {
         case .text: return ask + usage("TEXT")
         case .options(let options):
             let rows = options.enumerated().flatMap { index, option in
-                TextWrapping.wrap(
-                    TerminalText.clean(option.text), width: min(surface.width, 92), first: "  \(index + 1)) ",
-                    rest: "     ")
+                prose.wrapped(option.text, first: "  \(index + 1)) ", rest: "     ")
             }
             return ask + rows + usage("N, or \(call)1,3 for several")
         }
@@ -120,7 +121,7 @@ struct StepPage {
     private func blanks() -> [String] {
         if isPast { return [] }
         return step.blanks.filter { entered[$0.number] == nil }.flatMap { blank in
-            let hint = blank.hint.isEmpty ? "" : TerminalText.cleanLine(blank.hint) + ". "
+            let hint = blank.hint.isEmpty ? "" : prose.inline(blank.hint) + ". "
             let mark = surface.paint("____(\(blank.number))", .yellow)
             return surface.sentence("\(mark) \(hint):fill \(blank.number) VALUE", rest: "  ")
         }
@@ -132,7 +133,7 @@ struct StepPage {
     }
 
     private func goals() -> [String] {
-        GoalLine(step: step, held: held, quantities: quantities, surface: surface, replaced: plan.replaced).lines()
+        GoalLine(step: step, held: held, quantities: quantities, prose: prose).lines()
     }
 }
 

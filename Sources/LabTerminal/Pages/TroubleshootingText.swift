@@ -5,7 +5,7 @@ import LabViews
 
 /// Shows an enhancement's troubleshooting entry when its symptom appears in an error.
 struct TroubleshootingText {
-    let plan: LabPlan
+    let session: Session
     let surface: Surface
 
     func lines(_ effects: [Effect]) -> [String] {
@@ -17,24 +17,27 @@ struct TroubleshootingText {
             }
         }
         guard !texts.isEmpty else { return [] }
-        let troubles = plan.enhancements.flatMap(\.troubleshooting)
-        let met = troubles.first { trouble in texts.contains { $0.contains(Self.core(of: trouble)) } }
-        return met.map { [surface.paint("Troubleshooting:", .yellow)] + Self.lines($0, surface: surface) } ?? []
+        for enhancement in session.plan.enhancements {
+            for trouble in enhancement.troubleshooting {
+                let symptom = Self.core(of: trouble)
+                guard texts.contains(where: { $0.contains(symptom) }) else { continue }
+                let prose = ProseView(session, surface: surface).reading(enhancement)
+                return [surface.paint("Troubleshooting:", .yellow)] + Self.lines(trouble, prose: prose)
+            }
+        }
+        return []
     }
 
-    /// A symptom as it appears in an error, without a final full stop.
+    /// A symptom as it appears in an error, without backticks around it or a final full stop.
     private static func core(of trouble: TroubleshootingEntry) -> String {
         var words = trouble.symptom.lowercased()
         if words.hasSuffix(".") { words.removeLast() }
-        return words
+        return words.split(separator: "`").count == 1 ? words.filter { $0 != "`" } : words
     }
 
-    static func lines(_ trouble: TroubleshootingEntry, surface: Surface) -> [String] {
-        let width = min(surface.width, 92)
-        func wrapped(_ name: String, _ text: String) -> [String] {
-            TextWrapping.wrap(TerminalText.clean(text), width: width, first: name, rest: "    ")
-        }
-        return wrapped("- ", trouble.symptom) + wrapped("    Cause: ", trouble.cause)
-            + wrapped("    Remedy: ", trouble.remedy)
+    static func lines(_ trouble: TroubleshootingEntry, prose: ProseView) -> [String] {
+        prose.wrapped(trouble.symptom, first: "- ", rest: "    ")
+            + prose.wrapped(trouble.cause, first: "    Cause: ", rest: "    ")
+            + prose.wrapped(trouble.remedy, first: "    Remedy: ", rest: "    ")
     }
 }

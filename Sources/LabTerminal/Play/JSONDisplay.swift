@@ -60,7 +60,7 @@ struct JSONDisplay: Display {
     /// Prints at least one object, so that a program sees that the input is done.
     func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
         if effects.isEmpty { try print(EffectRecord(effect: .output(""))) }
-        for effect in effects { try print(EffectRecord(effect: effect)) }
+        for effect in effects { try print(EffectRecord(effect: effect, values: session.plan.values)) }
     }
 
     func tell(_ lines: [String], word: String) throws {

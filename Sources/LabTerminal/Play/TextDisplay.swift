@@ -18,13 +18,14 @@ struct TextDisplay: Display {
     func welcome(_ session: Session) throws {
         let title = TerminalText.cleanLine(session.plan.replaced(session.plan.lab.title))
         let summary = call.step == nil ? Self.summary(session) : "Practice (not graded)."
-        try print(surface.sentence(surface.paintWords(title, .boldCyan)) + surface.sentence(summary))
+        let author = session.plan.lab.author.map { surface.sentence("By \(TerminalText.cleanLine($0))") } ?? []
+        try print(surface.sentence(surface.paintWords(title, .boldCyan)) + author + surface.sentence(summary))
         if session.isFinished, session.plan.mode.counts, !session.identity.isPractice {
             let again = surface.invitation("To start over with different values:", "\(call.text) --again")
             try print(LabEnd(session: session, library: library, call: call).lines(on: surface) + again)
         }
         if session.journal.lines.isEmpty {
-            let intro = IntroPage(plan: session.plan, surface: surface).lines()
+            let intro = IntroPage(session: session, surface: surface).lines()
             if !intro.isEmpty { try print([""] + intro + [""]) }
         }
     }
@@ -61,7 +62,7 @@ struct TextDisplay: Display {
         if case .command(let typed)? = session.journal.lines.last?.input { command = typed }
         try print(
             text.lines(effects, command: command, promptWidth: promptWidth)
-                + TroubleshootingText(plan: session.plan, surface: surface).lines(effects))
+                + TroubleshootingText(session: session, surface: surface).lines(effects))
         let isDone = effects.contains { if case .finished = $0 { true } else { false } }
         if isDone, session.plan.mode.counts {
             try print(LabEnd(session: session, library: library, call: call).lines(on: surface))

@@ -1,50 +1,54 @@
-package import LabFormat
-package import LabViews
+import LabFormat
+import LabViews
 
 /// Text within a paragraph as one line, still to be wrapped.
-package struct ProseLine {
-    package let surface: Surface
-    let substitute: (String) -> String
+struct ProseLine {
+    let surface: Surface
+    let links: LinkHints
 
-    package init(surface: Surface, substitute: @escaping (String) -> String) {
-        self.surface = surface
-        self.substitute = substitute
-    }
-
-    package func text(_ texts: [ProseText], _ paint: Paint? = nil) -> String {
+    func text(_ texts: [ProseText], _ paint: Paint? = nil) -> String {
         texts.map { text($0, paint) }.joined()
     }
 
     private func text(_ text: ProseText, _ paint: Paint?) -> String {
         switch text {
-        case .text(let literal): return painted(clean(literal), paint)
-        case .code(let literal):
-            let code = clean(literal)
-            return surface.hasColour ? painted(code, .cyan) : "`\(code)`"
-        case .softBreak: return " "
-        case .lineBreak: return "\n"
-        case .emphasis(let inner): return self.text(inner, paint ?? .italic)
-        case .strong(let inner): return self.text(inner, .bold)
-        case .strikethrough(let inner): return "~\(self.text(inner, paint))~"
-        case .keyboard(let inner): return self.text(inner, .bold)
-        case .checkbox(let isChecked): return isChecked ? "[x] " : "[ ] "
-        case .footnote(let number): return "[\(number)]"
-        case .link(let inner, let destination): return link(inner, to: destination, paint)
-        case .image(let inner, _, _): return "[image: \(self.text(inner, paint))]"
+        case .text(let literal): painted(literal, paint)
+        case .code(let literal): surface.hasColour ? painted(literal, .cyan) : "`\(painted(literal, nil))`"
+        case .softBreak: " "
+        case .lineBreak: "\n"
+        case .emphasis(let inner): self.text(inner, paint ?? .italic)
+        case .strong(let inner): self.text(inner, .bold)
+        // Many terminals cannot strike text out, and without a mark it would say the opposite.
+        case .strikethrough(let inner):
+            surface.isPlain ? "(deleted: \(self.text(inner)))" : "~~\(self.text(inner, .dim))~~"
+        case .keyboard(let inner): surface.isPlain ? self.text(inner) : "[\(self.text(inner, .bold))]"
+        case .checkbox(let isChecked): checkbox(isChecked)
+        case .footnote(let number): surface.isPlain ? " (footnote \(number))" : surface.paint("[^\(number)]", .dim)
+        case .link(let inner, let destination): link(inner, to: destination, paint)
+        case .image(let inner, let destination, _): image(inner, at: destination, paint)
         }
     }
 
-    /// The address follows the link's text if it is a web address that differs from the text.
-    private func link(_ inner: [ProseText], to destination: String, _ paint: Paint?) -> String {
-        let words = text(inner, paint ?? .underlined)
-        let plainWords = ProseLine(surface: .plain, substitute: substitute).text(inner)
-        guard destination.hasPrefix("http"), plainWords != destination else { return words }
-        return "\(words) (\(TerminalText.cleanLine(destination)))"
+    private func checkbox(_ isChecked: Bool) -> String {
+        if surface.isPlain { return isChecked ? "Done: " : "Not done: " }
+        return isChecked ? surface.paint("[x]", .green) + " " : "[ ] "
     }
 
-    private func clean(_ literal: String) -> String { TerminalText.cleanLine(substitute(literal)) }
+    private func link(_ inner: [ProseText], to destination: String, _ paint: Paint?) -> String {
+        guard let hint = links.hint(for: destination, text: inner.plainText) else { return text(inner, paint) }
+        return "\(text(inner, paint ?? .underlined)) \(painted("(\(hint))", paint))"
+    }
 
-    private func painted(_ text: String, _ paint: Paint?) -> String {
-        paint.map { surface.paintWords(text, $0) } ?? text
+    /// The path starts in the labs folder.
+    private func image(_ description: [ProseText], at destination: String, _ paint: Paint?) -> String {
+        let folder = links.file.split(separator: "/").dropLast().map { "\($0)/" }.joined()
+        let path = destination.contains(":") ? nil : LabFiles.normalized(folder + destination)
+        let name = description.isEmpty ? "" : text(description, paint) + " "
+        return "[Image: \(name)\(painted("(\(path ?? destination))", paint))]"
+    }
+
+    private func painted(_ literal: String, _ paint: Paint?) -> String {
+        let text = TerminalText.cleanLine(literal)
+        return paint.map { surface.paintWords(text, $0) } ?? text
     }
 }

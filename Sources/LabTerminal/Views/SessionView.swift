@@ -63,12 +63,12 @@ package struct SessionView {
     private var given: Result<[String], TerminalError> {
         let sources = session.step.nodes.compactMap { if case .given(let source, _) = $0 { source } else { nil } }
         guard !sources.isEmpty else { return .failure(TerminalError("This step defines no helpers.")) }
-        return .success(sources.flatMap(ProseView(surface: surface).code))
+        return .success(sources.flatMap { ProseView(surface: surface).code($0, language: "mongosh") })
     }
 
     /// An earlier step by its number, the introduction, or a text that a step names.
     private func more(_ argument: String) -> Result<[String], TerminalError> {
-        if argument == "intro" { return .success(IntroPage(plan: session.plan, surface: surface).lines()) }
+        if argument == "intro" { return .success(IntroPage(session: session, surface: surface).lines()) }
         if argument == "given" { return given }
         if let number = Int(argument), let step = session.plan.steps.first(where: { $0.number == number }) {
             guard number <= session.stepNumber else {
@@ -80,10 +80,9 @@ package struct SessionView {
         let enhancements = session.plan.enhancements
         let showsAnswers = argument.hasSuffix(" answers")
         let name = showsAnswers ? String(argument.dropLast(" answers".count)) : argument
-        if let found = enhancements.first(where: { $0.id == name }) {
-            let page = EnhancementPage(
-                enhancement: found, surface: surface, substitute: session.plan.replaced, showsAnswers: showsAnswers)
-            return .success(page.lines())
+        if let found = session.plan.enhancement(name) {
+            let prose = ProseView(session, surface: surface).reading(found)
+            return .success(EnhancementPage(enhancement: found, prose: prose, showsAnswers: showsAnswers).lines())
         }
         let known = enhancements.map(\.id).joined(separator: ", ")
         return .failure(

@@ -11,12 +11,12 @@ struct TermHelp {
 
     /// All terms of the lab, as it introduces them.
     static func terms(of session: Session) -> [String] {
-        session.plan.lab.concepts.map { TerminalText.cleanLine($0.term) }
+        session.plan.lab.concepts.map { TerminalText.cleanLine(session.plan.values.plain($0.term)) }
     }
 
     /// Nil for a term of other labs only.
     func own(_ term: String) -> [String]? {
-        Self.concept(term, in: session.plan.lab).map { lines($0, session.plan.replaced($0.means)) }
+        Self.concept(term, in: session.plan.lab).map { ProseView(session, surface: surface).lines($0) }
     }
 
     /// Nil if no lab explains it. Reads all labs.
@@ -27,16 +27,10 @@ struct TermHelp {
                 guard let lab = (try? folder.texts(ofLab: id)).flatMap({ try? PlayableLab.edition($0).lab }),
                     let concept = Self.concept(term, in: lab)
                 else { continue }
-                return lines(concept, "\(lab.withoutValues(concept.means)) (from \(id))")
+                return ProseView(lab, surface: surface).lines(concept, note: " (from \(id))")
             }
         }
         return nil
-    }
-
-    private func lines(_ concept: Concept, _ means: String) -> [String] {
-        TextWrapping.wrap(
-            TerminalText.clean(means), width: min(surface.width, 92),
-            first: surface.paint(TerminalText.cleanLine(concept.term), .bold) + ": ", rest: "  ")
     }
 
     private static func concept(_ term: String, in lab: Lab) -> Concept? {

@@ -53,7 +53,7 @@ package struct EvidenceReport: Sendable, Hashable {
     /// Why the work is not graded, such as a seed of the learner's choice; nil if it is.
     package var caveat: String?
     /// The lab's description, by paragraph.
-    package var lead: [String] = []
+    package var lead: [Markup] = []
     package var points = 0
     package var pointsOf = 0
     /// Whether the mode gives points.

@@ -41,14 +41,14 @@ extension EvidenceReport {
     /// The result of one check or question.
     package struct Part: Sendable, Hashable {
         package let kind: String
-        package let title: String
+        package let title: Markup
         package let holds: Bool
         package let points: Int
         package let of: Int
         /// Its quantity and the reasons for a failure, one per line.
-        package let reasons: [String]
+        package let reasons: [Markup]
 
-        package init(kind: String, title: String, holds: Bool, points: Int, of: Int, reasons: [String]) {
+        package init(kind: String, title: Markup, holds: Bool, points: Int, of: Int, reasons: [Markup]) {
             self.kind = kind
             self.title = title
             self.holds = holds
@@ -60,22 +60,22 @@ extension EvidenceReport {
 
     /// A question and the learner's answers.
     package struct Quiz: Sendable, Hashable {
-        package let ask: String
+        package let ask: Markup
         package let isPrediction: Bool
         /// The answer, and whether it was right; nil while a prediction is open.
         package var answers: [Answer] = []
 
-        package init(ask: String, isPrediction: Bool) {
+        package init(ask: Markup, isPrediction: Bool) {
             self.ask = ask
             self.isPrediction = isPrediction
         }
     }
 
     package struct Answer: Sendable, Hashable {
-        package let text: String
+        package let text: Markup
         package var isRight: Bool?
 
-        package init(text: String, isRight: Bool?) {
+        package init(text: Markup, isRight: Bool?) {
             self.text = text
             self.isRight = isRight
         }

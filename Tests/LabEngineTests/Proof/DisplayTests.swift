@@ -96,7 +96,8 @@ struct DisplayTests {
         let name = "{{= db.items.findOne({ _id: 2 }).name}}"
         let lab = try lab("```passed\n{{= 1 / 3}} {{= 0.999}} {{= 1 / 3000}} {{= 12345.678901}} \(name) `\(name)`\n```")
         let text = try #require(solved(lab).closingText)
-        #expect(text == #"0.33 0.999 0.00033 12345.68 \[a\](http\://b) `[a](http://b)`"# + "\n")
+        let shown: [ProseText] = [.text("0.33 0.999 0.00033 12345.68 [a](http://b) "), .code("[a](http://b)")]
+        #expect(Substitution.empty.blocks(of: text) == [.paragraph(shown)])
     }
 
     @Test("Advice can use the constants of its check")

@@ -34,7 +34,7 @@ struct PassingTests {
         #expect(!session.hasPassed(step: 1))
         let effects = session.type(.answer(1, "1"), .check)
         #expect(session.points == 10)
-        #expect(effects.contains(.passed(step: 1, words: ["The shop has \(Shop.size(session)) items.\n"])))
+        #expect(effects.contains(.passed(step: 1, words: ["The shop has ${size} items.\n"])))
         #expect(session.stepNumber == 1)
         #expect(session.type(.next) == [.entered(step: 2)])
     }

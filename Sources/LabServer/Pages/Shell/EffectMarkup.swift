@@ -1,4 +1,5 @@
 import LabEngine
+import LabMarkup
 import LabShell
 import LabViews
 import Wording
@@ -8,6 +9,13 @@ struct EffectMarkup {
     let page: LabPage
     /// The input's number, by which a long output can be fetched in full.
     let inputNumber: Int
+
+    /// The page keeps entries of the log while it changes, so their ids must not depend on the rest of it.
+    private var prose: ProseMarkup {
+        var prose = page.prose
+        prose.idPrefix = "exchange-\(inputNumber)-"
+        return prose
+    }
 
     func markup(_ effect: Effect) -> Markup {
         switch effect {
@@ -22,15 +30,15 @@ struct EffectMarkup {
         case .verdicts(let verdicts): "<p>\(StatusLine.tasksDone(verdicts)).</p>\(verdicts.map(advice))"
         case .points(let points): "<p>\(points.points) of \(counted(points.of, "point")) in this step.</p>"
         case .hint(let number, let count, let text, _):
-            "<p><strong>Hint \(number) of \(count)</strong></p>\(page.prose(text))"
+            "<p><strong>Hint \(number) of \(count)</strong></p>\(prose.blocks(text))"
         case .solution(let solutions): "\(solutions.map(solution))"
         case .filled(let blank, _, let file): "<p>Filled in blank \(blank).\(file.map { " Saved \($0)." })</p>"
         case .revealed(let blank, let answer, _): "<p>Blank \(blank): <code>\(answer)</code></p>"
-        case .answered(_, let isCorrect, let explanations): "\(verdict(isCorrect))\(explanations.map(page.prose))"
+        case .answered(_, let isCorrect, let explanations): "\(verdict(isCorrect))\(explanations.map(prose.blocks))"
         case .broken(let title, let reasons):
             """
-            <p class="error">Requirement no longer met: \(title). Press Undo to revert the last input.</p>
-            \(reasons.compactMap(\.message).map { "<p>\($0)</p>" })
+            <p class="error">Requirement no longer met: \(prose.title(title)). Press Undo to revert the last input.</p>
+            \(reasons.compactMap(\.message).map { "<p>\(prose.inline($0))</p>" })
             """
         case .undone(let inputs): "\(inputs.map { "<p>Undone: \($0)</p>" })"
         // The author's explanation is shown below the step's text.
@@ -43,7 +51,7 @@ struct EffectMarkup {
     /// A check that fails is a mistake, so its advice may be shown.
     private func advice(_ verdict: Verdict) -> Markup {
         guard let advice = verdict.advice else { return "" }
-        return "<p class=\"open-task\"><b>\(Markup.prose(verdict.title)):</b> \(Markup.prose(advice))</p>"
+        return "<p class=\"open-task\"><b>\(prose.title(verdict.markdown)):</b> \(prose.inline(advice))</p>"
     }
 
     private func solution(_ solution: NamedSolution) -> Markup {

@@ -1,3 +1,4 @@
+import LabMarkup
 import LabShell
 import LabViews
 import Wording

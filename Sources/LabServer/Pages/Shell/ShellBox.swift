@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabEngine
 import LabHosting
+import LabMarkup
 import LabSandbox
 import LabViews
 

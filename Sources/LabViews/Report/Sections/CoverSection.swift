@@ -3,7 +3,7 @@ import Wording
 /// The top of the page: the learner, the points, and whether the work counts.
 enum CoverSection {
     static func markup(_ report: EvidenceReport, contents: [ReportSection]) -> Markup {
-        let lead: [Markup] = report.lead.map { "<p class=\"lead\">\(Markup.prose($0))</p>" }
+        let lead: [Markup] = report.lead.map { "<p class=\"lead\">\($0)</p>" }
         let links: [Markup] = contents.map { "<li><a href=\"#\($0.id)\">\($0.title)</a></li>" }
         return """
             <header class="cover">

@@ -36,10 +36,10 @@ enum StepSection {
 
     private static func verdicts(_ step: EvidenceReport.Step) -> Markup {
         let rows = step.parts.map { part in
-            let reasons: [Markup] = part.reasons.map { "<div class=\"reason\">\(Markup.code($0))</div>" }
+            let reasons: [Markup] = part.reasons.map { "<div class=\"reason\">\($0)</div>" }
             return [
                 Cell(markup: ReportTables.verdict(part.holds, yes: "passed", no: "failed")), Cell(part.kind),
-                Cell(markup: "\(Markup.prose(part.title))\(reasons)", style: "broad"),
+                Cell(markup: "\(part.title)\(reasons)", style: "broad"),
                 Cell(part.of == 0 ? "none" : "\(part.points) of \(part.of)", style: "number"),
             ]
         }
@@ -58,7 +58,7 @@ enum StepSection {
                 }
             }
             return [
-                Cell(quiz.isPrediction ? "prediction" : "question"), Cell(markup: .prose(quiz.ask), style: "broad"),
+                Cell(quiz.isPrediction ? "prediction" : "question"), Cell(markup: quiz.ask, style: "broad"),
                 Cell(markup: answers.isEmpty ? "no answer" : "\(answers)", style: "broad"),
             ]
         }

@@ -1,11 +1,11 @@
 import LabViews
-import Scenes
+package import Scenes
 
 /// Shows the names of a scene's parts in their colours.
-struct PartNames {
+package struct PartNames {
     private var classes: [Substring: String] = [:]
 
-    init(_ parts: [Part] = []) {
+    package init(_ parts: [Part] = []) {
         for part in parts {
             // Other inks stand for a state, which changes while the text stays.
             guard let ink = part.ink, case .owner = ink, classes[part.name[...]] == nil else { continue }

@@ -1,0 +1,18 @@
+/// The ids that the texts on one page have taken for their headings and footnotes.
+package final class PageIDs {
+    /// For each id, the last number that was appended to it.
+    private var taken: [String: Int] = [:]
+
+    package init() {}
+
+    /// The id itself the first time, then `id-1`, `id-2` and so on.
+    func unique(_ id: String) -> String {
+        var candidate = id
+        while taken[candidate] != nil {
+            taken[id, default: 0] += 1
+            candidate = "\(id)-\(taken[id, default: 0])"
+        }
+        taken[candidate] = 0
+        return candidate
+    }
+}

@@ -1,0 +1,63 @@
+import LabFormat
+import LabViews
+
+extension ProseMarkup {
+    func markup(_ texts: [ProseText]) -> Markup { "\(texts.map(element))" }
+
+    private func element(_ text: ProseText) -> Markup {
+        switch text {
+        case .text(let literal): names.markup(literal)
+        case .code(let literal): names.name(literal[...]) ?? "<code>\(Markup.code(literal))</code>"
+        case .softBreak: " "
+        case .lineBreak: "<br>"
+        case .emphasis(let inner): "<em>\(markup(inner))</em>"
+        case .strong(let inner): "<strong>\(markup(inner))</strong>"
+        case .strikethrough(let inner): "<del>\(markup(inner))</del>"
+        case .keyboard(let inner): "<kbd>\(markup(inner))</kbd>"
+        case .checkbox(let isChecked): checkbox(isChecked)
+        case .footnote(let number): reference(toFootnote: number)
+        case .link(let inner, let destination): link(inner, to: LinkTarget(destination, in: file))
+        case .image(let inner, let destination, let width): picture(inner, destination: destination, width: width)
+        }
+    }
+
+    /// Not a form control: nobody can tick it.
+    private func checkbox(_ isChecked: Bool) -> Markup {
+        """
+        <span class="checkbox\(if: isChecked, " checked")" role="img"\(english)
+          aria-label="\(isChecked ? "Done" : "Not done")"></span>
+        """
+    }
+
+    private func reference(toFootnote number: Int) -> Markup {
+        guard allowsLinks else { return "<sup\(footnoteIDs[number].map(referenceID))>\(number)</sup>" }
+        guard let id = footnoteIDs[number] else { return "<sup>\(number)</sup>" }
+        return """
+            <sup\(referenceID(id))><a class="footnote-ref" href="#\(id)" role="doc-noteref"\(english)
+              aria-label="Footnote \(number)">\(number)</a></sup>
+            """
+    }
+
+    private func referenceID(_ footnoteID: String) -> Markup { " id=\"\(ids.unique("\(footnoteID)-ref"))\"" }
+
+    private func link(_ inner: [ProseText], to target: LinkTarget) -> Markup {
+        guard allowsLinks, let attributes = attributes(of: target, text: inner.plainText) else { return markup(inner) }
+        var prose = self
+        prose.allowsLinks = false
+        return "<a \(attributes)>\(prose.markup(inner))</a>"
+    }
+
+    private func attributes(of target: LinkTarget, text: String) -> Markup? {
+        // On paper, the address is printed after a link unless it is bare.
+        func external(_ url: String) -> Markup {
+            let isBare = ["", "http://", "https://", "mailto:"].contains { $0 + text == url }
+            return "href=\"\(url)\"\(class: isBare ? "bare" : "")"
+        }
+        switch target {
+        case .web(let url): return "\(external(url)) rel=\"noreferrer\" target=\"_blank\""
+        case .mail(let url): return external(url)
+        case .lab, .enhancements, .course: return address(target).map { "href=\"\($0)\"" }
+        case .unsupported: return nil
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package import LabFormat
+package import LabViews
+
+/// The Markdown of a lab, enhancement or course as HTML. prose.css has its styles.
+///
+/// Texts are passed as they are written: it replaces their variables, and the values stay text.
+package struct ProseMarkup {
+    /// The file that contains the texts, as `topic/name`. Links and images are relative to it.
+    package var file: String
+    package var values: Substitution
+    /// A BCP 47 tag.
+    package var language: String?
+    package var names = PartNames()
+    /// The address of a lab, an enhancement or a course. A link without one stays text.
+    package var address: (LinkTarget) -> String? = { _ in nil }
+    /// The address and size of an image. Without them its description is shown.
+    package var image: (_ destination: String) -> (address: String, info: ImageInfo)? = { _ in nil }
+    /// The level of the element for `###`.
+    package var headingLevel = 3
+    /// All texts of a page must share them.
+    package var ids = PageIDs()
+    /// Put before the ids of headings and footnotes.
+    package var idPrefix = ""
+    /// For pages that are printed or have no scripts: everything is unfolded, and code has no copy button.
+    package var isStatic = false
+
+    /// The ids of the footnotes of the text that is being rendered, by number.
+    private(set) var footnoteIDs: [Int: String] = [:]
+    /// False within a link, which cannot contain another.
+    var allowsLinks = true
+
+    package init(file: String, values: Substitution = .empty, language: String? = nil) {
+        self.file = file
+        self.values = values
+        self.language = language
+    }
+
+    /// For the texts of an enhancement. One from another topic may be in another language.
+    package func reading(_ enhancement: Enhancement) -> ProseMarkup {
+        var prose = self
+        prose.file = enhancement.file
+        if prose.file.prefix(while: { $0 != "/" }) != file.prefix(while: { $0 != "/" }) { prose.language = nil }
+        return prose
+    }
+
+    package func blocks(_ markdown: String) -> Markup {
+        let blocks = values.blocks(of: markdown)
+        return numberingFootnotes(in: blocks).container(blocks)
+    }
+
+    /// A short text, such as an option.
+    package func inline(_ markdown: String) -> Markup { inline(values.texts(of: markdown)) }
+
+    /// Texts in which the variables have been replaced.
+    package func inline(_ texts: [ProseText]) -> Markup { markup(texts).marked(language: language) }
+
+    /// The title of a task. Pass `allowsLinks: false` if it is put into a link.
+    package func title(_ markdown: String, allowsLinks: Bool = true) -> Markup {
+        var prose = self
+        prose.allowsLinks = allowsLinks
+        return prose.inline(values.title(of: markdown))
+    }
+
+    /// A short text or a title without its markup, for an attribute.
+    package func plain(_ markdown: String) -> String { values.plain(markdown) }
+
+    /// A text that is not Markdown, such as the title of a lab.
+    package func marked(_ text: String) -> Markup { Markup.text(values.text(text)).marked(language: language) }
+
+    /// The inline text for a question's legend, and the blocks below it.
+    package func question(_ markdown: String) -> (lead: Markup, body: Markup) {
+        let (lead, body) = values.question(markdown)
+        let prose = numberingFootnotes(in: body)
+        return (lead.isEmpty ? "Question" : prose.inline(lead), prose.container(body))
+    }
+
+    /// Code that is only shown. Its copy button is hidden unless scripts run.
+    package static func code(_ text: String, language: String, isStatic: Bool = false) -> Markup {
+        let pieces = CodePiece.all(in: text, language: language)
+        let code: Markup = pieces.contains { $0.kind != nil } ? .coloured(pieces) : .code(text)
+        let button: Markup =
+            #"<button type="button" class="copy-code small" lang="en" aria-live="polite">Copy</button>"#
+        return """
+            <div class="code-block" dir="ltr">
+              <pre translate="no"><code>\(code)</code></pre>
+              \(if: !isStatic, button)
+            </div>
+            """
+    }
+
+    /// The id of the first heading with this text, without `idPrefix`.
+    package static func id(ofHeading text: String) -> String { "heading-" + LinkTarget.anchor(ofHeading: text) }
+
+    /// The attributes for the program's own words amid the text.
+    var english: Markup { language == nil ? "" : " lang=\"en\"" }
+
+    private func container(_ blocks: [ProseBlock]) -> Markup {
+        blocks.isEmpty ? "" : "<div class=\"prose\"\(Markup.language(language))>\(blocks.map(block))</div>"
+    }
+
+    private func numberingFootnotes(in blocks: [ProseBlock]) -> ProseMarkup {
+        guard case .footnotes(let notes)? = blocks.last else { return self }
+        var prose = self
+        for note in notes { prose.footnoteIDs[note.number] = ids.unique("\(idPrefix)footnote-\(note.number)") }
+        return prose
+    }
+}

@@ -1,0 +1,46 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabMarkup
+
+/// Where the links in a lab's texts lead on its page.
+final class PageLinks {
+    /// Nil where other labs cannot be opened: in a preview, and on the read-only page.
+    var loadOverview: () -> CatalogueOverview? = { nil }
+    /// Those that the page must contain, in the order of their first links.
+    private(set) var enhancements: [Enhancement] = []
+
+    private unowned let page: LabPage
+    /// Most pages link to no other lab, and need not read the learner's progress.
+    private lazy var overview = loadOverview()
+
+    init(_ page: LabPage) {
+        self.page = page
+    }
+
+    /// Nil if the link cannot be followed from here.
+    func address(of target: LinkTarget) -> String? {
+        let plan = page.live.session.plan
+        switch target {
+        case .lab(plan.lab.id, let anchor):
+            guard let step = plan.step(atAnchor: anchor), let path = path(ofStep: step.number) else { return nil }
+            return "\(path)#\(step.heading.map(ProseMarkup.id(ofHeading:)) ?? "step")"
+        case .enhancements(let topic, let anchor):
+            guard !page.isReadOnly, let found = plan.enhancement(topic: topic, anchor: anchor) else { return nil }
+            if !enhancements.contains(where: { $0.id == found.id }) { enhancements.append(found) }
+            return "#" + FurtherReading.contentID(of: found)
+        default:
+            return overview?.address(of: target, course: page.address.course)
+        }
+    }
+
+    /// Empty for the step that is shown, and nil for one that has not been reached.
+    private func path(ofStep number: Int) -> String? {
+        let current = page.live.session.stepNumber
+        if number == page.earlierStep ?? current { return "" }
+        if let review = page.review {
+            return review.lastInput(ofStep: number).map { page.address.at(input: $0).path() }
+        }
+        return number <= current ? page.address.path("", number == current ? [] : [("step", String(number))]) : nil
+    }
+}
