@@ -104,9 +104,9 @@ package enum LintPaths {
         let scenes = SceneRegistry.all.map { $0.kind }
         let metrics = MetricRegistry.all.map { KnownMetric(name: $0.name, label: $0.label) }
         let found = library.lint(vocabulary: Shell.vocabulary, scenes: scenes, metrics: metrics).filter {
-            isSelected($0.path)
+            isSelected($0.origin)
         }
-        let faulty = Set(found.lazy.filter { $0.severity == .error }.map(\.path))
+        let faulty = Set(found.lazy.filter { $0.severity == .error }.map(\.origin))
         let sound = library.labs.compactMap(\.lab).filter { isSelected($0.path) && !faulty.contains($0.path) }
         return (found + sound.flatMap(obstacles)).sorted()
     }

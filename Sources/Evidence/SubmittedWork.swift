@@ -33,7 +33,8 @@ struct SubmittedWork {
         let known = editions.editions(submission.header)
         let accepted = known.first { verified.verification.accepted && $0.source == verified.gradedBy }
         // Work that is refused is shown as it was played.
-        guard let shown = accepted?.edition ?? submission.edition?.edition ?? known.first?.edition else {
+        let played: LabEdition? = submission.edition?.edition(withFilesOf: known.map(\.edition))
+        guard let shown = accepted?.edition ?? played ?? known.first?.edition else {
             throw EvidenceError("\(file): \(verified.verification.reason ?? "Its lab is unknown.")")
         }
         if accepted == nil { beforeUntrustedReplay() }

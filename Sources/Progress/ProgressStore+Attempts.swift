@@ -77,20 +77,6 @@ extension ProgressStore {
         return summaries
     }
 
-    /// The lab's texts that were stored under this hash of its logic.
-    package func texts(logic hash: String) throws(ProgressError) -> LogicTexts? {
-        try read { db in
-            try String.fetchOne(db, sql: "SELECT texts FROM logic WHERE hash = ?", arguments: [hash])
-                .map { try JSONLine.decode(LogicTexts.self, from: $0) }
-        }
-    }
-
-    private static func store(_ texts: LogicTexts, of header: JournalHeader, _ db: Database) throws {
-        try db.execute(
-            sql: "INSERT OR IGNORE INTO logic (hash, lab, texts) VALUES (?, ?, ?)",
-            arguments: [header.logic, header.lab, try JSONLine.encode(texts)])
-    }
-
     /// An id that no attempt has had before, larger than those of earlier attempts.
     ///
     /// SQLite would reuse the id of a deleted attempt, and ids given out after a backup that is restored later.

@@ -91,6 +91,21 @@ enum Schema {
             try hashLinks(db)
             try ProgressStore.addMissingStatuses(db)
         }
+        migrator.registerMigration("data files and scripts of labs") { db in
+            try db.execute(
+                sql: """
+                    CREATE TABLE lab_file (
+                        hash TEXT PRIMARY KEY NOT NULL,
+                        content BLOB NOT NULL
+                    );
+
+                    CREATE TABLE logic_file (
+                        logic TEXT NOT NULL REFERENCES logic(hash) ON DELETE CASCADE,
+                        file TEXT NOT NULL REFERENCES lab_file(hash),
+                        PRIMARY KEY (logic, file)
+                    ) WITHOUT ROWID;
+                    """)
+        }
         return migrator
     }
 

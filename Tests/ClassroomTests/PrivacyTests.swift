@@ -9,7 +9,7 @@ import Testing
 struct PrivacyTests {
     /// Tables that hold nothing about a single person. Every other table must be covered by export and deletion.
     private static let classTables: Set<String> = ["class", "assignment", "roster", "grade_column", "replay_run"]
-    private static let serverTables: Set<String> = ["setting", "logic"]
+    private static let serverTables: Set<String> = ["setting", "logic", "lab_file", "logic_file"]
     /// They are exported as `attempts`.
     private static let journalTables: Set<String> = ["attempt", "line"]
 

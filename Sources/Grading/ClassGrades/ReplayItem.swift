@@ -41,7 +41,9 @@ package enum ReplayItem: Sendable {
 extension SubmittedFile {
     init(_ attempt: SavedAttempt, named name: String, in store: ProgressStore) {
         let header = attempt.header
-        self.init(name: name, stored: try? .journal(header, store.lines(of: attempt), store.texts(logic: header.logic)))
+        self.init(
+            name: name,
+            stored: try? .journal(header, store.lines(of: attempt), store.texts(logic: header.logic, withFiles: false)))
     }
 
     fileprivate init(name: String, stored: Content?) {

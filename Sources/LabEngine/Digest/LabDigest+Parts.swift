@@ -1,3 +1,4 @@
+import DataFiles
 import LabFormat
 
 extension LabDigest {
@@ -9,10 +10,34 @@ extension LabDigest {
         }
     }
 
+    /// Files count by their content, not by their name.
+    static func add(_ setup: [ShellBlock], _ data: [DataEntry], to digest: inout DigestBuilder) {
+        for block in setup {
+            if block.runsBeforeData { digest.add("before data") }
+            if let script = block.script {
+                digest.add("script", script.file.hash)
+            } else {
+                digest.add("set-up", CodeText.significant(block.fragment.filled))
+            }
+        }
+        for entry in data {
+            let options = entry.options
+            digest.add("data", entry.file.hash, entry.into, options.format.rawValue)
+            let choices: [String?] = [
+                options.decimal?.rawValue, options.dates?.rawValue, options.separator?.rawValue,
+                options.header?.description,
+            ]
+            digest.add("options", choices.map { $0 ?? "" } + options.missing)
+            for (name, type) in options.types.sorted(by: { $0.key < $1.key }) {
+                digest.add("type", name, type.rawValue)
+            }
+        }
+    }
+
     static func add(_ step: Step, to digest: inout DigestBuilder) {
         digest.add("step", String(step.points))
         digest.add("step modes", step.modes.map(\.rawValue))
-        for block in step.setup { digest.add("set-up", CodeText.significant(block.fragment.filled)) }
+        add(step.setup, step.data, to: &digest)
         // Only where it is set, so that the hash of labs without it stays.
         if let help = step.help { digest.add("help", help.rawValue) }
         for node in step.nodes { add(node, to: &digest) }

@@ -25,7 +25,7 @@ package enum LabDigest {
             }
         }
         for variable in lab.variables { add(variable, to: &digest) }
-        for block in lab.setup { digest.add("set-up", CodeText.significant(block.fragment.filled)) }
+        add(lab.setup, lab.data, to: &digest)
         for step in lab.steps.prefix(count) { add(step, to: &digest) }
         return digest.hash
     }

@@ -10,8 +10,8 @@ package struct LabPlan: Sendable {
     private let otherEnhancements: [Enhancement]
     package let mode: Mode
     package let variables: [DrawnVariable]
-    /// The lab's own set-up blocks.
-    let setup: [SetupBlock]
+    /// The lab's own setup blocks and data files.
+    let setup: [SetupAction]
     /// The steps that are played in this mode.
     package let steps: [StepPlan]
 
@@ -44,7 +44,7 @@ package struct LabPlan: Sendable {
         otherEnhancements = shown.filter { !named.contains($0.id) }
         self.mode = mode
         self.variables = variables
-        setup = lab.setup.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) }
+        setup = SetupAction.plan(lab.setup, lab.data, words: words)
         self.steps = steps
     }
 
@@ -85,12 +85,6 @@ extension Lab {
     }
 
     package func points(in mode: String) -> Int { steps(playedIn: mode).reduce(0) { $0 + $1.points } }
-}
-
-/// Commands that run before the learner's first, with their line in the lab.
-struct SetupBlock: Sendable, Hashable {
-    let source: String
-    let line: Int
 }
 
 extension Enhancement {

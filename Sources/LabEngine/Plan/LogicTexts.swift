@@ -1,4 +1,4 @@
-import LabFormat
+package import LabFormat
 
 /// The texts of a lab's edition, kept with a learner's work because the files may change.
 package struct LogicTexts: Sendable, Hashable, Codable {
@@ -6,6 +6,18 @@ package struct LogicTexts: Sendable, Hashable, Codable {
     package var lab: String
     /// The enhancement files that the lab uses.
     package var enhancements: [NamedText]
+    /// The lab's data files and scripts. Their contents are not encoded.
+    package var files: [AttachedFile] {
+        get { attached ?? [] }
+        set { attached = newValue.isEmpty ? nil : newValue }
+    }
+    /// Nil rather than empty, so that labs without files are encoded as in earlier releases.
+    private var attached: [AttachedFile]?
+
+    private enum CodingKeys: String, CodingKey {
+        case path, lab, enhancements
+        case attached = "files"
+    }
 
     package struct NamedText: Sendable, Hashable, Codable {
         package var path: String
@@ -17,10 +29,11 @@ package struct LogicTexts: Sendable, Hashable, Codable {
         }
     }
 
-    package init(path: String, lab: String, enhancements: [NamedText]) {
+    package init(path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = []) {
         self.path = path
         self.lab = lab
         self.enhancements = enhancements
+        self.files = files
     }
 }
 
@@ -30,12 +43,28 @@ extension LogicTexts {
         let shortened = { (path: String) in path.split(separator: "/").suffix(3).joined(separator: "/") }
         return LogicTexts(
             path: shortened(path), lab: lab,
-            enhancements: enhancements.map { NamedText(path: shortened($0.path), text: $0.text) })
+            enhancements: enhancements.map { NamedText(path: shortened($0.path), text: $0.text) }, files: files)
+    }
+
+    package var parsedLab: ParsedLab { parseLab(text: lab, path: path, attached: files) }
+
+    /// Where the data files and scripts are or would be, for a lab on disk.
+    package var filePaths: [String] { files.map { $0.path(besideLab: path) } }
+
+    /// The edition of a submission, with the contents of its files from `known`; nil if one is not among them.
+    package func edition(withFilesOf known: [LabEdition]) -> LabEdition? {
+        let available: [AttachedFile] = known.flatMap(\.lab.attachedFiles)
+        var texts = self
+        for (index, file) in files.enumerated() {
+            guard let same = available.first(where: { $0.hash == file.hash }) else { return nil }
+            texts.files[index].content = same.content
+        }
+        return texts.edition
     }
 
     /// The parsed lab with its enhancements; nil if this version cannot read it any more.
     package var edition: LabEdition? {
-        guard let lab = parseLab(text: lab, path: path).lab else { return nil }
+        guard let lab = parsedLab.lab else { return nil }
         let files = enhancements.compactMap { text in
             parseEnhancements(bytes: Array(text.text.utf8), path: text.path).file
         }

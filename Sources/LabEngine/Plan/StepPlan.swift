@@ -26,7 +26,7 @@ package struct StepPlan: Sendable {
     package let code: String
     /// See `Session.hiddenMethods`.
     let hiddenMethods: [String]
-    let setup: [SetupBlock]
+    let setup: [SetupAction]
     /// What the learner's shell gets when the step begins.
     let given: [SetupBlock]
     /// The functions and methods that a solution uses; empty unless the step shows them in this mode.

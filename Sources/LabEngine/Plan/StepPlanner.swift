@@ -39,8 +39,8 @@ struct StepPlanner {
             enhancement: step.enhancement?.name, line: step.line, scene: step.scene?.name ?? scene,
             parts: step.parts.map { words.text($0.name) }, showsGoal: step.showsGoal, code: code,
             hiddenMethods: HiddenMethods.find(in: solutions, shownIn: nodes, listed: shownWords),
-            setup: step.setup.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
-            given: step.given.map { SetupBlock(source: words.shell($0.fragment.filled), line: $0.line) },
+            setup: SetupAction.plan(step.setup, step.data, words: words),
+            given: step.given.map { SetupBlock($0, words: words) },
             words: shownWords, nodes: nodes, hints: step.hints.map(\.markdown),
             passed: step.passed?.markdown, solutions: solutions, wrongs: try wrongs())
     }

@@ -40,7 +40,7 @@ extension ProofResult {
 extension Lab {
     /// A lab without these keys may have passed `test` in an earlier release, so tests that were added since only warn.
     package var usesNewerKeys: Bool {
-        description != nil || scene != nil || language != nil || author != nil
+        description != nil || scene != nil || language != nil || author != nil || !attachedFiles.isEmpty
             || steps.contains { step in
                 step.scene != nil || !step.parts.isEmpty || step.showsGoal
                     || step.checks.contains { $0.quantity != nil } || step.given.contains { $0.summary != nil }

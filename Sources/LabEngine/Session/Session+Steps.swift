@@ -5,7 +5,7 @@ extension Session {
     mutating func enter(_ index: Int) throws(SessionError) {
         let step = plan.steps[index]
         var next = state
-        try next.prepare(step, of: plan.lab.id)
+        try next.prepare(step, of: plan.lab)
         state = next
         current = index
         undoHistory = UndoHistory()

@@ -23,10 +23,14 @@ final class DocumentPool: Sendable {
     /// The pool is emptied when it holds more.
     private static let maxBytes = 128 << 20
 
+    /// Smaller documents save too little to pay for the lookup.
+    private static let minDocumentBytes = 1_024
+
     private let state = Mutex(State())
 
     func intern(_ document: BSONDocument) -> BSONDocument {
-        state.withLock { state in
+        guard document.bytes.count >= Self.minDocumentBytes else { return document }
+        return state.withLock { state in
             if state.bytes > Self.maxBytes { state = State() }
             let (isNew, entry) = state.entries.insert(Entry(document: document))
             if isNew { state.bytes += document.bytes.count }

@@ -1,10 +1,12 @@
 import BSON
 import CloudPlatform
+import DataFiles
 import LabFormat
 import LabSandbox
 import LabShell
 import QueryLanguage
 import ShardCluster
+import ShellSyntax
 import SimKernel
 
 extension SessionState {
@@ -20,11 +22,11 @@ extension SessionState {
         checkerBox = CopyOnWrite(Shell(database: plan.lab.database, constants: constants))
         shellBox = checkerBox
         sandbox.rules = rules
-        try setUp(plan.setup, of: plan.lab.id)
+        try setUp(plan.setup, of: plan.lab)
     }
 
     /// Prepares the state for a step: blanks are empty, the set-up has run, and its invariants are monitored from here on.
-    mutating func prepare(_ step: StepPlan, of lab: String) throws(SessionError) {
+    mutating func prepare(_ step: StepPlan, of lab: Lab) throws(SessionError) {
         entered = [:]
         written = []
         ranLines = []
@@ -40,22 +42,58 @@ extension SessionState {
     }
 
     /// Set-up runs in a shell of its own, so that its variables are not the learner's.
-    private mutating func setUp(_ blocks: [SetupBlock], of lab: String) throws(SessionError) {
+    private mutating func setUp(_ actions: [SetupAction], of lab: Lab) throws(SessionError) {
         var shell = checker
         try DocumentSharing.$current.withValue(DocumentSharing { DocumentPool.setup.intern($0) }) {
             Result { () throws(SessionError) in
-                for block in blocks { try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab) }
+                for action in actions {
+                    switch action {
+                    case .run(let block): try Self.run(block, in: &shell, on: &sandboxBox.value, of: lab)
+                    case .load(let entry, let name): try Self.load(entry, into: name, on: &sandboxBox.value, of: lab)
+                    }
+                }
             }
         }.get()
         checker = shell
     }
 
     private static func run(
-        _ block: SetupBlock, in shell: inout Shell, on sandbox: inout Sandbox, of lab: String
+        _ block: SetupBlock, in shell: inout Shell, on sandbox: inout Sandbox, of lab: Lab
     ) throws(SessionError) {
-        if let error = shell.run(block.source, on: &sandbox).error {
-            throw .setup(lab: lab, line: block.line, message: error.text)
+        if let script = block.script, script.content == nil {
+            throw .file(script, of: lab, line: block.line, .notStored)
         }
+        guard let error = shell.run(block.source, on: &sandbox).error else { return }
+        guard let script = block.script else { throw .setup(lab: lab.id, line: block.line, message: error.text) }
+        // The span of an error in a function of another block lies in that block.
+        let offset: Int? = error.span.flatMap { $0.end <= block.source.utf8.count ? $0.start : nil }
+        let line: Int? = offset.map(SourceText(block.source).line(of:))
+        throw .file(script, of: lab, line: block.line, DataProblem(line: line, error.text, ""))
+    }
+
+    private static func load(
+        _ entry: DataEntry, into name: String, on sandbox: inout Sandbox, of lab: Lab
+    ) throws(SessionError) {
+        do throws(DataProblem) {
+            guard let content = entry.file.content else { throw .notStored }
+            try sandbox.load(content.dataSet(entry.options).get(), into: name)
+        } catch {
+            throw .file(entry.file, of: lab, line: entry.position.line, error)
+        }
+    }
+}
+
+extension DataProblem {
+    fileprivate static let notStored = DataProblem("The file is not available", "")
+}
+
+extension SessionError {
+    /// `line` is where the lab names the file.
+    fileprivate static func file(_ file: AttachedFile, of lab: Lab, line: Int, _ problem: DataProblem) -> SessionError {
+        let place = file.path(besideLab: lab.path) + (problem.line.map { ":\($0)" } ?? "")
+        let diagnostic = Diagnostic(
+            path: "", line: 1, column: 1, message: problem.message, remedy: problem.remedy, rule: "")
+        return .setup(lab: lab.id, line: line, message: "\(place): \(diagnostic.sentences)")
     }
 }
 

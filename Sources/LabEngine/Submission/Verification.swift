@@ -159,7 +159,9 @@ extension Submission {
         let steps = LabDigest.changedSteps(of: played, since: graded).map { "\($0)" }
         let place =
             switch steps.count {
-            case 0: "its sandbox, variables or setup differ"
+            case 0:
+                played.attachedFiles == graded.attachedFiles
+                    ? "its sandbox, variables or setup differ" : "its data files or scripts differ"
             case 1: "step \(steps[0]) differs"
             default: "steps \(steps.joined(separator: ", ")) differ"
             }

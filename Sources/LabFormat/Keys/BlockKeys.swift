@@ -41,6 +41,7 @@ extension KeySet {
             YAMLKey("points", .count(0...10_000), "The sum of the parts' points; 0 marks a step that is only read."),
             YAMLKey("enhancement", .text, "The id of an enhancement, as `topic.name`."),
             YAMLKey("modes", .list(.cases(of: Mode.self)), "The modes in which the step is played; by default all."),
+            .data("Files that are loaded into collections before the step's setup."),
             YAMLKey("needs", .list(.text), "The ids of earlier steps that must have passed."),
             YAMLKey("help", .cases(of: StepHelp.self), "`words` lists the methods that the first solution uses."),
             YAMLKey("scene", .registered(.scene), "The scene to show; by default the lab's."),

@@ -17,6 +17,7 @@ extension KeySet {
                 "sandbox", .registered(.sandbox), "The cluster that the lab starts with.",
                 required: "Add `sandbox: { shards: 2 }`"),
             YAMLKey("database", .text, "The database in which commands and checks begin; by default `test`."),
+            .data("Files that are loaded into collections before the lab's setup."),
             YAMLKey(
                 "variables", .dictionary(.mapping(variable), names: "^[A-Za-z_][A-Za-z0-9_]*$"),
                 "Values that are drawn from the learner's seed. Insert one with `${name}`."),

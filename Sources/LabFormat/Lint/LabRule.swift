@@ -8,7 +8,7 @@ protocol LabRule: SendableMetatype {
 /// A lab under lint, with the context that rules need.
 struct LintedLab {
     let lab: Lab
-    let findings: Findings
+    var findings: Findings
     /// What the shell knows; nil leaves names unchecked.
     let vocabulary: Vocabulary?
     let spelling: MemberSpelling?

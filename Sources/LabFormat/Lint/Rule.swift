@@ -21,4 +21,5 @@ package struct Rule: Sendable, Hashable {
     package static let all: [Rule] =
         fileRules + yamlRules + markdownRules + imageRules + blockRules + stepRules + shellRules + variableRules
         + libraryRules
+        + dataRules
 }

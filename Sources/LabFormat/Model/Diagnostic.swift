@@ -18,12 +18,15 @@ package struct Diagnostic: Sendable, Hashable {
     /// The name of the rule, as listed in `Rule.all`.
     package let rule: String
     package let severity: Severity
+    /// The Markdown file whose check found it: `path`, or the lab that uses this data file or script.
+    package internal(set) var origin: String
 
     package init(
         path: String, line: Int, column: Int, message: String, remedy: String, rule: String,
         severity: Severity = .error
     ) {
         self.path = path
+        origin = path
         self.line = line
         self.column = column
         self.message = message

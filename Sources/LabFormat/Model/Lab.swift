@@ -37,6 +37,8 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var intro: [LabNode] = []
     /// The texts of the introduction's headings.
     var subheadings: [String] = []
+    package internal(set) var data: [DataEntry] = []
+    /// In the order in which they run.
     package internal(set) var setup: [ShellBlock] = []
     package internal(set) var steps: [Step] = []
 

@@ -1,6 +1,7 @@
 /// A `shell` block: commands for the learner, or a hidden set-up.
 package struct ShellBlock: Sendable, Hashable {
-    package let fragment: Fragment
+    /// For a block with a script, its offsets refer to that file.
+    package internal(set) var fragment: Fragment
     package let notes: [MutantNote]
     /// What the block prints, if an `output` block follows it.
     package var output: OutputBlock?
@@ -8,6 +9,9 @@ package struct ShellBlock: Sendable, Hashable {
     package let line: Int
     /// The title of a `shell given` block: the sentence behind which its source is folded.
     package internal(set) var summary: String?
+    package internal(set) var script: SetupScript?
+    /// Whether it is a `shell setup before-data` block.
+    package internal(set) var runsBeforeData = false
 }
 
 /// An author's `// mutant ok: reason`: why leaving a command out or changing it may go unnoticed. Learners never see it.

@@ -34,6 +34,8 @@ package struct Step: Sendable, Hashable {
     package var needs: [LabReference] = []
     /// Prose and visible blocks in file order.
     package internal(set) var nodes: [LabNode] = []
+    package internal(set) var data: [DataEntry] = []
+    /// In the order in which they run.
     package var setup: [ShellBlock] = []
     /// The `shell given` blocks: functions and data that learners can use in every mode.
     package var given: [ShellBlock] = []

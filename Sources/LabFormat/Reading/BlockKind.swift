@@ -28,12 +28,13 @@ enum BlockKind: String, CaseIterable, Sendable {
     }
 
     /// The words that may follow the block's own.
-    var flags: [String] { self == .check ? ["each", "keep"] : [] }
+    var flags: [String] { self == .check ? ["each", "keep"] : self == .setup ? ["before-data"] : [] }
 
     var attributes: [String] {
         switch self {
         case .check, .goal, .quiz, .fill: ["points"]
         case .wrong: ["fails"]
+        case .setup: ["file"]
         default: []
         }
     }

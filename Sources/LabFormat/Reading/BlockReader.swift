@@ -37,6 +37,26 @@ struct BlockReader {
         return ShellBlock(fragment: fragment, notes: notes, output: nil, line: fence.firstLine)
     }
 
+    func setup(_ fence: Fence, _ info: BlockInfo) -> ShellBlock {
+        var block = ShellBlock(
+            fragment: Fragment(pieces: [], offsets: [], line: fence.firstLine), notes: [], line: fence.firstLine)
+        if let file = fence.info.attributes.first(where: { $0.key.text == "file" })?.value {
+            if !fence.content.text.allSatisfy(\.isWhitespace) {
+                findings.report(
+                    .blockPlace, at: fence.content.offset, "A block with `file=` must be empty",
+                    "Move these commands to the file, or to another `shell setup` block")
+            }
+            if !file.text.isEmpty {
+                block.script = SetupScript(
+                    file: AttachedFile(named: file.text), position: findings.position(of: file.offset))
+            }
+        } else {
+            block = shell(fence, .setup)
+        }
+        block.runsBeforeData = info.flags.contains("before-data")
+        return block
+    }
+
     func solution(_ fence: Fence, _ info: BlockInfo) -> SolutionBlock {
         let block = shell(fence, .solution)
         return SolutionBlock(

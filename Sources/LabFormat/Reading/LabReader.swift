@@ -40,6 +40,7 @@ struct LabReader {
         lab.database = fields.text("database")?.text ?? lab.database
         lab.prerequisites = fields.texts("prerequisites")?.map(document.reference) ?? []
         lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []
+        lab.data = DataReader.read(fields)
         lab.variables = VariableReader.read(fields)
         if let entry = fields.entry("variables") {
             if case .mapping(let entries) = entry.value.content {
@@ -96,9 +97,9 @@ struct LabReader {
                     lab.intro.append(.code(blocks.code(fence)))
                     continue
                 }
-                _ = BlockInfo(fence, kind: kind, findings: document.findings)
+                let info = BlockInfo(fence, kind: kind, findings: document.findings)
                 if kind == .setup {
-                    lab.setup.append(blocks.shell(fence, .setup))
+                    lab.setup.append(blocks.setup(fence, info))
                 } else if ViewBlock.Kind(rawValue: kind.rawValue) != nil {
                     if let block = blocks.view(fence, kind) { lab.intro.append(.view(block)) }
                 } else {

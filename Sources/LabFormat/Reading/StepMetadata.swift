@@ -19,6 +19,7 @@ extension Step {
         enhancement = fields.text("enhancement").map(reference)
         modes = fields.choices("modes", of: Mode.self) ?? modes
         help = fields.choice("help", of: StepHelp.self)
+        data = DataReader.read(fields)
         needs = fields.texts("needs")?.map(reference) ?? []
         scene = fields.text("scene").map(reference)
         parts = fields.texts("parts")?.map(reference) ?? []

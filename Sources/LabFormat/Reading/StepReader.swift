@@ -92,7 +92,7 @@ struct StepReader {
         switch info.kind {
         case .step: readMetadata(fence, isFirst: isFirst)
         case .shell: step.nodes.append(.shell(blocks.shell(fence, .shell)))
-        case .setup: step.setup.append(blocks.shell(fence, .setup))
+        case .setup: step.setup.append(blocks.setup(fence, info))
         case .given: readGiven(fence, info)
         case .solution: step.solutions.append(blocks.solution(fence, info))
         case .wrong: step.wrongs.append(blocks.wrong(fence, info))

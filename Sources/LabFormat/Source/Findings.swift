@@ -37,6 +37,13 @@ final class Findings {
         diagnostics.append(.at(place.line, place.column, source.path, message, remedy, rule))
     }
 
+    /// Adds a diagnostic of a data file or script that this file uses.
+    func add(_ diagnostic: Diagnostic) {
+        var diagnostic = diagnostic
+        diagnostic.origin = source.path
+        if !isFull, !diagnostics.contains(diagnostic) { diagnostics.append(diagnostic) }
+    }
+
     /// Reports at the first column of a line, as for something missing.
     func report(_ rule: Rule, atLine line: Int, _ message: String, _ remedy: String) {
         report(rule, at: SourcePosition(line: line, column: 1), message, remedy)

@@ -14,7 +14,7 @@ struct ParsedLab: Sendable {
     fileprivate var isUnchangedOnDisk: Bool {
         ([(texts.path, texts.lab)] + texts.enhancements.map { ($0.path, $0.text) }).allSatisfy { path, text in
             FileManager.default.contents(atPath: path) == Data(text.utf8)
-        }
+        } && texts.files.allSatisfy { $0.isUnchanged(in: LabFiles(besideFile: texts.path)) }
     }
 }
 
@@ -82,7 +82,7 @@ package final class LabProvider: Sendable {
     private func lab(_ id: String, in folder: LabsFolder) throws(LibraryError) -> ParsedLab {
         let key = Key(id: id, folder: folder.diskPath)
         if let lab = parsed.withLock({ $0[key] }), folder.isBundled || lab.isUnchangedOnDisk { return lab }
-        let texts = try folder.texts(ofLab: id)
+        let texts = store.restoringFiles(of: try folder.texts(ofLab: id))
         let lab = ParsedLab(edition: try PlayableLab.edition(texts), texts: texts)
         parsed.withLock { $0[key] = lab }
         return lab

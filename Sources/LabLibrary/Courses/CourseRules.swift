@@ -69,7 +69,7 @@ package final class CourseRules: Sendable {
 
     private func edition(_ header: JournalHeader) throws(ProgressError) -> Edition {
         if let cached = editions.withLock({ $0[header.logic] }) { return cached }
-        let texts = try store.texts(logic: header.logic)
+        let texts = try store.texts(logic: header.logic, withFiles: false)
         let played = texts?.edition
         let isOwnFile = texts != nil && texts?.path == library.folder(ofLab: header.lab)?.path(header.lab + ".md")
         // Earlier versions computed the hash differently.

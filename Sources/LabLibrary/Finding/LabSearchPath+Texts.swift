@@ -46,7 +46,7 @@ extension LabsFolder {
         _ file: String, topic: String, before: [LabsFolder], after: [LabsFolder]
     ) throws(LibraryError) -> LogicTexts {
         let lab = try text(file)
-        let parsed = parseLab(text: lab, path: path(file)).lab
+        let parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab
         var choice = EnhancementChoice(Set(parsed?.steps.compactMap(\.enhancement?.name) ?? []))
         choice.search(before)
         let own = topic + Self.enhancements
@@ -56,7 +56,7 @@ extension LabsFolder {
             let isBeside = LabPath.id(of: linked) == LabPath.id(of: path(own)) && bytes(own) != nil
             choice.add(linked: isBeside ? own : linked, from: isBeside ? [self] : before + after)
         }
-        return LogicTexts(path: path(file), lab: lab, enhancements: choice.files)
+        return LogicTexts(path: path(file), lab: lab, enhancements: choice.files, files: parsed?.attachedFiles ?? [])
     }
 
     func text(_ file: String) throws(LibraryError) -> String {

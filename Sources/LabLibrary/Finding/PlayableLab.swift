@@ -5,7 +5,7 @@ import Progress
 /// Parses a lab that is to be played; an error in it ends the command.
 package enum PlayableLab {
     package static func edition(_ texts: LogicTexts) throws(LibraryError) -> LabEdition {
-        let parsed = parseLab(text: texts.lab, path: texts.path)
+        let parsed = texts.parsedLab
         guard let lab = parsed.lab, parsed.isPlayable else {
             throw problem(texts.path, parsed.diagnostics)
         }

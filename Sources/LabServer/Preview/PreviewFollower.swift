@@ -77,7 +77,7 @@ final class PreviewFollower: Sendable {
     /// What keeps a lab from being parsed.
     private static func mistakes(in texts: LogicTexts) -> [Diagnostic] {
         let found =
-            parseLab(text: texts.lab, path: texts.path).diagnostics
+            texts.parsedLab.diagnostics
             + texts.enhancements.flatMap { parseEnhancements(bytes: Array($0.text.utf8), path: $0.path).diagnostics }
         return found.filter { $0.severity == .error }
     }

@@ -23,7 +23,7 @@ extension ProgressStore {
             let people = try body(db)
             let attempts = try people.flatMap { try delete($0, db) }
             // A learner's own copy of a lab is stored with its path.
-            try db.execute(sql: "DELETE FROM logic WHERE hash NOT IN (SELECT logic FROM attempt)")
+            try Self.deleteUnusedEditions(db)
             return (people, attempts)
         }
         if let folder {

@@ -101,7 +101,7 @@ struct Run: ParsableCommand {
                 found, learner: learner, library: library, store: data.existingStore(), dataPath: data.path)
         }
         let lab = try chosenLab(guide)
-        let texts = try library.texts(of: lab)
+        let texts = store.restoringFiles(of: try library.texts(of: lab))
         let edition = try PlayableLab.edition(texts)
         try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try guide?.checkEdition(edition, path: texts.path)
@@ -115,6 +115,9 @@ struct Run: ParsableCommand {
             edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)
         guard let attempt = try opening.attempt(replaying: replay) else { return }
         var notice = (guide?.introduction(to: edition.lab.id) ?? []) + attempt.notices
+        for file in texts.files where file.problem != nil {
+            notice.append("Cannot read \(file.path), so the copy that is stored with your progress is used.")
+        }
         if identity.practiceSeed != seed {
             notice.append("This seed belongs to a graded attempt, so practice uses different values.")
         }

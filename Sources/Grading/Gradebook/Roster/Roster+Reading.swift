@@ -1,4 +1,5 @@
 package import Classroom
+import DataFiles
 import Foundation
 import LabViews
 import SystemIO
@@ -9,6 +10,9 @@ extension Roster {
     /// For a file on the command line.
     static let maxFileBytes = 32 << 20
     package static let maxEntries = 50_000
+
+    /// Moodle offers all four.
+    static let separators: [UInt8] = Array(",;\t:".utf8)
 
     package init(_ file: RosterFile) throws(GradingError) {
         try self.init(bytes: file.bytes, name: file.name)
@@ -27,7 +31,7 @@ extension Roster {
         guard bytes.count <= maxBytes else {
             throw GradingError("\(name) is larger than \(maxBytes >> 20) MiB. Export fewer people or assignments.")
         }
-        let (header, rows) = try Self.table(in: CSVDecoding.text(of: bytes, name: name), name: name)
+        let (header, rows) = try Self.table(in: Self.utf8(of: bytes, name: name), name: name)
         if header.platform == .canvas, !header.hasSection {
             throw GradingError(
                 "\(name) has no Section column, which Canvas requires for the import. Export the gradebook again.")
@@ -46,12 +50,25 @@ extension Roster {
             grades: GradeColumns(header, entries: entries, possible: possibleCells ?? []))
     }
 
+    private static func utf8(of bytes: [UInt8], name: String) throws(GradingError) -> [UInt8] {
+        do {
+            return try TextDecoding.utf8(of: bytes)
+        } catch {
+            switch error {
+            case .workbook: throw GradingError("\(name) is a workbook or an archive. Open it and save it as CSV.")
+            case .markup:
+                throw GradingError(
+                    "\(name) is a web page or XML. Export the gradebook as CSV, or as a plain text file.")
+            case .binary: throw GradingError("\(name) is not a text file. Export the gradebook as CSV.")
+            }
+        }
+    }
+
     /// The header, and the rows below it.
-    private static func table(in text: String, name: String) throws(GradingError) -> (RosterHeader, [[String]]) {
-        let utf8 = Array(text.utf8)
+    private static func table(in utf8: [UInt8], name: String) throws(GradingError) -> (RosterHeader, [[String]]) {
         var firstFailure: CSVTable.Failure?
         var starts: [(table: CSVTable, rows: [[String]])] = []
-        for separator in CSVTable.separators {
+        for separator in separators {
             var table = CSVTable(utf8: utf8, separator: separator)
             do throws(CSVTable.Failure) {
                 let rows = try Self.rows(of: &table, limit: 2 * RosterHeader.maxLeadingRows)
@@ -80,8 +97,19 @@ extension Roster {
 
     private static func rows(of table: inout CSVTable, limit: Int) throws(CSVTable.Failure) -> [[String]] {
         var rows: [[String]] = []
-        while rows.count < limit, let row = try table.nextRow() { rows.append(row) }
+        while rows.count < limit, let cells = try table.nextRow() {
+            var row = cells.map(trimmed)
+            while row.last?.isEmpty == true { row.removeLast() }
+            if !row.isEmpty { rows.append(row) }
+        }
         return rows
+    }
+
+    /// Also removes the white space inside quotes, and that of other scripts.
+    private static func trimmed(_ cell: String) -> String {
+        let isVisible = { (byte: UInt8?) -> Bool in byte.map { $0 > 0x20 && $0 < 0x80 } ?? true }
+        return isVisible(cell.utf8.first) && isVisible(cell.utf8.last)
+            ? cell : cell.trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
     private static func noHeader(in name: String, isEmpty: Bool) -> GradingError {

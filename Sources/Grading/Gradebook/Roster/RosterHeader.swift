@@ -104,7 +104,7 @@ struct RosterHeader {
     private static func isEmailAddress(_ cell: String) -> Bool {
         var (signs, hasDomain) = (0, false)
         for byte in cell.utf8 {
-            if byte <= UInt8(ascii: " ") || byte == UInt8(ascii: "\"") || CSVTable.separators.contains(byte) {
+            if byte <= UInt8(ascii: " ") || byte == UInt8(ascii: "\"") || Roster.separators.contains(byte) {
                 return false
             }
             if byte == UInt8(ascii: "@") { signs += 1 } else if signs > 0 { hasDomain = true }

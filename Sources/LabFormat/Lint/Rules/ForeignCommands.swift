@@ -28,6 +28,11 @@ struct ForeignCommands {
     /// What is wrong with the line in which a problem was found; nil for a mistake in a command of the database shell.
     func finding(at problem: Int) -> Finding? {
         let place = min(problem, text.count)
+        if text[place...].starts(with: "load(".utf8) {
+            return Finding(
+                offset: place, message: "The shell cannot read files with `load()`",
+                remedy: "Run the script with an empty `shell setup file=seed.js` block")
+        }
         let start = text[..<place].lastIndex(of: Byte.newline).map { $0 + 1 } ?? 0
         let end = text[place...].firstIndex(of: Byte.newline) ?? text.count
         let indent = text[start..<end].prefix { $0 == Byte.space || $0 == Byte.tab }.count
@@ -40,9 +45,12 @@ struct ForeignCommands {
         } else if !isSystemCommand(line, problem: place - offset) {
             return nil
         }
+        let isImport = line.hasPrefix("mongoimport ")
         return Finding(
             offset: offset, message: "A `shell` block can only contain database shell commands",
-            remedy: "Put operating system commands in a `bash` block, which is shown but not run")
+            remedy: isImport
+                ? "Load the file with `data` in the front matter, or show the command in a `bash` block"
+                : "Put operating system commands in a `bash` block, which is shown but not run")
     }
 
     /// The command after the database shell's prompt, or after one such as `$ `, `~ % ` and `me@host:~$ `.

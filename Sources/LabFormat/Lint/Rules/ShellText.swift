@@ -4,7 +4,7 @@ import ShellSyntax
 enum ShellText: LabRule {
     static func check(_ linted: LintedLab) {
         var reader = ShellReader(linted)
-        for block in linted.lab.setup { reader.commands(block.fragment) }
+        for block in linted.lab.setup { reader.setup(block) }
         for case .view(let block) in linted.lab.intro { reader.rows(of: block) }
         for step in linted.lab.steps { reader.read(step) }
     }
@@ -12,7 +12,7 @@ enum ShellText: LabRule {
 
 /// Reads a lab's shell code in the order in which a session runs it, so that it knows which names are declared.
 private struct ShellReader {
-    private let linted: LintedLab
+    private var linted: LintedLab
     private let samples: [String: String]
     /// Names declared by the lab's set-ups, which checks may use.
     private var prepared: Set<String>
@@ -26,14 +26,18 @@ private struct ShellReader {
         declared = prepared
     }
 
-    mutating func commands(_ fragment: Fragment) {
-        let names = program(MappedText(fragment), declared: declared)
+    mutating func setup(_ block: ShellBlock) {
+        var (reader, names) = (self, Set<String>())
+        linted.withSource(of: block) { source in
+            reader.linted = source
+            names = reader.program(MappedText(block.fragment), declared: reader.declared)
+        }
         prepared.formUnion(names)
         declared.formUnion(names)
     }
 
     mutating func read(_ step: Step) {
-        for block in step.setup { commands(block.fragment) }
+        for block in step.setup { setup(block) }
         for block in step.given { declared.formUnion(program(MappedText(block.fragment), declared: declared)) }
         let before = declared
         for block in step.shells { declared.formUnion(program(MappedText(block.fragment), declared: declared)) }

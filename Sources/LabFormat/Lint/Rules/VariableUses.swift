@@ -2,7 +2,7 @@ import ShellSyntax
 
 /// Visits every text of a lab in which variables are replaced.
 struct VariableUses {
-    private let linted: LintedLab
+    private var linted: LintedLab
     private let declared: Set<String>
     private(set) var used: Set<String> = []
 
@@ -16,7 +16,7 @@ struct VariableUses {
         let lab = linted.lab
         plain(source.frontMatterRange)
         nodes(lab.intro)
-        for block in lab.setup { shell(block.fragment) }
+        for block in lab.setup { setup(block) }
         for step in lab.steps { read(step) }
     }
 
@@ -25,7 +25,8 @@ struct VariableUses {
         nodes(step.nodes)
         for line in Set(step.parts.map(\.position.line)).sorted() { plain(linted.source.line(line)) }
         for block in step.given { plain(linted.source.line(block.line)) }
-        for block in step.setup + step.given { shell(block.fragment) }
+        for entry in step.data { note(entry.into, at: linted.source.line(entry.position.line).lowerBound) }
+        for block in step.setup + step.given { setup(block) }
         for block in step.solutions { shell(block.fragment) }
         for block in step.wrongs {
             plain(linted.source.line(block.line))
@@ -33,6 +34,15 @@ struct VariableUses {
         }
         for hint in step.hints { prose(hint) }
         if let passed = step.passed { prose(passed) }
+    }
+
+    private mutating func setup(_ block: ShellBlock) {
+        let lab = linted
+        lab.withSource(of: block) { source in
+            linted = source
+            shell(block.fragment)
+        }
+        linted = lab
     }
 
     private mutating func nodes(_ nodes: [LabNode]) {

@@ -1,0 +1,57 @@
+/// How a data file is read. What is not set is detected.
+package struct DataOptions: Sendable, Hashable {
+    package enum Format: String, Sendable {
+        case csv
+        /// An array of documents, or one document after the other.
+        case json
+    }
+
+    package enum FieldType: String, Sendable, CaseIterable {
+        case string, int, long, double, decimal, bool, date, objectId, json
+    }
+
+    package enum DecimalMark: String, Sendable, CaseIterable {
+        case point, comma
+    }
+
+    package enum DateOrder: String, Sendable, CaseIterable {
+        case dayFirst = "day-first"
+        case monthFirst = "month-first"
+    }
+
+    package enum Separator: String, Sendable, CaseIterable {
+        case tab, semicolon, comma, pipe
+    }
+
+    package var format: Format
+    /// By column name or dotted path.
+    package var types: [String: FieldType] = [:]
+    package var decimal: DecimalMark?
+    package var dates: DateOrder?
+    package var separator: Separator?
+    /// The line with the column names, from 1.
+    package var header: Int?
+    /// Values that count as an empty cell.
+    package var missing: [String] = []
+    /// Files that go into the same collection need different numbers, so that their generated ids differ.
+    package var idSeries = 0
+
+    package init(format: Format) {
+        self.format = format
+    }
+}
+
+extension DataOptions.DecimalMark {
+    var byte: UInt8 { self == .point ? ASCII.point : ASCII.comma }
+}
+
+extension DataOptions.Separator {
+    var byte: UInt8 {
+        switch self {
+        case .tab: ASCII.tab
+        case .semicolon: ASCII.semicolon
+        case .comma: ASCII.comma
+        case .pipe: UInt8(ascii: "|")
+        }
+    }
+}

@@ -1,0 +1,25 @@
+/// A mistake in a data file or script, and how to correct it. Both texts are without their last full stop.
+package struct DataProblem: Error, Sendable, Hashable {
+    /// From 1; nil if the file as a whole is the problem.
+    package let line: Int?
+    package let message: String
+    package let remedy: String
+
+    package init(line: Int? = nil, _ message: String, _ remedy: String) {
+        self.line = line
+        self.message = message
+        self.remedy = remedy
+    }
+}
+
+extension DataProblem {
+    /// A remedy that adds a key to the file's entry in the lab.
+    static func adding(_ key: String) -> String { "Add `\(key)` to the file's entry in `data`" }
+
+    /// The key that gives a column a type.
+    static func types(_ column: String, _ type: DataOptions.FieldType) -> String {
+        let name = column.quoted.dropFirst().dropLast()
+        let isPlain = name.utf8.allSatisfy { ASCII.isLetter($0) || ASCII.isDigit($0) || "_.".utf8.contains($0) }
+        return "types: { \(isPlain ? name : "\"\(name)\""): \(type.rawValue) }"
+    }
+}

@@ -1,0 +1,26 @@
+package import BSON
+
+/// The documents of a data file, each with an `_id` as its first field.
+package struct DataSet: Sendable {
+    /// Also the limit for all files of a lab together.
+    package static let maxDocuments = 250_000
+    /// As BSON, which repeats the field names in every document.
+    static let maxBytes = 128 << 20
+
+    package internal(set) var documents: [BSONDocument] = []
+    /// The line on which each document starts.
+    package internal(set) var lines: [Int] = []
+    /// What was read, but perhaps not as the author intends.
+    package internal(set) var warnings: [DataProblem] = []
+
+    /// `text` is UTF-8 with `\n` line endings. Linear in its size.
+    static func reading(_ text: [UInt8], _ options: DataOptions) -> Result<DataSet, DataProblem> {
+        do throws(DataProblem) {
+            let data = options.format == .csv ? try CSVImport.read(text, options) : try JSONImport.read(text, options)
+            guard !data.documents.isEmpty else { throw .noDocuments }
+            return .success(data)
+        } catch {
+            return .failure(error)
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import BSON
+
+/// Collects documents, and checks their ids and the limits.
+struct DataSetBuilder {
+    private(set) var data = DataSet()
+    private let idSeries: Int
+    private var bytes = 0
+    private var linesByID: [BSONValue: Int] = [:]
+
+    /// 2025-01-01, a year before the clock of a sandbox starts, so that ids which it generates sort after these.
+    private static let idSeconds: UInt32 = 1_735_689_600
+
+    init(_ options: DataOptions) { idSeries = options.idSeries }
+
+    /// The id of the next document: its own, or else one that depends only on its position.
+    mutating func id(given: BSONValue?, line: Int) throws(DataProblem) -> BSONValue {
+        guard let given else {
+            let number = UInt32(data.documents.count + 1)
+            return .objectID(ObjectID(seconds: Self.idSeconds, maker: UInt64(idSeries), counter: number))
+        }
+        guard given.type != .array, given.type != .regex, given.type != .undefined else {
+            throw DataProblem(line: line, "`_id` cannot be of type \(given.typeName)", "Rename the field")
+        }
+        if let first = linesByID.updateValue(line, forKey: given) {
+            throw DataProblem(
+                line: line, "The `_id` \(ExtendedJSON.relaxed(given).quoted) is already used on line \(first)",
+                "Give each document its own `_id`, or rename the field to have ids generated")
+        }
+        return given
+    }
+
+    mutating func add(_ document: BSONDocument, line: Int) throws(DataProblem) {
+        guard data.documents.count < DataSet.maxDocuments else { throw .tooManyDocuments(line: line) }
+        guard document.bytes.count <= BSONLimits.documentBytes else {
+            throw DataProblem(line: line, "This document is larger than MongoDB's limit of 16 MiB", "Split it")
+        }
+        bytes += document.bytes.count
+        guard bytes <= DataSet.maxBytes else {
+            throw DataProblem(
+                line: line, "The documents take more than the limit of \(DataSet.maxBytes >> 20) MiB",
+                "Use fewer documents or shorter field names")
+        }
+        data.documents.append(document)
+        data.lines.append(line)
+    }
+}
+
+extension DataProblem {
+    static let noDocuments = DataProblem(line: 1, "The file has no data", "Add some, or remove its entry from `data`")
+
+    static func tooManyDocuments(line: Int) -> DataProblem {
+        DataProblem(
+            line: line, "The file has more than the limit of \(DataSet.maxDocuments) documents",
+            "Use a sample of the data")
+    }
+}

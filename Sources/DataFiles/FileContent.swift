@@ -1,0 +1,83 @@
+import BSON
+import Hashing
+import Synchronization
+
+/// The text of a data file or script. A process has one instance for each text, and parses it once for all learners.
+package final class FileContent: Sendable {
+    private struct Weak {
+        weak var content: FileContent?
+    }
+
+    /// UTF-8 with `\n` line endings.
+    package let text: [UInt8]
+    /// SHA-256 of `text` in hexadecimal, so it does not depend on the encoding or line endings of the file.
+    package let hash: String
+    private let parsed = Mutex<[DataOptions: Result<DataSet, DataProblem>]>([:])
+
+    /// The preview reads a file with other options after each edit.
+    private static let maxParsed = 8
+    private static let instances = Mutex<[String: Weak]>([:])
+
+    private init(text: [UInt8], hash: String) {
+        self.text = text
+        self.hash = hash
+    }
+
+    /// Decodes and hashes the bytes of a file.
+    package static func decoding(_ bytes: [UInt8]) throws(DataProblem) -> FileContent {
+        let decoded: (text: [UInt8], isWindows1252: Bool)
+        do {
+            decoded = try TextDecoding.decoded(bytes)
+        } catch {
+            throw DataProblem(error)
+        }
+        if decoded.isWindows1252, let offset = Windows1252.firstImplausibleByte(in: bytes) {
+            let before = TextDecoding.normalizingLineEndings(Array(bytes[..<offset]))
+            throw DataProblem(
+                line: before.count { $0 == ASCII.lineFeed } + 1,
+                "The encoding of the file is not UTF-8, UTF-16 or Windows-1252",
+                "Save it as UTF-8; in Excel, choose the file type \"CSV UTF-8\"")
+        }
+        let text = TextDecoding.normalizingLineEndings(decoded.text)
+        return shared(text: text, hash: Hexadecimal.text(HashFunction.sha256.hash(text).bytes))
+    }
+
+    /// The instance for a text that was decoded and hashed earlier.
+    package static func shared(text: [UInt8], hash: String) -> FileContent {
+        instances.withLock { instances in
+            if let known = instances[hash]?.content { return known }
+            let content = FileContent(text: text, hash: hash)
+            instances = instances.filter { $0.value.content != nil }
+            instances[hash] = Weak(content: content)
+            return content
+        }
+    }
+
+    /// Nil unless this text is in memory.
+    package static func shared(hash: String) -> FileContent? { instances.withLock { $0[hash]?.content } }
+
+    /// The documents. Callers that arrive while the text is being parsed wait for that result.
+    package func dataSet(_ options: DataOptions) -> Result<DataSet, DataProblem> {
+        parsed.withLock { parsed in
+            if let known = parsed[options] { return known }
+            let result = DataSet.reading(text, options)
+            if parsed.count >= Self.maxParsed { parsed = [:] }
+            parsed[options] = result
+            return result
+        }
+    }
+}
+
+extension DataProblem {
+    package static let workbook = DataProblem(
+        "This is a spreadsheet workbook or an archive, not a text file",
+        "Save the sheet as CSV: in Excel with File > Save As > CSV UTF-8, in Google Sheets with File > Download")
+
+    fileprivate init(_ failure: TextDecoding.Failure) {
+        switch failure {
+        case .workbook: self = .workbook
+        case .markup: self.init("This is a web page or XML", "Export the data as CSV or JSON")
+        case .binary: self.init("This is not a text file", "Export the data as CSV or JSON, encoded as UTF-8")
+        }
+    }
+}

@@ -1,0 +1,28 @@
+import LabFormat
+
+/// Commands that run before the learner's first, with their line in the lab.
+struct SetupBlock: Sendable, Hashable {
+    let source: String
+    let line: Int
+    /// The file that the commands come from.
+    let script: AttachedFile?
+
+    init(_ block: ShellBlock, words: Substitution) {
+        (source, line, script) = (words.shell(block.fragment.filled), block.line, block.script?.file)
+    }
+}
+
+/// One action that prepares a lab or a step.
+enum SetupAction: Sendable, Hashable {
+    case run(SetupBlock)
+    /// `namespace` has its variables replaced.
+    case load(DataEntry, namespace: String)
+
+    /// In the order in which they run: the blocks marked `before-data`, the data files, the other blocks.
+    static func plan(_ blocks: [ShellBlock], _ data: [DataEntry], words: Substitution) -> [SetupAction] {
+        var actions: [SetupAction] = blocks.map { .run(SetupBlock($0, words: words)) }
+        let loads: [SetupAction] = data.map { .load($0, namespace: words.text($0.into)) }
+        actions.insert(contentsOf: loads, at: blocks.count(where: \.runsBeforeData))
+        return actions
+    }
+}

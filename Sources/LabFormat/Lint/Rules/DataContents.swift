@@ -1,0 +1,51 @@
+import DataFiles
+
+/// Every data file can be turned into documents. Diagnostics point into the file.
+enum DataContents: LabRule {
+    static func check(_ linted: LintedLab) {
+        var documents = 0
+        for entry in linted.lab.allData {
+            guard let result = entry.file.content?.dataSet(entry.options) else { continue }
+            func report(_ problem: DataProblem, _ rule: Rule) {
+                let path = entry.file.path(besideLab: linted.lab.path)
+                linted.findings.add(.at(problem.line ?? 1, 1, path, problem.message, problem.remedy, rule))
+            }
+            switch result {
+            case .failure(let problem): report(problem, .dataContent)
+            case .success(let data):
+                for warning in data.warnings { report(warning, .dataUnusual) }
+                documents += data.documents.count
+            }
+            guard documents <= DataSet.maxDocuments else {
+                return linted.findings.report(
+                    .dataFile, at: entry.position,
+                    "The lab's files have more than the limit of \(DataSet.maxDocuments) documents together",
+                    "Use a sample of the data")
+            }
+        }
+    }
+}
+
+extension LintedLab {
+    /// Runs `check` with the source that a block's code is in: the lab, or the block's script.
+    func withSource(of block: ShellBlock, _ check: (LintedLab) -> Void) {
+        guard let file = block.script?.file else { return check(self) }
+        var inScript = self
+        let source = LabSource(path: file.path(besideLab: lab.path), bytes: Array(block.fragment.filled.utf8))
+        inScript.findings = Findings(source: source)
+        check(inScript)
+        for diagnostic in inScript.findings.diagnostics { findings.add(diagnostic) }
+    }
+}
+
+extension Rule {
+    static let dataFile = Rule(
+        "data-file", at: "the path", "A data file or script that is missing, too large or not a supported format.")
+    static let dataContent = Rule(
+        "data-content", at: "the line of the data file", "A row or value that is invalid or ambiguous.")
+    static let dataUnusual = Rule(
+        "data-unusual", at: "the line of the data file", "A row or value that is loaded, but is unlike the others.",
+        severity: .warning)
+
+    static let dataRules = [dataFile, dataContent, dataUnusual]
+}

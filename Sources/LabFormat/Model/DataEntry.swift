@@ -1,0 +1,28 @@
+package import DataFiles
+
+/// An entry of `data`: a file whose documents are inserted into a collection.
+package struct DataEntry: Sendable, Hashable {
+    package internal(set) var file: AttachedFile
+    /// Where the lab names the file.
+    package let position: SourcePosition
+    /// `database.collection`; variables are not replaced yet.
+    package internal(set) var into: String
+    package internal(set) var options: DataOptions
+}
+
+/// The `file=` of a `shell setup` block.
+package struct SetupScript: Sendable, Hashable {
+    package internal(set) var file: AttachedFile
+    let position: SourcePosition
+}
+
+extension Lab {
+    /// The data files and scripts that the edition depends on, each once, including those that cannot be read.
+    package var attachedFiles: [AttachedFile] {
+        let scripts: [AttachedFile] = (setup + steps.flatMap(\.setup)).compactMap(\.script?.file)
+        var paths: Set<String> = []
+        return (allData.map(\.file) + scripts).filter { paths.insert($0.path).inserted }
+    }
+
+    var allData: [DataEntry] { data + steps.flatMap(\.data) }
+}

@@ -1,0 +1,78 @@
+import DataFiles
+import ShellSyntax
+
+/// Gives the `data` entries and setup scripts of a lab their files, and reports those that cannot be read.
+///
+/// Data files are not parsed here, so that listing labs stays fast.
+struct FileAttacher {
+    /// Entries of `data` and scripts of one lab.
+    static let maxFiles = 32
+    static let maxTotalBytes = 64 << 20
+
+    private let findings: Findings
+    private let database: String
+    private let read: (String) -> AttachedFile
+    private var count = 0
+    private var bytes = 0
+    private var filesByCollection: [String: Int] = [:]
+
+    static func attach(to lab: inout Lab, findings: Findings, read: @escaping (String) -> AttachedFile) {
+        var attacher = FileAttacher(findings: findings, database: lab.database, read: read)
+        attacher.attach(&lab.data, &lab.setup)
+        for index in lab.steps.indices {
+            var data = lab.steps[index].data
+            attacher.attach(&data, &lab.steps[index].setup)
+            lab.steps[index].data = data
+        }
+    }
+
+    /// Also puts the blocks into the order in which they run.
+    private mutating func attach(_ data: inout [DataEntry], _ setup: inout [ShellBlock]) {
+        for index in data.indices { attach(&data[index]) }
+        for index in setup.indices { attach(&setup[index]) }
+        guard let early = setup.first(where: \.runsBeforeData) else { return }
+        setup = setup.filter(\.runsBeforeData) + setup.filter { !$0.runsBeforeData }
+        if data.isEmpty, !findings.diagnostics.contains(where: { $0.severity == .error }) {
+            findings.report(
+                .blockPlace, atLine: early.line, "This block is marked `before-data`, but no data is loaded here",
+                "Put it before the first step for the front matter's `data`, or into the step that has `data`")
+        }
+    }
+
+    private mutating func attach(_ entry: inout DataEntry) {
+        entry.file = file(entry.file, at: entry.position)
+        if !entry.into.contains(".") { entry.into = "\(database).\(entry.into)" }
+        entry.options.idSeries = filesByCollection[entry.into, default: 0]
+        filesByCollection[entry.into, default: 0] += 1
+    }
+
+    private mutating func attach(_ block: inout ShellBlock) {
+        guard let script = block.script else { return }
+        let file = file(script.file, at: script.position)
+        block.script?.file = file
+        guard let text = file.content?.text else { return }
+        guard text.count <= Parser.sizeLimit else {
+            return findings.report(
+                .dataFile, at: script.position, "`\(file.path)` is larger than the limit of 64 KiB for a script",
+                "Split it, or move its documents to a JSON file and load that with `data`")
+        }
+        block.fragment = Fragment(pieces: [.literal(String(decoding: text, as: UTF8.self))], offsets: [0], line: 1)
+    }
+
+    private mutating func file(_ named: AttachedFile, at position: SourcePosition) -> AttachedFile {
+        guard count <= Self.maxFiles, bytes <= Self.maxTotalBytes else { return named }
+        let file = read(named.path)
+        count += 1
+        bytes += file.content?.text.count ?? 0
+        if count > Self.maxFiles || bytes > Self.maxTotalBytes {
+            let limit = count > Self.maxFiles ? "\(Self.maxFiles)" : "\(Self.maxTotalBytes >> 20) MiB of"
+            findings.report(
+                .dataFile, at: position, "The lab has more than the limit of \(limit) data files and scripts",
+                "Use fewer or smaller files")
+        } else if file.hash.isEmpty {
+            let problem = file.problem ?? DataProblem("Cannot read `\(file.path)`", "Put it into the lab's folder")
+            findings.report(.dataFile, at: position, problem.message, problem.remedy)
+        }
+        return file
+    }
+}
