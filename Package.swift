@@ -99,7 +99,7 @@ let package = Package(
         module("Classroom", ["LabLibrary", grdb]),
         module("Grading", ["Classroom", "LabViews"]),
         module("Evidence", ["Grading", "LabMarkup"]),
-        module("LabHosting", ["LabLibrary", "LabScenes"]),
+        module("LabHosting", ["Classroom", "LabScenes"]),
         module(
             "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CPages", "CZlib"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),

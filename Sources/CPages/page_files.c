@@ -30,6 +30,7 @@ static const struct page_file files[] = {
         #embed "styles/class.css" suffix(,)
         #embed "styles/gradebook.css" suffix(,)
         #embed "styles/managing.css" suffix(,)
+        #embed "styles/packs.css" suffix(,)
         #embed "styles/dashboard.css" suffix(,)
     0}},
     {"preview.css", CSS, (text){

@@ -54,6 +54,7 @@ extension ClassStore {
         try progress.erase { db in
             let people = try Self.people(onlyIn: classID, db)
             try db.execute(sql: "DELETE FROM class WHERE id = ?", arguments: [classID])
+            try Self.forgetUnusedPrivateLabs(deleting: people, db)
             return people
         }
     }
@@ -90,11 +91,16 @@ extension ClassStore {
 
     /// Nil for all labs.
     private func exportedLabs(of person: Int64, in labClass: LabClass) throws(ProgressError) -> Set<String>? {
-        if labClass.hasAllLabs { return nil }
-        let classes = try progress.read { db in
-            try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM member WHERE person = ?", arguments: [person])
+        let (classes, played) = try progress.read { db -> (Int?, Set<String>) in
+            let labs = "SELECT lab FROM attempt JOIN learner ON learner.id = attempt.learner WHERE person = ?"
+            return (
+                try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM member WHERE person = ?", arguments: [person]),
+                try String.fetchSet(db, sql: labs, arguments: [person])
+            )
         }
-        return classes == 1 ? nil : try schedule(of: labClass).labs
+        if classes == 1 { return nil }
+        let schedule = try schedule(of: labClass)
+        return labClass.hasAllLabs && played.allSatisfy(schedule.contains) ? nil : played.filter(schedule.contains)
     }
 
     private static func json(_ value: some Encodable) throws(ProgressError) -> Data {

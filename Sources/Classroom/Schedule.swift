@@ -10,8 +10,14 @@ package struct Schedule: Sendable, Hashable {
     package private(set) var deadlines: [String: Int64] = [:]
     /// By person and lab.
     package private(set) var extensions: [Int64: [String: Int64]] = [:]
+    /// Nil if the class has never had a pack.
+    package let packs: ClassPacks?
+    /// The labs of its packs, including earlier versions.
+    package let uploadedLabs: Set<String>
+    /// The labs that only other classes have uploaded.
+    let foreignLabs: Set<String>
 
-    package func contains(_ lab: String) -> Bool { hasAllLabs || labs.contains(lab) }
+    package func contains(_ lab: String) -> Bool { (hasAllLabs || labs.contains(lab)) && !foreignLabs.contains(lab) }
 
     /// An extension never shortens the time.
     package func deadline(of lab: String, for person: Int64) -> Int64? {
@@ -20,6 +26,9 @@ package struct Schedule: Sendable, Hashable {
 
     fileprivate init(_ labClass: LabClass, _ db: Database) throws {
         hasAllLabs = labClass.hasAllLabs
+        packs = try ClassPacks(of: labClass.id, db)
+        uploadedLabs = packs == nil ? [] : try ClassStore.uploadedLabs(in: labClass.id, db)
+        foreignLabs = try String.fetchSet(db, sql: "SELECT lab FROM private_lab").subtracting(uploadedLabs)
         for row in try Row.fetchAll(db, sql: "SELECT * FROM assignment WHERE class = ?", arguments: [labClass.id]) {
             let lab: String = try row.decode(forColumn: "lab")
             labs.insert(lab)
@@ -50,6 +59,19 @@ extension ClassStore {
                 try db.execute(
                     sql: "INSERT INTO assignment (class, lab, due) VALUES (?, ?, ?)", arguments: [classID, lab, due])
             }
+        }
+    }
+
+    /// Adds labs to those that the class has chosen, and keeps their deadlines.
+    package func assign(_ labs: [String], to classID: Int64) throws(ProgressError) {
+        try progress.write { db in try Self.assign(labs, to: classID, db) }
+    }
+
+    static func assign(_ labs: [String], to classID: Int64, _ db: Database) throws {
+        for lab in labs {
+            try db.execute(
+                sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                arguments: [classID, lab])
         }
     }
 

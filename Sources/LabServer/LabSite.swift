@@ -17,6 +17,7 @@ package struct LabSite: Sendable {
     let authenticator: Authenticator
     /// Replays uploads, and the attempts of a class that is verified.
     var grader: Grader
+    var packChecker: PackChecker
     private let labs: LabProvider
     private let access: Access
     private let forms: FormReader
@@ -28,6 +29,7 @@ package struct LabSite: Sendable {
     package init(labs: LabProvider, access: Access, workers: WorkerPool? = nil, uploadSeconds: Double = 30) {
         self.labs = labs
         grader = .workers(WorkerCommand(library: labs.library, isBackground: true))
+        packChecker = PackChecker(labs)
         self.workers = workers
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)
@@ -39,7 +41,10 @@ package struct LabSite: Sendable {
         let services = authenticator.services
         let router = Router.site(access, authenticator)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
-        if access != .owner { ClassRoutes(services: services, labs: labs, grader: grader).add(to: router) }
+        if access != .owner {
+            ClassRoutes(services: services, labs: labs, grader: grader).add(to: router)
+            PackRoutes(authenticator: authenticator, labs: labs, checker: packChecker).add(to: router)
+        }
         // Middleware applies only to the routes that are added after it.
         if let workers { router.add(middleware: WorkerMiddleware(workers: workers, forms: forms)) }
         SandboxRoutes(services: services, labs: labs).add(to: router)

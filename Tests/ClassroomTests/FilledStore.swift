@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import GRDB
 import LabEngine
+import LabLibrary
 import Progress
 import Testing
 
@@ -29,7 +30,18 @@ final class FilledStore {
             INSERT INTO grade_column (class, lab, target) VALUES (:class, 't/base', :text)
             """,
             ["class": labClass.id, "text": name])
+        _ = try addPack("p\(labClass.id)", lab: "p\(labClass.id)/lab", to: labClass, clock: 1)
         return labClass
+    }
+
+    /// An accepted pack, whose lab has another edition for each `clock`.
+    func addPack(_ name: String, lab: String, to labClass: LabClass, clock: Int64) throws -> Int64 {
+        let bytes = try Pack(name: name, files: ["\(lab).md": Array("\(clock)".utf8)]).archive()
+        let id = try classes.addPack(bytes, fileName: name, to: labClass.id, taught: [labClass.id], clock: clock)
+        var report = PackReport()
+        (report.labs, report.logics) = ([lab], [lab: "\(clock)"])
+        try classes.finishCheck(ofPack: id, report: report, clock: clock)
+        return id
     }
 
     /// The person's rows contain their name.

@@ -8,8 +8,12 @@ import Testing
 @Suite("Export and deletion")
 struct PrivacyTests {
     /// Tables that hold nothing about a single person. Every other table must be covered by export and deletion.
-    private static let classTables: Set<String> = ["class", "assignment", "roster", "grade_column", "replay_run"]
+    private static let classTables: Set<String> = [
+        "class", "assignment", "roster", "grade_column", "replay_run", "pack", "pack_item",
+    ]
     private static let serverTables: Set<String> = ["setting", "logic", "lab_file", "logic_file"]
+    /// Packs are downloaded as files.
+    private static let packTables: Set<String> = ["pack_part", "private_lab"]
     /// They are exported as `attempts`.
     private static let journalTables: Set<String> = ["attempt", "line"]
 
@@ -33,7 +37,8 @@ struct PrivacyTests {
     }
 
     private func personalTables() throws -> Set<String> {
-        Set(try filled.counts().keys).subtracting(Self.classTables).subtracting(Self.serverTables)
+        Set(try filled.counts().keys).subtracting(Self.classTables).subtracting(Self.serverTables).subtracting(
+            Self.packTables)
     }
 
     @Test("A person's export has every personal table, and no secret")
@@ -82,7 +87,7 @@ struct PrivacyTests {
         // As on systems where SQLite keeps deleted rows, or after it has moved them.
         try filled.execute("PRAGMA secure_delete = OFF")
         #expect(try classes.deleteMember(person.id, of: labClass.id))
-        #expect(try Set(filled.counts().filter { $0.value > 0 }.keys) == Self.classTables)
+        #expect(try Set(filled.counts().filter { $0.value > 0 }.keys) == Self.classTables.union(Self.packTables))
         #expect(try !filled.contains("Learner 07"))
     }
 

@@ -23,7 +23,7 @@ struct Shop {
     }
 
     func host(inputs: FairPool = FairPool()) -> LabHost {
-        let labs = LabProvider(LabSearchPath(from: folder), store: store)
+        let labs = LabProvider(LabSearchPath(folders: [LabSearchPath(from: folder).folders[0]]), store: store)
         return LabHost(store: store, source: .library(labs), inputs: inputs)
     }
 

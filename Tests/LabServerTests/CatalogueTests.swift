@@ -3,6 +3,7 @@ import HTTPTypes
 import Hashing
 import LabFormat
 import LabHosting
+import LabLibrary
 import NIOCore
 import Progress
 import Testing
@@ -23,6 +24,20 @@ struct CatalogueTests {
         #expect(page.link("Free sandbox") == "/sandbox")
         #expect(page.link("Lab three") == nil)
         #expect(page.body.contains("Finish \u{201C}The Shop\u{201D} first."))
+    }
+
+    @Test("Own labs come first, then a pack that is installed while the server runs, then the shipped labs")
+    func folders() async throws {
+        let site = try Site(files: ["scale-out/overview.md": Site.lab], listsShippedLabs: true)
+        defer { site.remove() }
+        let pack = try Pack(name: "later", files: ["later/lab.md": Array(Site.lab.utf8)])
+        _ = try InstalledPacks(dataFolder: site.folder).install(pack)
+        guard case .library(let labs) = site.host.source else { return }
+        while labs.catalogue().labs["later/lab"] == nil { try await Task.sleep(for: .milliseconds(100)) }
+        let catalogue = labs.catalogue()
+        #expect(catalogue.orderedLabs.starts(with: ["sample/shop", "later/lab"]))
+        #expect(catalogue.course("scale-out") != nil && catalogue.title(ofLab: "scale-out/overview") == "The Shop")
+        #expect(try await site.get("/").link("Start") == "/labs/sample/shop")
     }
 
     @Test("It shows progress, and suggests unfinished work before a new lab")

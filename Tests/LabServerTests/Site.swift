@@ -38,7 +38,7 @@ struct Site {
     ///   - files: more labs and courses, by their paths in the folder `labs`.
     init(
         learner: String? = "Ann", access: LabSite.Access = .owner, uploadSeconds: Double = 30,
-        text: String = Site.lab, files: [String: String] = [:], publicURL: String? = nil
+        text: String = Site.lab, files: [String: String] = [:], publicURL: String? = nil, listsShippedLabs: Bool = false
     ) throws {
         folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
         let store = try ProgressStore(folder: folder)
@@ -50,9 +50,12 @@ struct Site {
                 at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
             try text.write(to: file, atomically: false, encoding: .utf8)
         }
-        let labs = LabProvider(LabSearchPath(from: folder), store: store)
+        let own = LabsFolder(root: folder.appending(path: "labs", directoryHint: .isDirectory))
+        let library = LabSearchPath(own: own, packStores: [InstalledPacks(dataFolder: folder)])
+        let labs = LabProvider(listsShippedLabs ? library : LabSearchPath(folders: [own]), store: store)
         site = LabSite(labs: labs, access: access, uploadSeconds: uploadSeconds)
         site.grader = .inProcess(GradingEditions(library: labs.library))
+        site.packChecker = .inProcess(labs.library)
         responder = SiteResponder(site.router(), publicURL: publicURL.flatMap(SiteURL.init))
     }
 

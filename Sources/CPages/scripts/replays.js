@@ -1,4 +1,4 @@
-// Updates the progress of replays, and loads their results when they are done.
+// Updates the progress of replays or of a pack's check, and loads the results when they are ready.
 import { morph } from './morph.js'
 
 const POLL_MS = 1000
@@ -16,7 +16,7 @@ async function poll() {
       morph(meter, fresh)
     }
   } catch {
-    // The server is restarting, and will continue the replays.
+    // The server is restarting, and will continue the work.
   }
   setTimeout(poll, POLL_MS)
 }

@@ -30,6 +30,7 @@ struct QueuedReplays: Sendable {
     /// Stores each result at once. What is left after an error, or when `shouldStop`, stays queued.
     func run(with grader: Grader, shouldStop: @Sendable () -> Bool = { false }) throws {
         let failure = Mutex<(any Error)?>(nil)
+        let grader = grader.includingPacks(of: labClass.id, in: classes)
         _ = grader.map(items) { (item: ReplayItem, worker: Grader.Worker) -> Void in
             guard !shouldStop(), failure.withLock({ $0 == nil }) else { return }
             do {

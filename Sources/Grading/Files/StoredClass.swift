@@ -19,7 +19,7 @@ struct StoredClass: WorkSource {
 
     init(_ labClass: LabClass, in store: ClassStore, folder: String, library: LabSearchPath) throws {
         (self.labClass, self.store, self.folder) = (labClass, store, folder)
-        rules = CourseRules(store: store.progress, library: library)
+        rules = CourseRules(store: store.progress, library: try store.library(library, withPacksOf: labClass.id))
         let schedule = try store.schedule(of: labClass)
         self.schedule = schedule
         rosterFile = try store.roster(of: labClass.id)
@@ -65,6 +65,7 @@ struct StoredClass: WorkSource {
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
     ) -> VerifiedBatch {
         let chosen = items.filter { lab == nil || Self.lab(of: $0) == lab }
+        let grader = grader.includingPacks(of: labClass.id, in: store)
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
             var result = replayed.attributed(to: name)

@@ -1,5 +1,7 @@
+import Classroom
 import Foundation
 package import LabLibrary
+import Progress
 import Synchronization
 
 /// Replays submissions.
@@ -12,6 +14,12 @@ package enum Grader: Sendable {
     /// The results are in the order of the files. `progress` is called with the number of files that are done.
     package func grade(_ files: [SubmittedFile], progress: @Sendable (Int) -> Void = { _ in }) -> [VerifiedFile] {
         map(files, progress: progress) { file, worker in worker.grade(file) }
+    }
+
+    /// Workers then know the class's uploaded labs. In this process, the editions are the caller's choice.
+    func includingPacks(of classID: Int64, in classes: ClassStore) -> Grader {
+        guard case .workers(let command) = self, let folder = classes.progress.folder else { return self }
+        return .workers(command.includingPacks(of: classID, in: folder.path))
     }
 
     /// Calls `body` for each item, on one thread per worker, so that a file is only loaded when a worker is free for it.

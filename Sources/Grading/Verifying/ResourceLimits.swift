@@ -1,10 +1,10 @@
 import Foundation
 
-/// Limits for a process that replays untrusted submissions. The system ends the process when it exceeds them.
+/// Limits for a process that runs untrusted submissions or labs. The system ends the process when it exceeds them.
 package enum ResourceLimits {
     /// For the replay of one file.
-    static let maxMinutes = 5
-    static let maxGiB = 4
+    package static let maxMinutes = 5
+    package static let maxGiB = 4
 
     /// A lower limit that the calling shell has set stays in force.
     private static let secondsPerFile = Int(min(limit(RLIMIT_CPU).rlim_cur, rlim_t(maxMinutes * 60)))

@@ -38,7 +38,7 @@ package struct WorkerService {
 /// Starts a process that runs a `WorkerService` on its standard input and output.
 package struct WorkerCommand: Sendable {
     let executable: String
-    let arguments: [String]
+    private(set) var arguments: [String]
     let isBackground: Bool
 
     /// - Parameters:
@@ -56,5 +56,12 @@ package struct WorkerCommand: Sendable {
             library.packStores.first.map { "--data-dir=\($0.dataFolder.path)" },
         ]
         arguments = ["verify", "--in-process"] + options.compactMap(\.self) + ["-"]
+    }
+
+    /// The worker also grades against the packs that were uploaded to a class in a data folder.
+    func includingPacks(of classID: Int64, in folder: String) -> WorkerCommand {
+        var command = self
+        command.arguments += ["--uploads-of=\(classID)", "--uploads-in=\(folder)"]
+        return command
     }
 }

@@ -1,3 +1,4 @@
+package import Classroom
 package import LabEngine
 package import LabFormat
 import Progress
@@ -16,6 +17,8 @@ package struct AttemptKey: Sendable, Hashable {
     package var start: PracticeStart?
     /// For the seed of a new attempt.
     package var salt: String?
+    /// Those of the learner's classes, which may have the lab or the course.
+    package var packs: [ClassPacks] = []
 
     package init(
         learner: String, lab: String, course: String = "", mode: Mode = .lab, practiceSeed: UInt64? = nil,

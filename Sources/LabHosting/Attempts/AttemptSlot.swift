@@ -1,3 +1,5 @@
+import Classroom
+import LabEngine
 import Progress
 import Synchronization
 
@@ -14,6 +16,9 @@ final class AttemptSlot: Sendable {
         var pending: [PendingInput] = []
         /// The course whose rules were last found to allow the attempt.
         var admittedCourse = ""
+        /// The packs that the learner had when the attempt was last opened, and the lab as it was then.
+        var packs: [ClassPacks] = []
+        var texts: LogicTexts?
         var lastUse = ContinuousClock.now
         /// The session's own estimate, which leaves out the shell's values and the cluster's tables.
         var heldBytes = 0

@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabShell
@@ -37,10 +38,11 @@ extension HostedAttempt {
     ///
     /// - Throws: an error if the course does not allow the attempt.
     func cached() throws(HostingError) -> LiveAttempt? {
-        guard case .library(let labs) = host.source else { return nil }
-        let (live, saved, admittedCourse) = slot.state.withLock { state in
+        guard case .library(let server) = host.source else { return nil }
+        let labs = try server.including(key.packs)
+        let (live, saved, admittedCourse, packs) = slot.state.withLock { state in
             state.lastUse = .now
-            return (state.live, state.saved, state.admittedCourse)
+            return (state.live, state.saved, state.admittedCourse, state.packs)
         }
         // A finished prerequisite stays finished, so a course's rules are checked only until they admit the learner.
         if !key.course.isEmpty, key.course != admittedCourse {
@@ -48,7 +50,19 @@ extension HostedAttempt {
             slot.state.withLock { $0.admittedCourse = key.course }
         }
         guard let live, saved.map(host.store.isUntouched) != false else { return nil }
+        if packs != key.packs, try hasChanged(in: labs) { return nil }
         return try isScratchCurrent(in: live) ? live : nil
+    }
+
+    /// Whether an upload has replaced the lab.
+    ///
+    /// - Throws: an error if the learner no longer has it.
+    private func hasChanged(in labs: LabProvider) throws(HostingError) -> Bool {
+        let texts: LogicTexts? = StartingPoint.hosted(as: key.lab) == nil ? try labs.lab(key.lab).texts : nil
+        return slot.state.withLock { state in
+            if state.texts == texts { state.packs = key.packs }
+            return state.texts != texts
+        }
     }
 
     /// Whether the store shows that a page with this version has started over or resumed the attempt already.
@@ -70,7 +84,7 @@ extension HostedAttempt {
         case .library(let labs):
             guard key.start == nil else { throw .notFound("Only shardlab preview can start a lab at a later step.") }
             if opening.isSwitch { try discardScratch() }
-            var (live, saved) = try load(opening, from: labs)
+            var (live, saved) = try load(opening, from: labs.including(key.packs))
             live.trial = try restoredCopy(of: live.session)
             return (live, saved)
         }
@@ -83,8 +97,14 @@ extension HostedAttempt {
         }
         let lab = try labs.lab(key.lab)
         let identity = try identity(isStartingOver: opening == .startingOver && key.isStored)
-        guard key.isStored else { return (try openUnstored(lab.edition, identity), nil) }
-        return try openStored(lab, identity, replaying: opening == .replaying)
+        let opened: (LiveAttempt, SavedAttempt?)
+        if key.isStored {
+            opened = try openStored(lab, identity, replaying: opening == .replaying)
+        } else {
+            opened = (try openUnstored(lab.edition, identity), nil)
+        }
+        slot.state.withLock { ($0.packs, $0.texts) = (key.packs, lab.texts) }
+        return opened
     }
 
     private func makeCurrent(_ id: Int64) throws(HostingError) {

@@ -2,23 +2,59 @@ package import LabFormat
 
 /// The labs and courses that a server lists.
 package struct Catalogue: Sendable {
-    /// In the recommended order.
-    package let courses: [Course]
-    /// By id.
-    package let labs: [String: Lab]
+    /// A course, or labs from one source that are in no course.
+    package struct Group: Sendable {
+        package let course: Course?
+        /// Nil for the server's own labs that are in no course.
+        package let title: String?
+        /// The ids of those that are listed.
+        package let labs: [String]
+    }
 
-    package init(courses: [Course] = [], labs: [String: Lab] = [:]) {
-        self.courses = courses
-        self.labs = labs
+    /// In the recommended order: uploaded packs, the server's own labs, and the shipped ones.
+    package private(set) var groups: [Group] = []
+    package private(set) var courses: [Course] = []
+    /// By id.
+    package private(set) var labs: [String: Lab] = [:]
+    /// Each id once, in the order of the groups.
+    package private(set) var orderedLabs: [String] = []
+
+    package init() {}
+
+    /// - Parameter listings: In the order of the search path. The first that has an id hides the others.
+    init(_ listings: [FolderListing]) {
+        var (labIDs, courseIDs) = (Set<String>(), Set<String>())
+        let visible: [FolderListing] = listings.map { listing in
+            var shown = listing
+            shown.labs = listing.labs.filter { !labIDs.contains($0.key) }
+            shown.courses = listing.courses.filter { !courseIDs.contains($0.id) }
+            labIDs.formUnion(listing.labIDs)
+            courseIDs.formUnion(listing.courseIDs)
+            return shown
+        }
+        for listing in visible { labs.merge(listing.labs) { first, _ in first } }
+        let inCourses = Set(visible.flatMap(\.courses).flatMap { $0.labs.map(\.lab.name) })
+        for listing in visible {
+            if case .upload(let name) = listing.source { add([listing], title: name, inCourses: inCourses) }
+        }
+        add(visible.filter { $0.source == .own }, title: nil, inCourses: inCourses)
+        add(visible.filter { $0.source == .shipped }, title: "Other shipped labs", inCourses: inCourses)
+        courses = groups.compactMap(\.course)
+        var seen: Set<String> = []
+        orderedLabs = groups.flatMap(\.labs).filter { seen.insert($0).inserted }
+    }
+
+    private mutating func add(_ listings: [FolderListing], title: String?, inCourses: Set<String>) {
+        for course in listings.flatMap(\.courses) {
+            let listed: [String] = course.labs.map(\.lab.name).filter { labs[$0] != nil }
+            groups.append(Group(course: course, title: course.title, labs: listed))
+        }
+        let others: [String] = listings.flatMap { $0.labs.keys.sorted() }.filter { !inCourses.contains($0) }
+        if !others.isEmpty { groups.append(Group(course: nil, title: title, labs: others)) }
     }
 
     package func course(_ id: String) -> Course? { courses.first { $0.id == id } }
 
     /// The id itself for a lab that is not listed.
     package func title(ofLab id: String) -> String { labs[id].map { $0.withoutValues($0.title) } ?? id }
-
-    /// The ids of the labs that are in no course, sorted.
-    package var otherLabs: [String] {
-        Set(labs.keys).subtracting(courses.flatMap { $0.labs.map(\.lab.name) }).sorted()
-    }
 }

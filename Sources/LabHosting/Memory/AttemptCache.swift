@@ -27,7 +27,7 @@ final class AttemptCache: Sendable {
     func slot(for key: AttemptKey) -> AttemptSlot {
         // A lab has one current attempt, whichever course it is opened from.
         var key = key
-        (key.course, key.salt) = ("", nil)
+        (key.course, key.salt, key.packs) = ("", nil, [])
         return state.withLock { state in
             if let known = state.slots[key] { return known }
             if state.slots.count >= state.sweepThreshold { state.removeEmptySlots() }

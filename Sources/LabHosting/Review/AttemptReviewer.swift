@@ -1,3 +1,4 @@
+package import Classroom
 import LabEngine
 import LabShell
 package import Progress
@@ -34,10 +35,10 @@ package final class AttemptReviewer: Sendable {
 
     /// The attempt after `position` inputs; by default after all of them. Jobs of the same `viewer` take turns.
     package func review(
-        _ attempt: SavedAttempt, at position: Int? = nil, for viewer: String
+        _ attempt: SavedAttempt, at position: Int? = nil, for viewer: String, packs: [ClassPacks] = []
     ) async throws -> AttemptReview {
         let result: Result<(AttemptReview, SteppedReplay), any Error> = try await host.runSerially(for: viewer) {
-            Result { try self.replay(attempt, to: position) }
+            Result { try self.replay(attempt, to: position, labs: self.labs.including(packs)) }
         }
         // Only now is it certain that the job was not interrupted.
         let (review, replay) = try result.get()
@@ -45,13 +46,15 @@ package final class AttemptReviewer: Sendable {
         return review
     }
 
-    private func replay(_ attempt: SavedAttempt, to position: Int?) throws -> (AttemptReview, SteppedReplay) {
+    private func replay(_ attempt: SavedAttempt, to position: Int?, labs: LabProvider) throws -> (
+        AttemptReview, SteppedReplay
+    ) {
         let lines = try labs.store.lines(of: attempt)
         let cached = replays.withLock { $0.first { $0.id == attempt.id }?.replay }
         do {
             var replay =
                 try cached.flatMap { $0.isContinued(by: attempt.header, lines) ? $0 : nil }
-                ?? SteppedReplay(edition(of: attempt.header), header: attempt.header, maxBytes: maxBytes)
+                ?? SteppedReplay(edition(of: attempt.header, in: labs), header: attempt.header, maxBytes: maxBytes)
             let live = try replay.attempt(at: position ?? lines.count, of: lines)
             let rest = lines.count - replay.inputs.count
             return (AttemptReview(live: live, inputs: replay.inputs, unreplayedInputs: rest), replay)
@@ -66,7 +69,7 @@ package final class AttemptReviewer: Sendable {
     }
 
     /// The edition that the attempt was last opened with.
-    private func edition(of header: JournalHeader) throws -> LabEdition {
+    private func edition(of header: JournalHeader, in labs: LabProvider) throws -> LabEdition {
         if let present = try? labs.edition(of: header.lab), present.logic == header.logic { return present }
         return try labs.store.texts(logic: header.logic)?.edition ?? labs.edition(of: header.lab)
     }

@@ -15,23 +15,30 @@ struct AccessMiddleware: RouterMiddleware {
         guard let audience = context.endpointPath.flatMap({ RouteTable.audience(request.method, $0) }) else {
             throw SiteError(.notFound, "Page not found.")
         }
-        guard audience != .anonymous else { return try await next(request, context) }
         var context = context
-        context.knownAccount = try await authenticator.account(of: request)
-        context.knownVisitor = context.knownAccount.map {
-            Visitor(
-                person: $0.person, isOwner: authenticator.isSingleUser,
-                learnerView: LearnerView(request, memberships: $0.memberships),
-                needsLinkReminder: $0.link != nil && LinkReminder.isDue(request))
+        guard audience != .anonymous else {
+            // The thumbnail of an uploaded lab is only for those who have the lab.
+            if let lab = context.labID, let account = try await authenticator.account(of: request) {
+                let visitor = visitor(account, request)
+                context.packs = try await authenticator.access(of: visitor, account, to: lab).packs
+            }
+            return try await next(request, context)
         }
+        context.knownAccount = try await authenticator.account(of: request)
+        context.knownVisitor = context.knownAccount.map { visitor($0, request) }
         switch audience {
         case .anyone, .anonymous: break
         case .signedIn:
             if context.knownVisitor == nil, request.isReadOnly, let path = ReturnPath(request.head.path) {
                 return try await JoinRoutes(authenticator).welcome(returningTo: path, status: .unauthorized)
             }
-            context.knownVisitor = try await enrolled(context)
-        case .member(let role): context.knownMembership = try membership(request, context, atLeast: role)
+            let access = try await authenticator.access(of: context.visitor, context.account, to: context.labID)
+            context.knownVisitor?.enrolment = access.enrolment
+            context.packs = access.packs
+        case .member(let role):
+            let membership = try membership(request, context, atLeast: role)
+            context.knownMembership = membership
+            context.packs = try await authenticator.classes([membership]).packs
         case .administrator: if try !context.visitor.person.isAdministrator { throw Self.refusal(.administrator) }
         }
         // Any form of the staff may change people or classes, even one that fails halfway.
@@ -39,12 +46,11 @@ struct AccessMiddleware: RouterMiddleware {
         return try await next(request, context)
     }
 
-    private func enrolled(_ context: Context) async throws -> Visitor {
-        var visitor = try context.visitor
-        guard let lab = context.labID else { return visitor }
-        let classes = try await authenticator.classes(context.account.memberships.filter(visitor.follows))
-        visitor.enrolment = Enrolment(of: visitor.person, lab: lab, in: classes)
-        return visitor
+    private func visitor(_ account: Account, _ request: Request) -> Visitor {
+        Visitor(
+            person: account.person, isOwner: authenticator.isSingleUser,
+            learnerView: LearnerView(request, memberships: account.memberships),
+            needsLinkReminder: account.link != nil && LinkReminder.isDue(request))
     }
 
     /// Whether a class exists is only revealed to its members.

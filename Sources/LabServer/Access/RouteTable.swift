@@ -110,6 +110,11 @@ enum RouteTable {
             POST /classes/:class/extensions
             GET /classes/:class/labs
             POST /classes/:class/labs
+            POST /classes/:class/packs
+            GET /classes/:class/packs/:pack
+            POST /classes/:class/packs/:pack
+            GET /classes/:class/packs/:pack/file
+            GET /classes/:class/packs/:pack/progress
             POST /classes/:class/people
             POST /classes/:class/people/:person
             GET /classes/:class/people/:person/export

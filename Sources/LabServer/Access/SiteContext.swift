@@ -33,6 +33,8 @@ package struct SiteContext: RequestContext {
     var knownAccount: Account?
     /// For the routes of a class.
     var knownMembership: Membership?
+    /// The uploaded packs that the visitor has for this request. Of two with the same lab, the first one counts.
+    var packs: [ClassPacks] = []
     /// Only a worker sees other values.
     var delivery = Delivery.first
 

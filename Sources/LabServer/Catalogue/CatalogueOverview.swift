@@ -15,7 +15,7 @@ struct CatalogueOverview {
         case start(ListedLab, in: CourseSection)
     }
 
-    /// In the recommended order. Labs that are in no course come last.
+    /// In the recommended order.
     let sections: [CourseSection]
     /// The newest first. Staff only get the class that they teach if they have no other.
     let classes: [ClassSection]
@@ -38,10 +38,15 @@ struct CatalogueOverview {
         let (attempts, courses) = try labs.progress(of: person.learner, in: catalogue.courses)
         let started = attempts.filter { $0.attempt.header.isGraded && $0.inputs > 0 }
         let startedLabs = Set(started.map(\.attempt.header.lab))
-        let others = catalogue.otherLabs.compactMap { catalogue.labs[$0] }.map { ListedLab($0, attempts: started) }
-        let sections: [CourseSection] =
-            courses.map { CourseSection($0, catalogue: catalogue, startedLabs: startedLabs) }
-            + (others.isEmpty ? [] : [CourseSection(labs: others)])
+        let sections: [CourseSection] = catalogue.groups.enumerated().map { index, group in
+            if let progress = courses.first(where: { $0.course.id == group.course?.id }) {
+                return CourseSection(progress, catalogue: catalogue, startedLabs: startedLabs)
+            }
+            let labs: [ListedLab] = group.labs.compactMap { catalogue.labs[$0] }.map {
+                ListedLab($0, attempts: started)
+            }
+            return CourseSection(name: group.title ?? (index == 0 ? "Labs" : "More labs"), labs: labs)
+        }
         recent = started.sorted {
             ($0.status.lastInput ?? 0, $0.attempt.id) > ($1.status.lastInput ?? 0, $1.attempt.id)
         }

@@ -7,7 +7,7 @@ struct CourseSection {
     /// Nil for the labs that are in no course.
     var course: Course?
     /// The title of labs that are not a course.
-    var name = "More labs"
+    var name = ""
     let labs: [ListedLab]
 
     var title: String { course?.title ?? name }

@@ -13,8 +13,8 @@ final class Thumbnails: Sendable {
     }
 
     private struct State {
-        /// By the lab's id, so an edit replaces the lab's entry.
-        var entries: [String: Entry] = [:]
+        /// By the lab's id: its latest versions, which may belong to different classes.
+        var entries: [String: [Entry]] = [:]
         /// The end of the queue. Labs are played one at a time, which bounds the memory and CPU that they take.
         var last: Task<ScenePicture, Never>?
     }
@@ -22,6 +22,7 @@ final class Thumbnails: Sendable {
     static let fileName = "thumbnail.svg"
     /// Playing a whole lab can take seconds.
     private static let maxSteps = 2
+    private static let maxVersions = 4
 
     /// With such a short time slice, the thread drops to a low priority at once, and learners' inputs go first.
     private let pool = FairPool(width: 1, timeSlice: .milliseconds(10))
@@ -29,12 +30,13 @@ final class Thumbnails: Sendable {
 
     func picture(of lab: Lab) async -> ScenePicture {
         let task = state.withLock { state -> Task<ScenePicture, Never> in
-            if let entry = state.entries[lab.id], entry.lab == lab { return entry.picture }
+            let known: [Entry] = state.entries[lab.id] ?? []
+            if let entry = known.last(where: { $0.lab == lab }) { return entry.picture }
             let task = Task { [pool, previous = state.last] in
                 _ = await previous?.value
                 return await pool.run(for: "") { Self.draw(lab) }
             }
-            state.entries[lab.id] = Entry(lab: lab, picture: task)
+            state.entries[lab.id] = Array(known.suffix(Self.maxVersions - 1)) + [Entry(lab: lab, picture: task)]
             state.last = task
             return task
         }

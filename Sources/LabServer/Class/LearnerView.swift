@@ -34,7 +34,9 @@ struct LearnerView: Sendable, Codable {
         router.get("\(ClassAddress.route)/\(part)") { request, context -> Response in
             let address = ClassAddress(try context.membership.labClass)
             guard request.query["do"] == "leave" else {
-                return .seeOther("/", setting: context.siteURL.cookie(cookieName, value: String(address.id)))
+                let next: ReturnPath? = ReturnPath(in: request.query)
+                return .seeOther(
+                    next.pathOrHome, setting: context.siteURL.cookie(cookieName, value: String(address.id)))
             }
             return .seeOther(address.path(), setting: context.siteURL.cookie(cookieName, value: "", maxAge: 0))
         }

@@ -48,6 +48,7 @@ struct DashboardRoutes: Sendable {
         let learners = try classes.learners(of: labClass.id)
         guard !learners.isEmpty else { return page("Live") { "\(joining.welcome())\(Self.footer($0))" } }
         let schedule = try classes.schedule(of: labClass)
+        let labs = try labs.including(schedule.packs.map { [$0] } ?? [])
         let chooser = LabChooser(
             catalogue: labs.catalogue(), schedule: schedule,
             activity: try classes.activity(in: labClass.id, now: now))

@@ -13,9 +13,7 @@ struct LabChooser {
 
     init(catalogue: Catalogue, schedule: Schedule, activity: [String: LabActivity]) {
         (self.catalogue, self.activity) = (catalogue, activity)
-        var seen: Set<String> = []
-        labs = (catalogue.courses.flatMap { $0.labs.map(\.lab.name) } + catalogue.otherLabs)
-            .filter { catalogue.labs[$0] != nil && schedule.contains($0) && seen.insert($0).inserted }
+        labs = catalogue.orderedLabs.filter(schedule.contains)
     }
 
     /// The lab that most learners are working on, or else the one that was used last; nil if none has been opened.

@@ -52,7 +52,7 @@ struct GradebookRoutes: Sendable {
             let items = progress.isRunning ? [] : try ReplayItem.all(of: labClass, in: classes)
             return VerifyPage(
                 membership: membership, progress: progress, items: items, checks: try classes.checks(in: labClass.id),
-                catalogue: labs.catalogue()
+                catalogue: try labs.includingPacks(of: labClass).catalogue()
             ).html
         }
         return .page(html)
@@ -85,12 +85,17 @@ extension ClassReplayer {
 }
 
 extension LabProvider {
+    /// Unlike `SiteContext.packs`, this asks the store.
+    func includingPacks(of labClass: LabClass) throws -> LabProvider {
+        try including(ClassStore(store).classPacks(of: labClass.id).map { [$0] } ?? [])
+    }
+
     /// With the labs in the order of the catalogue.
     func grades(of labClass: LabClass) throws -> ClassGrades {
-        let catalogue = catalogue()
-        let ids: [String] = catalogue.courses.flatMap { $0.labs.map(\.lab.name) } + catalogue.otherLabs
-        return try ClassGrades(
-            of: labClass, in: ClassStore(store), rules: courseRules, library: ids.compactMap { catalogue.labs[$0] })
+        let labs = try includingPacks(of: labClass)
+        let catalogue = labs.catalogue()
+        let listed: [Lab] = catalogue.orderedLabs.compactMap { catalogue.labs[$0] }
+        return try ClassGrades(of: labClass, in: ClassStore(store), rules: labs.courseRules, library: listed)
     }
 }
 

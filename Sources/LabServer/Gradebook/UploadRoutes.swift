@@ -53,7 +53,7 @@ struct UploadRoutes: Sendable {
             return UploadsPage(
                 membership: membership, uploads: try classes.uploads(in: labClass.id),
                 names: Dictionary(uniqueKeysWithValues: names), schedule: try classes.schedule(of: labClass),
-                progress: progress, catalogue: labs.catalogue()
+                progress: progress, catalogue: try labs.includingPacks(of: labClass).catalogue()
             ).html(notice: notice)
         }
     }
@@ -64,7 +64,8 @@ struct UploadRoutes: Sendable {
             return UploadPage(
                 membership: membership, upload: upload,
                 learners: try classes.members(of: labClass.id).filter { $0.role == .learner }.map(\.person),
-                schedule: try classes.schedule(of: labClass), catalogue: labs.catalogue()
+                schedule: try classes.schedule(of: labClass),
+                catalogue: try labs.includingPacks(of: labClass).catalogue()
             ).html(notice: notice)
         }
     }

@@ -20,6 +20,7 @@ struct HelpRoutes: Sendable {
         let person: Person
         let classID: Int64
         let address: LabAddress
+        let packs: [ClassPacks]
 
         init(_ request: Request, _ context: SiteContext) throws {
             let visitor = try context.visitor
@@ -27,6 +28,7 @@ struct HelpRoutes: Sendable {
                 throw SiteError(.forbidden, "Only the learners of a class can ask for help with its labs.")
             }
             (person, classID, address) = (visitor.person, enrolment.classID, try LabAddress(request, context))
+            packs = context.packs
         }
     }
 
@@ -65,7 +67,7 @@ struct HelpRoutes: Sendable {
     }
 
     private func ask(_ fields: FormFields, by asker: Asker, in classes: ClassStore) throws {
-        let lab = asker.address.lab
+        let (lab, labs) = (asker.address.lab, try labs.including(asker.packs))
         let steps = try labs.edition(of: lab).lab.steps.count
         let question = HelpQuestion(
             lab: lab, step: max(min(fields.number("step") ?? 1, steps), 1),

@@ -31,8 +31,7 @@ struct JoinPage: Sendable {
 
     func markup(_ catalogue: Catalogue) -> String {
         let wanted = next?.lab.flatMap { catalogue.labs[$0]?.id }
-        let ids = catalogue.courses.flatMap { $0.labs.map(\.lab.name) } + catalogue.otherLabs
-        let picture: Markup? = (wanted ?? ids.first { catalogue.labs[$0] != nil }).map {
+        let picture: Markup? = (wanted ?? catalogue.orderedLabs.first).map {
             "<img src=\"\(LabAddress(lab: $0).path(Thumbnails.fileName))\" alt=\"\">"
         }
         return SiteFrame.page(

@@ -2,6 +2,7 @@
 enum Change: String, FormOutcome {
     case created, classDeleted, settings, code, timeZone
     case labs, extended, extensionRemoved
+    case packChosen, packRemoved, packDiscarded
     case added, renamed, role, merged, revoked, removed, deleted
     case roster, rosterRemoved, matched
 
@@ -15,6 +16,9 @@ enum Change: String, FormOutcome {
         case .labs: "Labs and deadlines saved."
         case .extended: "Extension saved."
         case .extensionRemoved: "Extension removed."
+        case .packChosen: "The labs are now part of the class."
+        case .packRemoved: "Pack removed. The work on its labs is kept."
+        case .packDiscarded: "Upload discarded."
         case .added: "Added to the class."
         case .renamed: "Name changed."
         case .role: "Role changed."

@@ -103,7 +103,8 @@ struct ManagingRoutes: Sendable {
         return try await services.query(for: visitor.learner) { classes in
             try handler(
                 StaffRequest(
-                    context: context, visitor: visitor, fields: fields, classes: classes, catalogue: labs.catalogue()))
+                    context: context, visitor: visitor, fields: fields, classes: classes,
+                    catalogue: labs.including(context.packs).catalogue()))
         }
     }
 }

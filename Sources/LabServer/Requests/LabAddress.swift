@@ -67,9 +67,10 @@ struct LabAddress: Sendable, Hashable {
         AttemptKey(learner: learner, lab: lab, course: course, mode: mode, practiceSeed: seed, start: start)
     }
 
-    func key(_ visitor: Visitor) -> AttemptKey {
+    func key(in context: SiteContext) throws(SiteError) -> AttemptKey {
+        let visitor = try context.visitor
         var key = key(visitor.person.learner)
-        key.salt = visitor.enrolment?.salt
+        (key.salt, key.packs) = (visitor.enrolment?.salt, context.packs)
         return key
     }
 

@@ -23,7 +23,7 @@ struct ViewOutput: Sendable {
 
 /// Runs the colon commands that only show something, such as `:status`.
 struct ViewCommands: Sendable {
-    let library: LabSearchPath
+    var library: LabSearchPath
     let isPreview: Bool
     var isInClass = false
 

@@ -36,14 +36,15 @@ struct ReviewRoutes: Sendable {
 
     private func replay(_ work: ReviewedWork, _ context: SiteContext) async throws -> AttemptReview {
         guard let attempt = work.attempt else { throw SiteError(.notFound, "This learner has not opened the lab.") }
-        return try await reviewer.review(attempt, at: work.address.input, for: context.visitor.person.learner)
+        return try await reviewer.review(
+            attempt, at: work.address.input, for: context.visitor.person.learner, packs: context.packs)
     }
 
     private func show(_ request: Request, _ context: SiteContext) async throws -> Response {
         let (visitor, query) = (try context.visitor, request.query)
         let work = try await work(request, context)
         guard work.attempt != nil else {
-            return .page(try await host.pages.run(for: visitor.person.learner) { try notStarted(work) })
+            return .page(try await host.pages.run(for: visitor.person.learner) { try notStarted(work, context) })
         }
         let review = Review(work: work, replay: try await replay(work, context))
         let live = review.replay.live
@@ -83,7 +84,8 @@ struct ReviewRoutes: Sendable {
         query["scene"].flatMap { SceneRegistry.scene(named: $0)?.kind }
     }
 
-    private func notStarted(_ work: ReviewedWork) throws -> String {
+    private func notStarted(_ work: ReviewedWork, _ context: SiteContext) throws -> String {
+        let labs = try labs.including(context.packs)
         _ = try labs.edition(of: work.lab)
         let title = labs.catalogue().title(ofLab: work.lab)
         let message: Markup = """

@@ -18,9 +18,9 @@ struct FinishRoutes: Sendable {
         let visitor = try context.visitor
         let address = try LabAddress(request, context)
         guard !address.isSandbox else { return .seeOther(address.path()) }
-        let live = try await host.attempt(address.key(visitor)).view().live
+        let live = try await host.attempt(address.key(in: context)).view().live
         let page = try await host.pages.run(for: visitor.person.learner) { () throws -> String in
-            let overview = try labs.map { try CatalogueOverview($0, visitor: visitor) }
+            let overview = try labs.map { try CatalogueOverview($0.including(context.packs), visitor: visitor) }
             return FinishPage(live: live, address: address, visitor: visitor, overview: overview).markup()
         }
         return .page(page)

@@ -51,7 +51,7 @@ struct HomeRoutes: Sendable {
         let account = try context.account
         let classes = try await authenticator.classes(account.memberships.filter(context.visitor.follows))
         return try await host.pages.run(for: account.person.learner) {
-            try render(CatalogueOverview(labs, person: account.person, classes: classes))
+            try render(CatalogueOverview(labs.including(classes.packs), person: account.person, classes: classes))
         }
     }
 }

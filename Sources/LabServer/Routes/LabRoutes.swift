@@ -1,3 +1,4 @@
+import Classroom
 import HTTPTypes
 import Hummingbird
 import LabEngine
@@ -36,7 +37,7 @@ struct LabRoutes: Sendable {
     private func visit(_ request: Request, _ context: SiteContext) throws -> Visit {
         let visitor = try context.visitor
         let address = try LabAddress(request, context)
-        return Visit(address: address, attempt: host.attempt(address.key(visitor)), visitor: visitor)
+        return Visit(address: address, attempt: host.attempt(try address.key(in: context)), visitor: visitor)
     }
 
     private func show(_ visit: Visit, query: FormFields) async throws -> Response {
@@ -73,6 +74,10 @@ struct LabRoutes: Sendable {
             return await page(try await visit.attempt.view().live, visit, problem: SiteError(failure), draft: draft)
         }
         var views = views
+        if !context.packs.isEmpty, let labs = await host.pages.run(for: visit.attempt.key.learner, { labs(of: visit) })
+        {
+            views.library = labs.library
+        }
         views.isInClass = visit.visitor.enrolment != nil
         let action = LabAction(
             fields: fields, attempt: visit.attempt, views: views, isRepeated: context.delivery == .repeated)
@@ -121,7 +126,7 @@ struct LabRoutes: Sendable {
     ) async -> Response {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
         let markup = await host.pages.run(for: learner) {
-            let catalogue = if case .library(let labs) = host.source { labs.catalogue() } else { Catalogue() }
+            let catalogue: Catalogue = labs(of: visit)?.catalogue() ?? Catalogue()
             let page = LabPage(live: live, address: address, visitor: visit.visitor)
             let course =
                 catalogue.course(address.course)
@@ -135,6 +140,12 @@ struct LabRoutes: Sendable {
             return page.markup()
         }
         return .page(markup, status: status)
+    }
+
+    /// Nil in a preview.
+    private func labs(of visit: Visit) -> LabProvider? {
+        guard case .library(let labs) = host.source else { return nil }
+        return (try? labs.including(visit.attempt.key.packs)) ?? labs
     }
 
     /// The frame that the query asks for; nil if it asks for none.

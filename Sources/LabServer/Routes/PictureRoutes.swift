@@ -1,4 +1,5 @@
 import Hummingbird
+import LabFormat
 import LabHosting
 import LabScenes
 import Progress
@@ -26,11 +27,14 @@ struct PictureRoutes: Sendable {
 
     private func thumbnail(_ request: Request, _ context: SiteContext) async throws -> Response {
         let id = try LabAddress(request, context).lab
-        guard let lab = await host.pages.run(for: "", { labs.catalogue().labs[id] }) else {
-            throw SiteError(.notFound, "There is no lab \"\(id)\".")
+        let (found, isPublic) = try await host.pages.run(for: "") { () throws -> (Lab?, Bool) in
+            if let lab = labs.catalogue().labs[id] { return (lab, true) }
+            return (try labs.including(context.packs).catalogue().labs[id], false)
         }
+        guard let lab = found else { throw SiteError(.notFound, "There is no lab \"\(id)\".") }
         if let picture = await thumbnails.picture(of: lab, timeoutSeconds: Self.waitSeconds) {
-            return picture.response(to: request, cacheControl: "max-age=60, stale-while-revalidate=86400")
+            let caching = (isPublic ? "" : "private, ") + "max-age=60, stale-while-revalidate=86400"
+            return picture.response(to: request, cacheControl: caching)
         }
         let retries = request.query.number("retry") ?? 0
         guard retries < Self.maxRetries else {
@@ -40,7 +44,7 @@ struct PictureRoutes: Sendable {
     }
 
     private func scene(_ request: Request, _ context: SiteContext) async throws -> Response {
-        let attempt = host.attempt(try LabAddress(request, context).key(context.visitor))
+        let attempt = host.attempt(try LabAddress(request, context).key(in: context))
         // If the attempt cannot be opened, its page says why.
         let picture = try? await attempt.read { live in
             ScenePicture(Stage(live.session, verdicts: live.currentVerdicts).rendered(RenderOptions()).file)

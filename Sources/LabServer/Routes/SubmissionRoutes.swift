@@ -29,9 +29,10 @@ struct SubmissionRoutes: Sendable {
         }
         router.get("/courses/:id/\(Self.coursePart)") { _, context in
             let id = context.courseID
-            guard await host.pages.run(for: "", { labs.catalogue().course(id) }) != nil else {
-                throw SiteError.unknownCourse(id)
+            let course = try await host.pages.run(for: "") { () throws -> Course? in
+                try labs.including(context.packs).catalogue().course(id)
             }
+            guard course != nil else { throw SiteError.unknownCourse(id) }
             return try await respond(to: context, course: id) { try Self.archive(id, of: $0) }
         }
     }
@@ -41,7 +42,10 @@ struct SubmissionRoutes: Sendable {
     ) async throws -> Response {
         let learner = try context.visitor.person.learner
         let result: Result<Download, any Error> = try await host.runSerially(for: learner) {
-            Result { try prepare(LearnerWork(of: learner, store: labs.store, library: labs.library, course: course)) }
+            Result {
+                let library = try labs.including(context.packs).library
+                return try prepare(LearnerWork(of: learner, store: labs.store, library: library, course: course))
+            }
         }
         do {
             let download = try result.get()

@@ -62,6 +62,7 @@ package struct SiteWorker: Sendable {
             var context = SiteContext(source: ApplicationRequestContextSource(channel: channel, logger: logger))
             context.knownVisitor = forwarded.facts.visitor
             context.knownMembership = try await membership(forwarded.facts)
+            context.packs = forwarded.facts.packs
             context.delivery = forwarded.facts.delivery
             let request = Request(head: forwarded.head, body: RequestBody(buffer: forwarded.body))
             return try await responder.respond(to: request, context: context).encoded()

@@ -1,3 +1,4 @@
+import Classroom
 import Foundation
 import HTTPTypes
 import Hummingbird
@@ -9,6 +10,7 @@ struct WorkerRequest: Sendable {
     struct Facts: Sendable, Codable {
         var visitor: Visitor?
         var classID: Int64?
+        var packs: [ClassPacks] = []
         var delivery = Delivery.first
     }
 

@@ -18,7 +18,8 @@ struct WorkerMiddleware: RouterMiddleware {
         let isForm = request.method == .post
         var forwarded = WorkerRequest(
             head: request.head, body: isForm ? ByteBuffer(string: try await forms.text(of: request)) : ByteBuffer(),
-            facts: WorkerRequest.Facts(visitor: context.knownVisitor, classID: context.knownMembership?.labClass.id))
+            facts: WorkerRequest.Facts(
+                visitor: context.knownVisitor, classID: context.knownMembership?.labClass.id, packs: context.packs))
         // The router drops the body of the response.
         if request.method == .head { forwarded.head.method = .get }
         var outcome = await workers.send(forwarded)

@@ -27,8 +27,8 @@ package struct StoredRows: Sendable, Hashable, Encodable {
 
     /// They say nothing about a person, and protect the server.
     private static let secrets: Set<String> = ["link.hash", "session.hash", "session.link_key", "class.secret"]
-    /// These are exported as journals.
-    private static let journalTables: Set<String> = ["attempt", "line"]
+    /// Attempts are exported as journals, and packs are downloaded as files.
+    private static let omittedTables: Set<String> = ["attempt", "line", "pack_part"]
 
     /// - Parameters:
     ///   - condition: SQL that selects the rows of `table`.
@@ -47,7 +47,7 @@ package struct StoredRows: Sendable, Hashable, Encodable {
                 pending.append((key.table, try filter(key.table).map { "(\(owned) AND \($0))" } ?? owned))
             }
         }
-        for (table, conditions) in conditions where !Self.journalTables.contains(table) {
+        for (table, conditions) in conditions where !Self.omittedTables.contains(table) {
             let rows = try Row.fetchAll(db, sql: "SELECT * FROM \(table) WHERE \(conditions.joined(separator: " OR "))")
             if !rows.isEmpty { tables[table] = rows.map { Self.values(of: $0, in: table) } }
         }

@@ -44,7 +44,8 @@ struct ProgressCommand: ParsableCommand {
             for name in waiting { try Console.print(TerminalText.cleanLine(name)) }
             return
         }
-        let report = try ProgressReport(store: store, learner: learner, library: labs.searchPath(data))
+        let report = try ProgressReport(
+            store: store, learner: learner, library: labs.searchPath(data).withUploads(in: store))
         if json {
             return try Console.print(courses ? JSONText.pretty(report.courses()) : JSONText.pretty(report.attempts))
         }

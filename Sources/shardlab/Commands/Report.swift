@@ -59,8 +59,8 @@ struct Report: ParsableCommand {
     }
 
     private func stored() throws -> WorkEvidence {
-        let library = try LabSearchPath(labs: labs, dataPath: data.path)
         let store = try data.storeToRead()
+        let library = try LabSearchPath(labs: labs, dataPath: data.path).withUploads(in: store)
         let work = try LearnerWork(of: learner.stored(in: store), store: store, library: library, course: course)
         return try WorkEvidence(lab: lab, of: work, editions: GradingEditions(library: library))
     }

@@ -48,7 +48,7 @@ struct Submit: ParsableCommand {
         let store = try data.storeToRead()
         let name = try name(in: store)
         let work = try LearnerWork(
-            of: name, store: store, library: labs.searchPath(data), course: course, mode: mode,
+            of: name, store: store, library: labs.searchPath(data).withUploads(in: store), course: course, mode: mode,
             unnamed: claim ? .claim(clock: PersistedSession.now()) : .ifAlone)
         let target = SubmissionTarget(output: output, isForCourse: lab == nil)
         for lab in try lab.map({ [$0] }) ?? work.courseLabs() {

@@ -1,8 +1,10 @@
 import ArgumentParser
+import Classroom
 import Foundation
 import Grading
 import LabLibrary
 import LabTerminal
+import Progress
 import Synchronization
 import SystemIO
 
@@ -30,11 +32,25 @@ struct WorkOptions: ParsableArguments {
     @Option(help: .private)
     var ownLabs: String?
 
+    /// For a worker: the id of a class whose packs it also grades against, and the class's data folder.
+    @Option(help: .private)
+    var uploadsOf: Int64?
+
+    @Option(help: .private)
+    var uploadsIn: String?
+
     var paths: String { files.joined(separator: ", ") }
 
     func searchPath() throws -> LabSearchPath { try LabSearchPath(labs: labs ?? ownLabs, dataPath: dataPath) }
 
-    func editions() throws -> GradingEditions { try GradingEditions(folder: labs, library: searchPath()) }
+    func editions() throws -> GradingEditions {
+        var library = try searchPath()
+        if let uploadsIn {
+            let store = try ProgressStore(existing: URL(filePath: uploadsIn, directoryHint: .isDirectory))
+            library = try ClassStore(store).library(library, withPacksOf: uploadsOf)
+        }
+        return try GradingEditions(folder: labs, library: library)
+    }
 
     func source(in library: LabSearchPath) throws -> any WorkSource {
         // A wrong folder of labs is reported once, and not by every worker.

@@ -8,7 +8,7 @@ import Progress
 /// The options of `serve` for its worker processes.
 struct WorkerOptions: ParsableArguments {
     enum Role: String, ExpressibleByArgument {
-        case singleUser, classes
+        case singleUser, classes, packCheck
     }
 
     private static let memoryRange = 256...(1 << 30)
@@ -56,6 +56,7 @@ struct WorkerOptions: ParsableArguments {
     func runIfWorker(data: DataFolder, labs: LabsOptions) throws {
         guard let role else { return }
         SiteWorker.prepareProcess()
+        if role == .packCheck { try PackCheckProcess.run(library: labs.searchPath(data)) }
         let store = try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: data.url) }
         let labs = LabProvider(try labs.searchPath(data), store: store)
         SiteWorker(labs: labs, addsLearners: role == .singleUser, memory: plan.workerBudget).run()

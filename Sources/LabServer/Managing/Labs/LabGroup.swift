@@ -1,7 +1,7 @@
 import LabFormat
 import LabHosting
 
-/// A course, or the labs that are in none.
+/// A course, or labs that are in none.
 struct LabGroup {
     /// The name of the field with the deadline for all of its labs.
     let field: String
@@ -10,19 +10,12 @@ struct LabGroup {
     let labs: [String]
 
     static func all(in catalogue: Catalogue) -> [LabGroup] {
-        let courses: [LabGroup] = catalogue.courses.map { course in
-            let labs: [String] = course.labs.map(\.lab.name).filter { catalogue.labs[$0] != nil }
-            return LabGroup(field: "course-due-\(course.id)", title: course.title, labs: labs)
+        catalogue.groups.filter { !$0.labs.isEmpty }.enumerated().map { index, group in
+            let others: String = group.title == nil ? "others-due" : "others-due-\(group.labs[0])"
+            return LabGroup(
+                field: group.course.map { "course-due-\($0.id)" } ?? others,
+                title: group.title ?? (index == 0 ? "Labs" : "Other labs"), labs: group.labs)
         }
-        let others = LabGroup(
-            field: "others-due", title: courses.isEmpty ? "Labs" : "Other labs", labs: catalogue.otherLabs)
-        return (courses + [others]).filter { !$0.labs.isEmpty }
-    }
-
-    /// Each lab once, in the order of the courses.
-    static func labs(in catalogue: Catalogue) -> [String] {
-        var seen: Set<String> = []
-        return all(in: catalogue).flatMap(\.labs).filter { seen.insert($0).inserted }
     }
 
     static func field(ofLab lab: String) -> String { "due-\(lab)" }

@@ -17,7 +17,7 @@ struct LabsForm {
         let schedule = try request.classes.schedule(of: request.labClass)
         let ticked = Set(request.fields.all("lab"))
         var labs: [String: Int64?] = [:]
-        for lab in LabGroup.labs(in: catalogue) {
+        for lab in catalogue.orderedLabs {
             let subject = "The deadline of “\(catalogue.title(ofLab: lab))”"
             let due = try DeadlineField.seconds(LabGroup.field(ofLab: lab), in: request, subject: subject)
             // A new deadline selects its lab.
@@ -30,7 +30,7 @@ struct LabsForm {
             for lab in selected.isEmpty ? group.labs : selected { labs[lab] = due }
         }
         let hasAllLabs = labs.count == catalogue.labs.count
-        // The form does not show a lab whose file has errors at the moment.
+        // The form does not show a lab whose file has errors at the moment, or whose pack has been removed.
         for lab in schedule.labs where catalogue.labs[lab] == nil { labs[lab] = .some(schedule.deadlines[lab]) }
         try request.classes.setAssignments(labs, of: request.labClass.id, hasAllLabs: hasAllLabs)
         return .seeOther(request.address.path("labs"), notice: Change.labs)

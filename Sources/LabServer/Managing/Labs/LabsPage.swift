@@ -10,6 +10,7 @@ struct LabsPage {
     private let request: ClassRequest
     private let schedule: Schedule
     private let groups: [LabGroup]
+    private let packs: PackList
     /// The form that was refused, which is shown again.
     private let sent: FormFields?
 
@@ -17,11 +18,12 @@ struct LabsPage {
         self.request = request
         schedule = try request.classes.schedule(of: request.labClass)
         groups = LabGroup.all(in: request.catalogue)
+        packs = try PackList(request)
         sent = request.fields["do"] == LabsForm.Action.save.rawValue ? request.fields : nil
     }
 
     func html(notice: Notice?) -> String {
-        let labs = LabGroup.labs(in: request.catalogue)
+        let labs = request.catalogue.orderedLabs
         let extensions: Int = schedule.extensions.values.reduce(0) { $0 + $1.count }
         let selection: String =
             schedule.hasAllLabs
@@ -43,6 +45,7 @@ struct LabsPage {
                 Extensions\(if: extensions > 0, " (\(extensions))")</a></p>
             </div>
             \(TimeZoneChoice.offer(for: request.labClass, on: .labs))
+            \(packs.markup)
             \(labs.isEmpty ? "<p class=\"card empty\">This server has no labs.</p>" : form)
             """)
     }

@@ -1,0 +1,98 @@
+import GRDB
+import LabEngine
+package import Progress
+
+/// The queue of checks is in the store, so that it continues after a restart.
+extension ClassStore {
+    /// The pack of any class that has waited longest.
+    package func nextPendingPack() throws(ProgressError) -> UploadedPack? {
+        try progress.read { db in try Self.packs(where: "state = 'pending'", [], db).first }
+    }
+
+    /// False if the check has been cancelled.
+    package func setProgress(_ state: PackProgress, ofPack id: Int64) throws(ProgressError) -> Bool {
+        try progress.write { db in
+            try db.execute(
+                sql: "UPDATE pack SET progress = ? WHERE id = ? AND state = 'pending'",
+                arguments: [try JSONLine.encode(state), id])
+            return db.changesCount == 1
+        }
+    }
+
+    /// Makes a pack the class's current version, unless it has errors or ids that are taken.
+    package func finishCheck(ofPack id: Int64, report: PackReport, clock: Int64) throws(ProgressError) {
+        try progress.write { db in
+            guard let pack = try Self.packs(where: "id = ? AND state = 'pending'", [id], db).first else { return }
+            var report = report
+            for item in PackItem.all(in: report) {
+                if let conflict = try Self.conflict(of: item, in: pack, db) { report.add([conflict]) }
+            }
+            if report.hasErrors {
+                try db.execute(sql: "DELETE FROM pack_part WHERE pack = ?", arguments: [id])
+            } else {
+                try Self.prepare(for: pack, report, clock: clock, db)
+            }
+            let state: UploadedPack.State = report.hasErrors ? .rejected : .current
+            try db.execute(
+                sql: "UPDATE pack SET state = ?, report = ?, progress = NULL WHERE id = ?",
+                arguments: [state.rawValue, try JSONLine.encode(report), id])
+            if state == .current { try Self.makeRoom(in: pack.classID, db) }
+        }
+    }
+
+    /// Retires the earlier version, and records the ids.
+    private static func prepare(for pack: UploadedPack, _ report: PackReport, clock: Int64, _ db: Database) throws {
+        for earlier in try packs(where: "class = ? AND name = ? AND state = 'current'", [pack.classID, pack.name], db) {
+            try retire(earlier, keeping: report.labs, clock: clock, db)
+        }
+        for item in PackItem.all(in: report) {
+            try db.execute(
+                sql: "INSERT INTO pack_item (pack, kind, item, logic) VALUES (?, ?, ?, ?)",
+                arguments: [pack.id, item.kind.rawValue, item.id, report.logics[item.id]])
+        }
+        for lab in report.labs {
+            try db.execute(sql: "INSERT INTO private_lab (lab) VALUES (?) ON CONFLICT DO NOTHING", arguments: [lab])
+        }
+    }
+
+    /// Work on a lab counts for every class that has its id, and their staff can read it. So an id that classes have used
+    /// is only for their instructors, and for those who have the same file.
+    private static func conflict(of item: PackItem, in pack: UploadedPack, _ db: Database) throws -> PackReport.Finding?
+    {
+        let holders = try Row.fetchAll(
+            db,
+            sql: "SELECT class, name, digest, state FROM pack JOIN pack_item ON pack = id WHERE kind = ? AND item = ?",
+            arguments: [item.kind.rawValue, item.id])
+        var isAllowed = holders.isEmpty
+        for row in holders {
+            let (classID, name): (Int64, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+            let (digest, state): (String, String) = (try row.decode(atIndex: 2), try row.decode(atIndex: 3))
+            if classID == pack.classID, name != pack.name, state == UploadedPack.State.current.rawValue {
+                return item.finding(
+                    "is already in this class's pack \u{201C}\(name)\u{201D}. Remove that pack, or rename the file.")
+            }
+            isAllowed = isAllowed || pack.uploaderClasses.contains(classID) || digest == pack.digest
+        }
+        if isAllowed { return nil }
+        return item.finding("has the same id as one of a class that you do not teach. Rename the file or its folder.")
+    }
+}
+
+/// A lab or a course.
+private struct PackItem {
+    enum Kind: String {
+        case lab, course
+    }
+
+    let kind: Kind
+    let id: String
+
+    static func all(in report: PackReport) -> [PackItem] {
+        report.labs.map { PackItem(kind: .lab, id: $0) } + report.courses.map { PackItem(kind: .course, id: $0) }
+    }
+
+    func finding(_ predicate: String) -> PackReport.Finding {
+        PackReport.Finding(
+            "The \(kind.rawValue) `\(id)` \(predicate)", file: kind == .lab ? "\(id).md" : "courses/\(id).md")
+    }
+}

@@ -1,0 +1,73 @@
+import GRDB
+package import LabLibrary
+package import Progress
+
+/// The labs of classes' packs as part of a search path.
+extension ClassStore {
+    /// Nil if the version has been deleted.
+    package func pack(contentsOf id: Int64) throws(ProgressError) -> Pack? {
+        let found = try progress.read { db in try Self.packs(where: "id = ?", [id], db).first }
+        guard let found else { return nil }
+        let bytes = try content(ofPack: id)
+        return try? Pack(bytes: bytes, fileName: found.fileName)
+    }
+
+    /// With the packs of one class, or of all.
+    ///
+    /// A learner can hand in a data folder with any packs. Unless it is one of the search path's, its packs therefore add
+    /// no editions to the labs that the search path has.
+    package func library(
+        _ server: LabSearchPath, withPacksOf classID: Int64? = nil
+    ) throws(ProgressError) -> LabSearchPath {
+        var (all, folders) = ([ClassPacks](), [LabsFolder]())
+        let own: String? = progress.folder.map { InstalledPacks(dataFolder: $0).path }
+        let hidden: Set<String> = server.packStores.contains { $0.path == own } ? [] : Set(server.ids())
+        for id in try classes().reversed().map(\.id) where classID == nil || id == classID {
+            guard let packs = try classPacks(of: id) else { continue }
+            all.append(packs)
+            for version in packs.current {
+                guard let pack = try pack(contentsOf: version.id) else { continue }
+                let files = pack.files.filter {
+                    !$0.key.hasSuffix(".md") || !hidden.contains(String($0.key.dropLast(3)))
+                }
+                folders.append(LabsFolder(name: pack.name, files: files, origin: pack.folder.origin))
+            }
+        }
+        if all.isEmpty { return server }
+        var library = library(server, with: folders, of: all)
+        library.earlierVersions = { [find = library.earlierVersions] in hidden.contains($0) ? [] : find($0) }
+        return library
+    }
+
+    /// Uploads come last, so that they never replace a lab of the server, even one that is added later.
+    ///
+    /// - Parameter folders: The current versions of `packs`.
+    package func library(_ server: LabSearchPath, with folders: [LabsFolder], of packs: [ClassPacks]) -> LabSearchPath {
+        var library = LabSearchPath(folders: server.folders + folders)
+        let classIDs: [Int64] = packs.map(\.classID)
+        library.earlierVersions = { lab in
+            let versions: [Int64] = (try? retiredPacks(with: lab, in: classIDs)) ?? []
+            return versions.compactMap { (try? pack(contentsOf: $0))?.folder }
+        }
+        return library
+    }
+
+    /// One version for each edition of a lab that no current version has, newest first.
+    private func retiredPacks(with lab: String, in classIDs: [Int64]) throws(ProgressError) -> [Int64] {
+        try progress.read { db in
+            try Int64.fetchAll(
+                db,
+                sql: """
+                    SELECT MAX(id) FROM pack JOIN pack_item ON pack = id
+                    WHERE kind = 'lab' AND item = ? AND class IN (\(classIDs.map(String.init).joined(separator: ", ")))
+                    GROUP BY logic HAVING MIN(state) <> 'current' ORDER BY 1 DESC
+                    """,
+                arguments: [lab])
+        }
+    }
+}
+
+extension LabSearchPath {
+    /// What an uploaded pack may refer to: itself and the server's labs, but not other uploads, which can be removed.
+    package func checking(upload pack: Pack) -> LabSearchPath { LabSearchPath(folders: [pack.folder] + folders) }
+}

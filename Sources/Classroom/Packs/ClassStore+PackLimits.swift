@@ -1,0 +1,72 @@
+import GRDB
+import Progress
+
+/// What a class may store, and what becomes of the versions that it no longer uses.
+extension ClassStore {
+    /// Only a pack that is accepted makes room, so this counts what could be deleted then.
+    ///
+    /// - Parameter known: All versions that the class has.
+    static func checkLimits(adding bytes: Int, named name: String, to known: [UploadedPack], _ db: Database) throws {
+        if let pending = known.first(where: { $0.state == .pending }) {
+            throw ProgressError.rejected("\(pending.fileName) is still being checked. Wait for it, or cancel it.")
+        }
+        guard known.count(where: { $0.state == .current && $0.name != name }) < maxPacks else {
+            throw ProgressError.rejected("A class can have \(maxPacks) packs. Remove one first.")
+        }
+        let kept = try known.filter { try !isUnused($0, db) }
+        guard kept.reduce(bytes, { $0 + $1.sizeBytes }) <= maxPackStorageBytes else {
+            throw ProgressError.rejected(
+                "The packs of a class can take \(maxPackStorageBytes >> 20) MiB unpacked, including earlier versions that "
+                    + "learners have worked on. Remove a pack, or make this one smaller.")
+        }
+    }
+
+    /// Deletes the oldest unused versions until the class is within its limit.
+    static func makeRoom(in classID: Int64, _ db: Database) throws {
+        let all = try packs(where: "class = ? AND \(isAccepted)", [classID], db)
+        var excess = all.reduce(-maxPackStorageBytes) { $0 + $1.sizeBytes }
+        for pack in all where excess > 0 {
+            guard try isUnused(pack, db) else { continue }
+            try db.execute(sql: "DELETE FROM pack WHERE id = ?", arguments: [pack.id])
+            excess -= pack.sizeBytes
+        }
+    }
+
+    /// Whether a version is retired, and no learner had one of its labs open while it was current.
+    private static func isUnused(_ pack: UploadedPack, _ db: Database) throws -> Bool {
+        guard pack.state == .retired else { return false }
+        let query = """
+            SELECT 1 FROM pack JOIN pack_item ON pack_item.pack = pack.id AND kind = 'lab'
+            JOIN attempt ON attempt.lab = item JOIN learner ON learner.id = attempt.learner
+            JOIN member ON member.class = pack.class AND member.person = learner.person AND role = ?
+            WHERE pack.id = ? AND began <= retired AND COALESCE(last_input, began) >= uploaded
+            """
+        return try Int.fetchOne(db, sql: query, arguments: [Role.learner.rawValue, pack.id]) == nil
+    }
+
+    /// The form for choosing labs no longer shows those that are dropped. They stay chosen if they have work, so that
+    /// their grades are kept.
+    ///
+    /// - Parameter labs: Those of the version that replaces it.
+    static func retire(_ pack: UploadedPack, keeping labs: [String], clock: Int64, _ db: Database) throws {
+        try db.execute(sql: "UPDATE pack SET state = 'retired', retired = ? WHERE id = ?", arguments: [clock, pack.id])
+        for lab in pack.report?.labs ?? [] where !labs.contains(lab) {
+            if try !hasWork(on: lab, in: pack.classID, db) {
+                try db.execute(
+                    sql: "DELETE FROM assignment WHERE class = ? AND lab = ?", arguments: [pack.classID, lab])
+            } else if try labClass(id: pack.classID, db)?.hasAllLabs == true {
+                try assign([lab], to: pack.classID, db)
+            }
+        }
+    }
+
+    private static func hasWork(on lab: String, in classID: Int64, _ db: Database) throws -> Bool {
+        let query = """
+            SELECT 1 FROM attempt JOIN learner ON learner.id = attempt.learner JOIN member USING (person)
+            WHERE class = :class AND role = :role AND lab = :lab
+            UNION SELECT 1 FROM upload WHERE class = :class AND json_extract(result, '$.lab') = :lab
+            """
+        let arguments: StatementArguments = ["class": classID, "role": Role.learner.rawValue, "lab": lab]
+        return try Int.fetchOne(db, sql: query, arguments: arguments) != nil
+    }
+}

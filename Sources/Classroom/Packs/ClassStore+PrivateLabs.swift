@@ -1,0 +1,30 @@
+import GRDB
+package import Progress
+
+/// A class that has all labs does not have those that other classes have uploaded.
+extension ClassStore {
+    /// Makes labs available to all classes again, because the server itself now has labs with these ids.
+    package func publish(_ labs: some Sequence<String>) throws(ProgressError) {
+        let known = try progress.read { db in try String.fetchSet(db, sql: "SELECT lab FROM private_lab") }
+        for lab in known.intersection(labs) {
+            try progress.write { db in try db.execute(sql: "DELETE FROM private_lab WHERE lab = ?", arguments: [lab]) }
+        }
+    }
+
+    static func uploadedLabs(in classID: Int64, _ db: Database) throws -> Set<String> {
+        try String.fetchSet(
+            db, sql: "SELECT item FROM pack JOIN pack_item ON pack = id WHERE class = ? AND kind = 'lab'",
+            arguments: [classID])
+    }
+
+    /// Forgets the ids that no pack has, unless somebody other than these people has worked on the lab.
+    static func forgetUnusedPrivateLabs(deleting people: [Person], _ db: Database) throws {
+        try db.execute(
+            sql: """
+                DELETE FROM private_lab WHERE lab NOT IN (SELECT item FROM pack_item WHERE kind = 'lab')
+                AND lab NOT IN (
+                    SELECT lab FROM attempt JOIN learner ON learner.id = attempt.learner
+                    WHERE person NOT IN (\(people.map { String($0.id) }.joined(separator: ", "))))
+                """)
+    }
+}

@@ -1,0 +1,78 @@
+import LabEngine
+import LabFormat
+import LabLibrary
+import Progress
+import Synchronization
+import SystemIO
+
+/// What a folder contributes to the catalogue.
+struct FolderListing: Sendable {
+    enum Source: Sendable, Equatable {
+        case own, shipped
+        case upload(name: String)
+    }
+
+    let source: Source
+    /// Including those with errors, which still hide the same ids in later folders.
+    let labIDs: [String]
+    let courseIDs: [String]
+    var labs: [String: Lab] = [:]
+    var courses: [Course] = []
+    /// How often the folder has been listed before.
+    var revision = 0
+}
+
+/// Parses the labs of one folder once, and again when their files change.
+final class ParsedFolder: Sendable {
+    private struct Scan {
+        var listing: FolderListing?
+        var files: FileWatch
+        var time = ContinuousClock.now
+    }
+
+    let folder: LabsFolder
+    private let source: FolderListing.Source
+    /// For enhancements that are in another folder.
+    private let library: LabSearchPath
+    private let store: ProgressStore
+    private let parsed = Mutex<[String: ParsedLab]>([:])
+    private let scan: Mutex<Scan>
+
+    init(_ folder: LabsFolder, source: FolderListing.Source, in library: LabSearchPath, store: ProgressStore) {
+        (self.folder, self.source, self.library, self.store) = (folder, source, library, store)
+        scan = Mutex(Scan(files: FileWatch(Self.paths(in: folder))))
+    }
+
+    func listing() -> FolderListing {
+        scan.withLock { scan in
+            if let known = scan.listing {
+                guard folder.diskPath != nil, ContinuousClock.now - scan.time > LabProvider.rescanInterval else {
+                    return known
+                }
+                scan.time = .now
+                guard scan.files.hasChange(Self.paths(in: folder)) else { return known }
+            }
+            var listing = FolderListing(source: source, labIDs: folder.ids(), courseIDs: folder.courseNames())
+            for id in listing.labIDs { listing.labs[id] = try? lab(id).edition.lab }
+            listing.courses = folder.coursesInOrder()
+            listing.revision = scan.listing.map { $0.revision + 1 } ?? 0
+            scan.listing = listing
+            return listing
+        }
+    }
+
+    /// `id` must be one that the folder lists.
+    func lab(_ id: String) throws(LibraryError) -> ParsedLab {
+        if let lab = parsed.withLock({ $0[id] }), folder.diskPath == nil || lab.isUnchangedOnDisk { return lab }
+        let texts = store.restoringFiles(of: try library.texts(ofLab: id, in: folder))
+        let lab = ParsedLab(edition: try PlayableLab.edition(texts), texts: texts)
+        parsed.withLock { $0[id] = lab }
+        return lab
+    }
+
+    private static func paths(in folder: LabsFolder) -> [String] {
+        guard folder.diskPath != nil else { return [] }
+        return folder.ids().map { folder.path($0 + ".md") }
+            + folder.courseNames().map { folder.path("\(LabsFolder.courses)/\($0).md") }
+    }
+}

@@ -1,0 +1,55 @@
+import Classroom
+import LabLibrary
+import Progress
+import Synchronization
+
+/// The parsed folders of a search path, and of its extensions with uploaded packs.
+final class ParsedLibrary: Sendable {
+    let library: LabSearchPath
+    let courseRules: CourseRules
+    /// In the order of `library.folders`.
+    let folders: [ParsedFolder]
+    private let classes: ClassStore
+    /// With the revisions of the listings that it was made from.
+    private let merged = Mutex<(revisions: [Int], catalogue: Catalogue)?>(nil)
+    private let extended = RecentValues<[ClassPacks], ParsedLibrary>()
+    private let uploads = RecentValues<ClassPacks.Version, ParsedFolder?>()
+
+    convenience init(_ library: LabSearchPath, store: ProgressStore) {
+        let folders: [ParsedFolder] = library.folders.map {
+            ParsedFolder($0, source: $0.isBundled ? .shipped : .own, in: library, store: store)
+        }
+        self.init(library, folders: folders, classes: ClassStore(store))
+    }
+
+    private init(_ library: LabSearchPath, folders: [ParsedFolder], classes: ClassStore) {
+        (self.library, self.folders, self.classes) = (library, folders, classes)
+        courseRules = CourseRules(store: classes.progress, library: library)
+    }
+
+    func including(_ packs: [ClassPacks]) throws -> ParsedLibrary {
+        try extended.value(for: packs) {
+            let uploaded: [ParsedFolder] = try packs.flatMap(\.current).compactMap(folder)
+            let path = classes.library(library, with: uploaded.map(\.folder), of: packs)
+            return ParsedLibrary(path, folders: folders + uploaded, classes: classes)
+        }
+    }
+
+    private func folder(of version: ClassPacks.Version) throws -> ParsedFolder? {
+        try uploads.value(for: version) { () throws -> ParsedFolder? in
+            guard let pack = try classes.pack(contentsOf: version.id) else { return nil }
+            let path = library.checking(upload: pack)
+            return ParsedFolder(pack.folder, source: .upload(name: pack.name), in: path, store: classes.progress)
+        }
+    }
+
+    func catalogue() -> Catalogue {
+        let listings: [FolderListing] = folders.map { $0.listing() }
+        let revisions: [Int] = listings.map(\.revision)
+        if let known = merged.withLock({ $0 }), known.revisions == revisions { return known.catalogue }
+        let catalogue = Catalogue(listings)
+        merged.withLock { $0 = (revisions, catalogue) }
+        try? classes.publish(listings.filter { $0.source == .own || $0.source == .shipped }.flatMap(\.labIDs))
+        return catalogue
+    }
+}

@@ -1,0 +1,138 @@
+import Classroom
+import Foundation
+import Grading
+import LabHosting
+import LabLibrary
+import Logging
+import Progress
+import Synchronization
+
+/// How a server checks a pack.
+enum PackChecker: Sendable {
+    /// In a process that runs `PackCheckProcess`.
+    case process(executable: String, arguments: [String])
+    /// In this process and without limits, for packs that are trusted.
+    case inProcess(LabSearchPath)
+
+    /// A process of this program that finds the same labs.
+    init(_ labs: LabProvider) {
+        let options: [String?] = [
+            labs.store.folder.map { "--data-dir=\($0.path)" }, labs.library.labsOption.map { "--labs=\($0)" },
+        ]
+        let arguments: [String] = ["serve", "--worker-for=\(PackCheckProcess.role)"] + options.compactMap(\.self)
+        self = .process(executable: "/proc/self/exe", arguments: arguments)
+    }
+}
+
+/// Checks the pending packs of all classes in the background, one at a time.
+final class PackCheckQueue: Sendable {
+    private struct State {
+        var hasThread = false
+        /// Whether a pack was queued after the thread read the queue.
+        var hasMore = false
+        var running: (pack: Int64, process: ChildProcess)?
+    }
+
+    /// As much as a main thread has, which `PackChecker.inProcess` needs.
+    private static let stackBytes = 8 << 20
+
+    private let classes: ClassStore
+    private let checker: PackChecker
+    private let didFinish: @Sendable () -> Void
+    private let state = Mutex(State())
+
+    init(classes: ClassStore, checker: PackChecker, didFinish: @escaping @Sendable () -> Void) {
+        (self.classes, self.checker, self.didFinish) = (classes, checker, didFinish)
+    }
+
+    /// Also continues what a restart or a storage error has interrupted.
+    func resume() {
+        let isRunning = state.withLock { state in
+            defer { (state.hasThread, state.hasMore) = (true, true) }
+            return state.hasThread
+        }
+        guard !isRunning else { return }
+        let thread = Thread { [self] in work() }
+        thread.stackSize = Self.stackBytes
+        thread.start()
+    }
+
+    /// Ends the check of a pack that has been deleted.
+    func cancel(_ id: Int64) {
+        state.withLock { if $0.running?.pack == id { $0.running?.process.stop() } }
+    }
+
+    private func work() {
+        while claimWork() {
+            do {
+                while let pack = try classes.nextPendingPack() {
+                    let report = try check(pack)
+                    try classes.finishCheck(ofPack: pack.id, report: report, clock: PersistedSession.now())
+                    didFinish()
+                }
+            } catch {
+                Logger.server.error("A pack could not be checked: \(error)")
+            }
+        }
+    }
+
+    /// False if there is nothing new, and the thread must end.
+    private func claimWork() -> Bool {
+        state.withLock { state in
+            (state.hasThread, state.hasMore) = (state.hasMore, false)
+            return state.hasThread
+        }
+    }
+
+    private func check(_ pack: UploadedPack, retries: Int = 1) throws -> PackReport {
+        var progress = PackProgress()
+        guard try classes.setProgress(progress, ofPack: pack.id) else { return PackReport() }
+        let request = PackCheck.Request(fileName: pack.fileName, content: Data(try classes.content(ofPack: pack.id)))
+        switch checker {
+        case .inProcess(let library):
+            return PackCheck.report(on: request, library: library) { _ = try? classes.setProgress($0, ofPack: pack.id) }
+        case .process(let executable, let arguments):
+            guard let process = ChildProcess(executable, arguments: arguments, isBackground: true) else {
+                return PackReport([.init("The server could not start the check. Upload the pack again later.")])
+            }
+            if let report = try follow(process, checking: request, of: pack.id, &progress) { return report }
+            let ending = process.wait()
+            if ending == .killed, retries > 0 { return try check(pack, retries: retries - 1) }
+            return PackReport([.init(Self.reason(ending, at: progress), file: progress.file)])
+        }
+    }
+
+    /// Nil if the process ends without a report.
+    private func follow(
+        _ process: ChildProcess, checking request: PackCheck.Request, of id: Int64, _ progress: inout PackProgress
+    ) throws -> PackReport? {
+        state.withLock { $0.running = (id, process) }
+        defer { state.withLock { $0.running = nil } }
+        process.send(try PackCheckProcess.line(of: request))
+        while let message = process.receive(PackCheckProcess.Message.self) {
+            switch message {
+            case .report(let report):
+                _ = process.wait()
+                return report
+            case .progress(let latest):
+                progress = latest
+                // Another server may have cancelled it.
+                if (try? classes.setProgress(latest, ofPack: id)) == false { process.stop() }
+            }
+        }
+        return nil
+    }
+
+    private static func reason(_ ending: ChildProcess.Ending, at progress: PackProgress) -> String {
+        let advice = "Run `shardlab \(progress.file == nil ? "lint" : "test")` on your own machine to find the cause."
+        switch ending {
+        case .outOfTime:
+            return "The check was stopped here, because a pack may take \(ResourceLimits.maxMinutes) minutes of CPU "
+                + "time in all. Make its slowest labs do less, or split it into several packs."
+        case .killed: return "The check was stopped twice, probably because the server ran out of memory. \(advice)"
+        case .other:
+            return "The check crashed: it needed more than \(ResourceLimits.maxGiB) GiB of memory, or hit a bug in "
+                + "shardlab. \(advice)"
+        }
+    }
+}

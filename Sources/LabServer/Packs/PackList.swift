@@ -1,0 +1,37 @@
+import Classroom
+import LabViews
+
+/// The packs of a class, above its labs.
+struct PackList {
+    private let request: ClassRequest
+    private let packs: [UploadedPack]
+
+    init(_ request: ClassRequest) throws {
+        self.request = request
+        packs = try request.classes.packs(in: request.labClass.id).filter { $0.state != .retired }
+            .sorted { ($0.name, $0.id) < ($1.name, $1.id) }
+    }
+
+    var markup: Markup {
+        let hint: Markup = """
+            Make a pack of your labs with <code>shardlab pack</code>. It is linted and tested before this class sees
+            it.\(if: !packs.isEmpty, " A pack with the same name replaces the earlier version.")
+            """
+        return """
+            <section class="card listing packs" id="packs" aria-labelledby="packs-title">
+              <header><h2 id="packs-title">Your own labs</h2>
+                <p class="dim">\(hint)</p></header>
+              \(if: !packs.isEmpty, "<ul role=\"list\">\(packs.map(row))</ul>")
+              <footer>\(PackForm.upload("Pack", to: request.address))</footer>
+            </section>
+            """
+    }
+
+    private func row(_ pack: UploadedPack) -> Markup {
+        let facts: String = pack.state == .current ? pack.contents : pack.fileName
+        return """
+            <li><a href="\(request.address.pack(pack.id))">\(pack.name)</a>\(pack.tag)
+              <span class="dim">\(facts)</span><span class="dim end">\(request.dates.text(pack.uploaded))</span></li>
+            """
+    }
+}

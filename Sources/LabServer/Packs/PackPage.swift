@@ -1,0 +1,138 @@
+import Classroom
+import LabFormat
+import LabHosting
+import LabViews
+import Wording
+
+/// One upload of a pack: the progress of its check, why it was rejected, or what it gives the class.
+struct PackPage {
+    private let pack: UploadedPack
+    private let request: ClassRequest
+    private let schedule: Schedule
+    /// The other accepted versions, newest first.
+    private let others: [UploadedPack]
+
+    init(_ pack: UploadedPack, _ request: ClassRequest) throws {
+        (self.pack, self.request) = (pack, request)
+        schedule = try request.classes.schedule(of: request.labClass)
+        others = try request.classes.packs(in: pack.classID).reversed().filter {
+            $0.name == pack.name && $0.id != pack.id && ($0.state == .current || $0.state == .retired)
+        }
+    }
+
+    private var address: ClassAddress { request.address }
+    private var report: PackReport { pack.report ?? PackReport() }
+
+    func html(notice: Notice?) -> String {
+        let content: Markup = pack.state == .current ? accepted : pack.state == .pending ? pending : rejected
+        return request.frame(.labs).page(
+            pack.name, script: pack.state == .pending ? ReplayMeter.script : nil, notice: notice,
+            """
+            <div class="page-head"><a class="crumb" href="\(address.path("labs"))">Labs</a>
+              <h1 class="pack-name">\(pack.name)</h1>\(pack.tag)</div>
+            \(content)
+            """)
+    }
+
+    // MARK: Before it is accepted
+
+    private var pending: Markup {
+        """
+        <section class="card box">
+          <h2 id="replaying">Checking \(pack.fileName)</h2>
+          <div id="replays" data-source="\(address.pack(pack.id, "progress"))">\(Self.meter(of: pack))</div>
+          <div class="pack-foot"><p class="dim">You can leave this page. Nothing changes for the class until all labs
+            have passed.</p>\(PackForm.button(.remove, "Cancel", for: pack))</div>
+          <noscript><meta http-equiv="refresh" content="3"></noscript>
+        </section>
+        """
+    }
+
+    /// Lint counts as one step.
+    static func meter(of pack: UploadedPack) -> Markup {
+        let progress = pack.progress ?? PackProgress()
+        var status: Markup = pack.progress == nil ? "Waiting for its turn" : "Linting"
+        if let file = progress.file {
+            status = "Testing lab \(progress.done + 1) of \(progress.total): <code translate=\"no\">\(file)</code>"
+        }
+        let done: Int = progress.file == nil ? 0 : progress.done + 1
+        return """
+            <progress class="meter" aria-labelledby="replaying" value="\(done)" max="\(progress.total + 1)"></progress>
+            <p>\(status)</p>
+            """
+    }
+
+    private var rejected: Markup {
+        let kept: String =
+            others.first { $0.state == .current }
+            .map { "The class still has the version of \(request.dates.text($0.uploaded))." }
+            ?? "Nothing has changed for the class."
+        let errors = FindingList.summary(of: report.findings.filter(\.isError))
+        let isCut: Bool = report.omitted > 0 && report.findings.allSatisfy(\.isError)
+        let hint: Markup = "To find errors sooner, run <code>shardlab lint</code> and <code>shardlab test</code> first."
+        let form = PackForm.upload("Pack", to: address, hint: hint)
+        return """
+            <p class="notice bad" role="alert"><b>\(pack.fileName) has \(isCut ? "at least " : "")\(errors).</b> \(kept)</p>
+            <div class="columns">
+              <div class="stack">\(FindingList(report: report).markup)</div>
+              \(Markup.box("Upload a corrected pack", "\(form)<div class=\"pack-foot\">\(discard)</div>"))
+            </div>
+            """
+    }
+
+    private var discard: Markup { PackForm.button(.remove, "Discard this report", style: "small", for: pack) }
+
+    // MARK: Once it is accepted
+
+    private var accepted: Markup {
+        """
+        <div class="columns">
+          <div class="stack">\(summary)\(PackContents(report, request, schedule: schedule).markup)\(FindingList(report: report).markup)</div>
+          <div class="stack">\(version)\(earlierVersions)</div>
+        </div>
+        """
+    }
+
+    private var summary: Markup {
+        let isChosen: Bool = report.labs.allSatisfy(schedule.contains)
+        let deadlines: Markup =
+            "<a class=\"button\(if: isChosen, " main")\" href=\"\(address.path("labs"))#labs\">Set deadlines</a>"
+        let state: String =
+            isChosen
+            ? "The class's learners can start now."
+            : "Labs that you do not choose are open for practice, without grades."
+        let dropped: [String] = (others.first?.report?.labs ?? []).filter { !report.labs.contains($0) }
+        let note: Markup = "<p>No longer in the pack: \(listed(dropped)). The work and grades are kept.</p>"
+        let choose = PackForm.button(.choose, "Choose all for the class", style: "main", for: pack)
+        return .box(
+            "\(pack.contents) passed \(counted(report.tests, "test"))",
+            """
+            <p>\(state)\(if: !others.isEmpty, " Those who began in an earlier version keep their points.")</p>
+            \(if: !dropped.isEmpty, note)
+            <div class="buttons">\(if: !isChosen, choose)\(deadlines)</div>
+            """)
+    }
+
+    private var version: Markup {
+        .box(
+            "This version",
+            """
+            <p class="dim"><span class="pack-name">\(pack.fileName)</span><br>Uploaded \(request.dates.text(pack.uploaded))</p>
+            <div class="buttons"><a class="button" href="\(address.pack(pack.id, "file"))" download>Download</a>
+              \(PackForm.button(.remove, "Remove", style: "danger", for: pack))</div>
+            <hr>\(PackForm.upload("Newer version", to: address))
+            """)
+    }
+
+    private var earlierVersions: Markup? {
+        let rows: [Markup] = others.map { earlier in
+            let date = request.dates.text(earlier.uploaded)
+            return """
+                <li>\(date) <a href="\(address.pack(earlier.id, "file"))" download>Download<span
+                  class="visually-hidden"> the version of \(date)</span></a></li>
+                """
+        }
+        let list: Markup = "<p class=\"dim\">Kept for grading.</p><ul class=\"rows\" role=\"list\">\(rows)</ul>"
+        return rows.isEmpty ? nil : .box("Earlier versions", list)
+    }
+}

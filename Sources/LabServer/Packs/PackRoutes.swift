@@ -1,0 +1,133 @@
+import Classroom
+import Foundation
+import HTTPTypes
+import Hummingbird
+import LabHosting
+import LabLibrary
+import LabViews
+import Progress
+import SystemIO
+
+/// Uploading, downloading and removing the packs of a class.
+struct PackRoutes: Sendable {
+    enum Action: String {
+        case choose, remove
+    }
+
+    private let services: SiteServices
+    private let labs: LabProvider
+    private let checks: PackCheckQueue
+
+    private static let unknown = SiteError(.notFound, "This version of the pack has been replaced or removed.")
+
+    init(authenticator: Authenticator, labs: LabProvider, checker: PackChecker) {
+        (services, self.labs) = (authenticator.services, labs)
+        checks = PackCheckQueue(classes: ClassStore(labs.store), checker: checker) { authenticator.clearCache() }
+    }
+
+    func add(to router: Router<SiteContext>) {
+        let route = "\(ClassAddress.route)/packs"
+        router.post("\(route)") { try await receive($0, $1) }
+        router.get("\(route)/:pack") { request, context in
+            let notice = Notice(Change.self, in: request)
+            return try await run(context) { try page(of: pack(in: $0), $0, notice: notice) }
+        }
+        router.post("\(route)/:pack") { request, context in
+            try await run(context, fields: try await services.forms.fields(of: request)) { try change($0) }
+        }
+        router.get("\(route)/:pack/file") { _, context in try await run(context) { try download($0) } }
+        router.get("\(route)/:pack/progress") { _, context in
+            try await run(context) { request in
+                let pack = try pack(in: request)
+                return .page(pack.state == .pending ? PackPage.meter(of: pack).source : "")
+            }
+        }
+        if (try? ClassStore(labs.store).nextPendingPack()) != nil { checks.resume() }
+    }
+
+    /// The catalogue is that of the store and not of a cache, because a check may just have ended.
+    private func run(
+        _ context: SiteContext, fields: FormFields = FormFields(""),
+        _ handler: @escaping @Sendable (ClassRequest) throws -> Response
+    ) async throws -> Response {
+        let (visitor, labClass) = (try context.visitor.person, try context.membership.labClass)
+        return try await services.query(for: visitor.learner) { classes in
+            let catalogue = try labs.includingPacks(of: labClass).catalogue()
+            let staff = StaffRequest(
+                context: context, visitor: visitor, fields: fields, classes: classes, catalogue: catalogue)
+            return try handler(ClassRequest(staff))
+        }
+    }
+
+    private func pack(in request: ClassRequest) throws -> UploadedPack {
+        let id: Int64 = request.context.parameters.get("pack", as: Int64.self) ?? 0
+        guard let pack = try request.classes.pack(id, in: request.labClass.id) else { throw Self.unknown }
+        if pack.state == .pending { checks.resume() }
+        return pack
+    }
+
+    private func page(of pack: UploadedPack, _ request: ClassRequest, notice: Notice?) throws -> Response {
+        guard pack.state != .retired else { throw Self.unknown }
+        return .page(try PackPage(pack, request).html(notice: notice))
+    }
+
+    private func receive(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let upload: Result<MultipartForm, SiteError>
+        do {
+            upload = .success(try await services.forms.upload(of: request, maxBytes: PackForm.limit.bytes))
+        } catch let error as SiteError {
+            upload = .failure(error)
+        }
+        return try await run(context) { request in
+            do {
+                let id = try store(upload.get().files.first, request)
+                checks.resume()
+                return .seeOther(request.address.pack(id))
+            } catch let error as SiteError {
+                return .page(try LabsPage(request).html(notice: Notice(problem: error.message)), status: error.status)
+            }
+        }
+    }
+
+    /// Only the archive is read here, within its limits. The files in it are left to the check.
+    private func store(_ file: UploadedFile?, _ request: ClassRequest) throws -> Int64 {
+        guard let file else { throw SiteError(.badRequest, "Choose a pack.") }
+        let taught = try request.context.account.memberships.filter { $0.role >= .instructor }
+        do {
+            return try request.classes.addPack(
+                file.bytes, fileName: file.name,
+                to: request.labClass.id, taught: taught.map(\.labClass.id), clock: request.now)
+        } catch let error as LibraryError {
+            throw SiteError(.badRequest, error.message)
+        } catch ProgressError.rejected(let message) {
+            throw SiteError(.conflict, message)
+        }
+    }
+
+    private func download(_ request: ClassRequest) throws -> Response {
+        let pack = try pack(in: request)
+        guard pack.state != .rejected else { throw SiteError(.notFound, "A pack that was rejected is not kept.") }
+        return .download(try request.classes.content(ofPack: pack.id), named: pack.fileName, type: "application/zip")
+    }
+
+    private func change(_ request: ClassRequest) throws -> Response {
+        let (pack, action) = (try pack(in: request), try request.staff.action(Action.self))
+        switch (action, pack.state) {
+        case (.choose, .current):
+            try request.classes.assign(pack.report?.labs ?? [], to: pack.classID)
+            return .seeOther(request.address.pack(pack.id), notice: Change.packChosen)
+        case (.remove, .current) where !request.fields.isConfirmed:
+            return request.frame(.labs).ask(PackForm.removal(of: pack, request))
+        case (.remove, .current), (.remove, .pending), (.remove, .rejected):
+            try request.classes.removePack(pack.id, clock: request.now)
+            checks.cancel(pack.id)
+            let outcome: Change = pack.state == .current ? .packRemoved : .packDiscarded
+            return .seeOther(request.address.path("labs"), notice: outcome)
+        default: throw Self.unknown
+        }
+    }
+}
+
+extension ClassAddress {
+    func pack(_ id: Int64, _ part: String = "") -> String { path("packs/\(id)" + (part.isEmpty ? "" : "/\(part)")) }
+}

@@ -1,0 +1,143 @@
+import Classroom
+import Foundation
+import Grading
+import HTTPTypes
+import LabHosting
+import LabLibrary
+import Progress
+import Testing
+
+@testable import LabServer
+
+@Suite("Packs that are uploaded to a class")
+struct PackUploadTests {
+    private static let first = "/labs/mine/first"
+    private static let solution = "db.items.insertOne({ _id: 1 })"
+    private let managed: ManagedSite
+    private var site: Site { managed.site }
+
+    init() throws { managed = try ManagedSite() }
+
+    @Test("Only members get its labs, and only instructors its file")
+    func access() async throws {
+        let other = try managed.classes.addClass(named: "Other", clock: 0)
+        let (learner, stranger) = (try managed.add("Learner 07"), try managed.add("Learner 08", to: other.id))
+        let pack = try ManagedSite.pack()
+        let page = try await managed.upload(pack: pack)
+        #expect(page.body.contains("1 lab and 1 course passed") && page.body.contains("Secret title"))
+        let home = try await managed.get("/", as: learner)
+        #expect(home.link("Start") == "\(Self.first)?course=mine")
+        for path in [Self.first, "\(Self.first)?course=mine", "\(Self.first)/thumbnail.svg", "/courses/mine"] {
+            #expect(try await managed.get(path, as: learner).status < 400, "\(path)")
+            #expect(try await managed.get(path, as: stranger).status >= 400, "\(path)")
+            #expect(try await site.get(path).status >= 400, "\(path)")
+        }
+        #expect(try await !managed.get("/", as: stranger).body.contains("Secret title"))
+        #expect(try await managed.get(managed.latestPack + "/file").bytes == pack)
+        #expect(try await managed.get(managed.latestPack + "/file", as: learner).status == 403)
+
+        // A class with all labs does not see the work of a learner whom it shares.
+        try await site.type(Self.solution, ":check", at: Self.first, headers: learner.headers)
+        try managed.classes.set(.learner, of: learner.person.id, in: other.id, clock: 0)
+        let colleague = try managed.add("Colleague", as: .instructor, to: other.id)
+        let person = "/classes/\(other.id)/people/\(learner.id)"
+        #expect(try await managed.get(person + Self.first, as: colleague).status == 404)
+        let file =
+            try managed.latestPack.replacing("/classes/\(managed.classID)", with: "/classes/\(other.id)") + "/file"
+        #expect(try await managed.get(file, as: colleague).status == 404)
+        for path in [person, "\(person)/export", "/classes/\(other.id)/gradebook", "/classes/\(other.id)/labs"] {
+            let body = try await managed.get(path, as: colleague).body
+            #expect(!body.contains("mine/first") && !body.contains("Secret title"), "\(path)")
+        }
+    }
+
+    @Test("A broken pack is explained, and the earlier version stays")
+    func rejection() async throws {
+        let learner = try managed.add("Learner 07")
+        try await managed.upload(pack: ManagedSite.pack())
+        let lab = ManagedSite.lab("<b>New</b>")
+        let cases: [(file: String, text: String, expected: [String])] = [
+            ("mine/first.md", lab.replacing("beginner", with: "<easy>"), ["Line 3", "difficulty: &lt;easy&gt;"]),
+            ("mine/first.md", lab.replacing("== 1", with: "== 2"), ["mine/first.md", "Fill it", "[test]"]),
+            ("sample/shop.md", lab, ["This server has a lab <code>sample/shop</code>", "Rename the file"]),
+            ("courses/shops.md", "---\ntitle: A\nlabs: [mine/first]\nmodes: [lab]\n---\n", ["has a course"]),
+        ]
+        for (file, text, expected) in cases {
+            let page = try await managed.upload(pack: ManagedSite.pack([file: text]))
+            for part in expected + ["The class still has the version"] { #expect(page.body.contains(part), "\(part)") }
+        }
+        let refusal = try await managed.upload(pack: Array("not a zip file".utf8))
+        #expect(refusal.status == 400 && refusal.notice?.contains("mine.labs") == true)
+        #expect(try await managed.get(Self.first, as: learner).body.contains("Secret title"))
+        #expect(try managed.classes.packs(in: managed.classID).map(\.state) == [.current, .rejected])
+    }
+
+    @Test("Work keeps its edition and its points when a pack is replaced and removed")
+    func versions() async throws {
+        let (early, late) = (try managed.add("Learner 07"), try managed.add("Learner 08"))
+        try await managed.upload(pack: ManagedSite.pack())
+        try await site.type(Self.solution, ":check", at: Self.first, headers: early.headers)
+        _ = try await managed.get(Self.first, as: late)
+        try await managed.upload(pack: ManagedSite.pack(["mine/first.md": ManagedSite.lab("Second title", count: 2)]))
+        #expect(try await managed.get(Self.first, as: early).body.contains("Secret title"))
+        #expect(try await managed.get(Self.first, as: late).body.contains("Second title"))
+
+        let question = try await managed.post(managed.latestPack, ["do": "remove"])
+        #expect(try await managed.get(Self.first, as: late).status == 200)
+        try await managed.confirm(question)
+        #expect(try await managed.get(Self.first, as: late).status == 404)
+        try await managed.post(managed.path("labs"), ["do": "save", "lab": "sample/shop"])
+        #expect(try await managed.get(managed.path("grades.csv")).body.contains("Learner 07,4"))
+        #expect(try await managed.get(managed.path(of: early) + Self.first).body.contains("Secret title"))
+        #expect(try await managed.get(Self.first + "/submission", as: early).status == 200)
+        let library = try managed.classes.library(.bundled, withPacksOf: managed.classID)
+        let items = try ReplayItem.all(of: managed.labClass, in: managed.classes)
+        let results = Grader.inProcess(GradingEditions(library: library)).grade(items, in: managed.classes)
+        #expect(results.map(\.points) == [4])
+    }
+
+    @Test("An id that a class has used is for its instructors, and each class has its own version")
+    func ids() async throws {
+        let (second, third) = (
+            try managed.classes.addClass(named: "B", clock: 0), try managed.classes.addClass(named: "C", clock: 0)
+        )
+        try managed.classes.set(.instructor, of: managed.instructor.person.id, in: second.id, clock: 0)
+        let (learner, colleague) = (
+            try managed.add("Learner 07"), try managed.add("Colleague", as: .instructor, to: third.id)
+        )
+        let changed = try ManagedSite.pack(["mine/first.md": ManagedSite.lab("Second title")])
+        try await managed.upload(pack: ManagedSite.pack())
+        var page = try await managed.upload(pack: changed, to: third.id, as: colleague)
+        #expect(page.body.contains("a class that you do not teach"))
+        #expect(try await managed.upload(pack: changed, to: second.id).body.contains("Second title"))
+        #expect(try await managed.get(Self.first, as: learner).body.contains("Secret title"))
+        #expect(try await managed.upload(pack: changed, to: third.id, as: colleague).body.contains("Second title"))
+        page = try await managed.upload(pack: ManagedSite.pack(named: "another"))
+        #expect(page.body.contains("Remove that pack"))
+    }
+
+    @Test("Its labs can be chosen for a class that has only some")
+    func choosing() async throws {
+        try managed.classes.setAssignments(["sample/shop": 5], of: managed.classID, hasAllLabs: false)
+        #expect(try await managed.upload(pack: ManagedSite.pack()).body.contains("Not chosen"))
+        try await managed.post(managed.latestPack, ["do": "choose"])
+        #expect(try managed.schedule.labs == ["sample/shop", "mine/first"] && managed.schedule.deadlines.count == 1)
+        try await managed.post(managed.latestPack, ["do": "remove", "confirmed": "1"])
+        #expect(try managed.schedule.labs == ["sample/shop"])
+    }
+
+    @Test(
+        "A waiting check starts with the server, and a process that dies rejects its pack",
+        arguments: [("SEGV", "crashed"), ("XCPU", "minutes of CPU"), ("KILL", "stopped twice")])
+    func death(signal: String, message: String) async throws {
+        _ = try managed.classes.addPack(ManagedSite.pack(), fileName: "a", to: managed.classID, taught: [], clock: 0)
+        let progress = #"{"progress":{"_0":{"done":0,"total":1,"file":"mine/first.md"}}}"#
+        let script = "ulimit -c 0; read pack; echo '\(progress)'; exec env --default-signal sh -c 'kill -\(signal) $$'"
+        var restarted = site.site
+        restarted.packChecker = .process(executable: "/bin/sh", arguments: ["-c", script])
+        _ = restarted.router()
+        try await managed.finishChecks()
+        let page = try await managed.get(managed.latestPack)
+        #expect(page.body.contains(message) && page.body.contains("mine/first.md"))
+    }
+}
