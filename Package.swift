@@ -90,7 +90,7 @@ let package = Package(
         module("LabViews", ["LabSandbox"]),
         module("Scenes", ["LabViews"]),
         module("LabEngine", ["LabFormat", "LabShell"]),
-        module("LabMarkup", ["LabEngine", "Scenes"]),
+        module("LabMarkup", ["LabScenes", "CPages"]),
         module("LabScenes", ["LabEngine", "Scenes"]),
         module("Progress", ["LabEngine", "CSQLite", grdb]),
         module("LabLibrary", ["Progress", "SystemIO", "Archives", "CLabs"]),
@@ -100,11 +100,13 @@ let package = Package(
         module("Grading", ["Classroom", "LabViews"]),
         module("Evidence", ["Grading", "LabMarkup"]),
         module("LabHosting", ["Classroom", "LabScenes"]),
+        module("Handouts", ["LabLibrary", "LabMarkup"]),
         module(
-            "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CPages", "CZlib"] + web),
+            "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
-            name: "shardlab", dependencies: ["LabServer", "Evidence", "Benchmarks", "CBuildInfo", arguments],
+            name: "shardlab",
+            dependencies: ["LabServer", "Evidence", "Handouts", "Benchmarks", "CBuildInfo", arguments],
             swiftSettings: settings,
             linkerSettings: [staticSwiftLibraries]),
 
@@ -133,6 +135,7 @@ let package = Package(
         tests("LabTerminalTests", ["LabTerminal"]),
         tests("GradingTests", ["Grading", grdb]),
         tests("EvidenceTests", ["Evidence"]),
+        tests("HandoutsTests", ["Handouts"]),
         tests("LabHostingTests", ["LabHosting", grdb]),
         tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         tests(

@@ -33,6 +33,13 @@ static const struct page_file files[] = {
         #embed "styles/packs.css" suffix(,)
         #embed "styles/dashboard.css" suffix(,)
     0}},
+    {"handout.css", CSS, (text){
+        #embed "styles/base.css" suffix(,)
+        #embed "styles/prose.css" suffix(,)
+        #embed "styles/charts.css" suffix(,)
+        #embed "styles/handout.css" suffix(,)
+        #embed "styles/handout-print.css" suffix(,)
+    0}},
     {"preview.css", CSS, (text){
         #embed "styles/preview.css" suffix(, 0)
     }},

@@ -1,22 +1,10 @@
-import CPages
 import Hashing
-import LabViews
+import LabMarkup
 import NIOCore
-import Scenes
 
-/// The style sheets, scripts and icon of the pages, which are part of the program.
+/// The style sheets, scripts and icon of the pages, as the server sends them.
 enum PageFiles {
-    static let all: [String: StaticFile] = {
-        var files: [String: StaticFile] = [:]
-        for index in 0..<page_file_count() {
-            guard let file = page_file(index)?.pointee else { continue }
-            let name = String(cString: file.name)
-            let shared = name == "site.css" ? "\(Theme.colours)\n\(Theme.scenes)\n\(PageStyle.drawings)\n" : ""
-            let text = shared + String(cString: file.bytes)
-            files[name] = StaticFile(type: String(cString: file.type), bytes: text.utf8)
-        }
-        return files
-    }()
+    static let all: [String: StaticFile] = PageFile.all.mapValues { StaticFile(type: $0.type, bytes: $0.text.utf8) }
 
     /// Changes with any of the files. It is a folder in their addresses, so that modules which import each other by
     /// relative names can be cached indefinitely.

@@ -1,6 +1,7 @@
 import Classroom
 import LabEngine
 import LabHosting
+import LabMarkup
 import LabViews
 
 /// The button in a lab's header that opens the form for a help request.

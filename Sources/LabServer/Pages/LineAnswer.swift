@@ -1,5 +1,6 @@
 import LabEngine
 import LabHosting
+import LabMarkup
 import LabShell
 import LabViews
 

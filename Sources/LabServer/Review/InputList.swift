@@ -1,6 +1,7 @@
 import Classroom
 import LabEngine
 import LabHosting
+import LabMarkup
 import LabViews
 import Wording
 

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Classroom
 import Foundation
 import LabEngine
 import LabFormat
@@ -105,7 +104,9 @@ struct Run: ParsableCommand {
         let edition = try PlayableLab.edition(texts)
         try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try guide?.checkEdition(edition, path: texts.path)
-        let identity = try openedIdentity(requestedIdentity(of: learner, lab: edition.lab.id, store), store)
+        let requested = try store.requestedIdentity(
+            of: learner, lab: edition.lab.id, course: course, practiceSeed: seed)
+        let identity = try openedIdentity(requested, store)
         let argument = try Problem.wrapping { () throws(ProgressError) in try store.argument(for: learner) }
         let call = RunCall(
             lab: lab, learner: argument, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
@@ -149,15 +150,6 @@ struct Run: ParsableCommand {
         var demo = DemoLoop(
             session, display: player.display(call), pause: pause, showsProgress: player.showsProgress)
         return try demo.run()
-    }
-
-    /// In a server's folder, members of a class get the same values as in the browser.
-    private func requestedIdentity(of learner: String, lab: String, _ store: ProgressStore) throws -> SessionIdentity {
-        let salt = try Problem.wrapping { () throws(ProgressError) -> String? in
-            guard let person = try store.person(learner: learner) else { return nil }
-            return try ClassStore(store).enrolment(of: person, lab: lab)?.salt
-        }
-        return SessionIdentity(course: course, lab: lab, learner: learner, practiceSeed: seed, salt: salt)
     }
 
     /// The attempt that this command continues or starts.

@@ -9,7 +9,9 @@ struct LearnerOption: ParsableArguments {
     var name: String?
 
     /// The `Person.learner` of the person who is meant, or the name of a new learner.
-    func stored(in store: ProgressStore?) throws -> String {
+    func stored(in store: ProgressStore?) throws -> String { try Self.stored(name, in: store) }
+
+    static func stored(_ name: String?, in store: ProgressStore?) throws -> String {
         guard let name else {
             return try Problem.wrapping { () throws(ProgressError) in try store?.rememberedName() }
                 ?? SessionIdentity.unnamed

@@ -1,5 +1,6 @@
 import LabEngine
 import LabHosting
+import LabMarkup
 import LabViews
 
 /// The learner's charts, each below the input that created it.

@@ -1,9 +1,9 @@
-import LabScenes
-import LabViews
+package import LabScenes
+package import LabViews
 
 /// A chart with its title. It is drawn for a narrow and for a wide pane, and the style sheet shows the one that fits.
-enum ChartFigure {
-    static func markup(_ picture: StepPicture, id: String) -> Markup {
+package enum ChartFigure {
+    package static func markup(_ picture: StepPicture, id: String) -> Markup {
         switch picture {
         case .chart(let data): markup(data, id: id)
         case .samples(let data): markup(data, id: id, isTable: true)
@@ -37,7 +37,7 @@ enum ChartFigure {
         "<figure class=\"chart\"><figcaption>\(title)</figcaption><p class=\"dim\">\(note)</p></figure>"
     }
 
-    static func markup(_ chart: ChartData, id: String, isTable: Bool = false) -> Markup {
+    package static func markup(_ chart: ChartData, id: String, isTable: Bool = false) -> Markup {
         let data = chart.limited
         guard !data.isEmpty else { return empty(data.title, note: "No data yet.") }
         guard !isTable else {

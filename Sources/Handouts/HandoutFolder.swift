@@ -1,0 +1,89 @@
+import Foundation
+import SystemIO
+
+/// The folder of an export. Only pages of an earlier export are ever replaced or removed.
+package struct HandoutFolder {
+    private let path: String
+
+    /// Checks that an export may be written there; writes nothing yet.
+    package init(_ path: String) throws(HandoutError) {
+        self.path = path
+        guard FileFacts(path, isLink: true) != nil else { return }
+        guard FileFacts(path)?.kind == .folder else { throw Self.refusal("\(path) is not a folder") }
+        // Hidden files, such as .git, do not count: a fresh checkout is a common place to publish from.
+        guard try names().allSatisfy({ $0.hasPrefix(".") }) || isExported(Handout.firstPage) else {
+            throw Self.refusal("\(path) is not empty and was not written by shardlab export")
+        }
+    }
+
+    /// No page changes until all of them have been written to a temporary folder.
+    package func write(_ pages: [Handout.Page]) throws(HandoutError) {
+        if let taken = pages.first(where: { FileFacts(file($0.name), isLink: true) != nil && !isExported($0.name) }) {
+            throw Self.refusal("\(file(taken.name)) was not written by shardlab export")
+        }
+        let staging = file(".shardlab-export-\(getpid())")
+        let created = Self.missingFolders(to: staging)
+        // This removes only empty folders, so a new export stays.
+        defer { for folder in created { rmdir(folder) } }
+        defer { try? FileManager.default.removeItem(atPath: staging) }
+        for folder in created.reversed() where mkdir(folder, 0o777) != 0 && errno != EEXIST {
+            throw Self.failure("create the folder \(path)", errno)
+        }
+        for page in pages {
+            do {
+                try OutputFile.write(page.html, to: "\(staging)/\(page.name)")
+            } catch {
+                throw Self.failure("write \(file(page.name))", error.code.rawValue)
+            }
+        }
+        for page in pages where rename("\(staging)/\(page.name)", file(page.name)) != 0 {
+            throw Self.failure("write \(file(page.name))", errno)
+        }
+        try removePages(except: Set(pages.map(\.name)))
+    }
+
+    /// A page that is left over could contain answers, so failing to remove it is an error.
+    private func removePages(except current: Set<String>) throws(HandoutError) {
+        for name in try names() where !current.contains(name) && isExported(name) && unlink(file(name)) != 0 {
+            throw Self.failure("remove the outdated page \(file(name))", errno)
+        }
+    }
+
+    private func file(_ name: String) -> String { path.hasSuffix("/") ? path + name : "\(path)/\(name)" }
+
+    private func names() throws(HandoutError) -> [String] {
+        guard let names = try? FileManager.default.contentsOfDirectory(atPath: path) else {
+            throw Self.refusal("Cannot read the folder \(path)")
+        }
+        return names
+    }
+
+    /// A page names its own file, so that a copy under another name is left alone.
+    private func isExported(_ name: String) -> Bool {
+        guard name.hasSuffix(".html"), FileFacts(file(name), isLink: true)?.kind == .file,
+            let handle = FileHandle(forReadingAtPath: file(name))
+        else { return false }
+        defer { try? handle.close() }
+        let head = (try? handle.read(upToCount: 1_024)) ?? Data()
+        return String(decoding: head, as: UTF8.self).contains(PageFrame.mark(ofPage: name))
+    }
+
+    /// The innermost first.
+    private static func missingFolders(to path: String) -> [String] {
+        var parts = path.split(separator: "/", omittingEmptySubsequences: false)
+        var missing: [String] = []
+        while case let folder = parts.joined(separator: "/"), !folder.isEmpty, FileFacts(folder) == nil {
+            missing.append(folder)
+            parts.removeLast()
+        }
+        return missing
+    }
+
+    private static func failure(_ action: String, _ code: Int32) -> HandoutError {
+        refusal("Cannot \(action): \(String(cString: strerror(code)))")
+    }
+
+    private static func refusal(_ cause: String) -> HandoutError {
+        HandoutError("\(cause). Choose another folder with -o.")
+    }
+}

@@ -1,0 +1,74 @@
+import LabEngine
+import LabMarkup
+import LabShell
+import LabViews
+import Wording
+
+/// What only a handout with answers has for a step: hints, solutions with their output, and the result.
+struct SolutionSection {
+    private let step: StepPlan
+    private let solution: PlayedStep.Solution
+    private let prose: ProseMarkup
+    private let id: String
+
+    private static let maxOutputLines = 16
+
+    /// Nil in a handout without answers.
+    init?(_ step: PlayedStep, prose: ProseMarkup, id: String) {
+        guard let solution = step.solution else { return nil }
+        (self.step, self.solution, self.prose, self.id) = (step.plan, solution, prose, id)
+    }
+
+    func markup() -> Markup? {
+        let commands = solution.work.commands
+        let scene = commands.isEmpty ? nil : solution.end.scene
+        let charts = solution.end.createdCharts.enumerated().map { ChartFigure.markup($1, id: "\(id)-chart-\($0)") }
+        let content: Markup = """
+            \(hints)
+            \(if: !commands.isEmpty, "\(heading("Solution", step.solutions.first))\(commands.map(exchange))")
+            \(scene.map { Figures.scene($0, "After the solution", id: "\(id)-end") })
+            \(charts)
+            \(solution.work.closingText.map { "\(heading("Explanation"))\(prose.blocks($0))" })
+            \(step.solutions.dropFirst().map { "\(heading("Another solution", $0))\(Markup.listing($0.text))" })
+            \(mistakes)
+            """
+        return content.isEmpty ? nil : "<div class=\"solution\">\(content)</div>"
+    }
+
+    private func heading(_ text: String, _ route: Route? = nil) -> Markup {
+        let name = route?.name ?? ""
+        return "<h3 class=\"label\">\(text)\(if: !name.isEmpty, " <small>\(prose.marked(name))</small>")</h3>"
+    }
+
+    private var hints: Markup? {
+        let rows: [Markup] = step.hints.map { "<li>\(prose.blocks($0))</li>" }
+        return rows.isEmpty ? nil : "\(heading(inflected("Hint", for: rows.count)))<ol class=\"hints\">\(rows)</ol>"
+    }
+
+    private func exchange(_ command: WorkedStep.Command) -> Markup {
+        let printed = command.effects.map { effect -> Markup in
+            switch effect {
+            case .output(let text, let briefs):
+                OutputMarkup(maxLines: Self.maxOutputLines).markup(text, briefs: briefs)
+            case .error(let error, let source): "<pre class=\"error\">\(error.rendered(source: source))</pre>"
+            default: ""
+            }
+        }
+        return """
+            <div class="exchange" translate="no">
+              <pre class="typed">\(Markup.highlighted(command.text))</pre>
+              \(printed)
+            </div>
+            """
+    }
+
+    private var mistakes: Markup? {
+        let rows = step.wrongs.map { wrong -> Markup in
+            let tasks = wrong.fails.enumerated().map { index, title -> Markup in
+                "\(if: index > 0, ", ")\u{201C}\(prose.title(title))\u{201D}"
+            }
+            return "<li><b>\(prose.marked(capitalised(wrong.name))):</b> fails \(tasks)</li>"
+        }
+        return rows.isEmpty ? nil : "\(heading("Likely mistakes"))<ul class=\"mistakes\">\(rows)</ul>"
+    }
+}

@@ -1,0 +1,132 @@
+import LabEngine
+import LabFormat
+import LabMarkup
+import LabScenes
+import LabShell
+import LabViews
+import Scenes
+
+/// A step: its text, scene and tasks, and in a handout with answers its solution.
+struct StepSection {
+    private let step: PlayedStep
+    private let lab: Int
+    private let addresses: Addresses
+    private let id: String
+    private var prose: ProseMarkup
+
+    private var work: WorkedStep? { step.solution?.work }
+
+    init(_ step: PlayedStep, lab: Int, addresses: Addresses) {
+        (self.step, self.lab, self.addresses) = (step, lab, addresses)
+        id = addresses.id(ofStep: step.plan.number, inLab: lab)
+        prose = addresses.prose(ofLab: lab, step: step.plan.number)
+        prose.names = PartNames(step.start.scene?.rendered().parts ?? [])
+    }
+
+    func markup() -> Markup {
+        let nodes = step.plan.shownNodes
+        // The scene follows the first text and the commands that this introduces.
+        let lead = nodes.dropFirst().firstIndex { !$0.isCode } ?? nodes.count
+        let scene = step.start.scene.map { Figures.scene($0, "At the start", id: "\(id)-start") }
+        return """
+            <section class="step" id="\(id)">
+              <header>
+                <h2>
+                  <span class="number">\(addresses.label(ofStep: step.plan.number, inLab: lab))</span> <span>
+                  \(prose.title(step.plan.heading))</span>
+                </h2>
+                \(Markup.effort(minutes: step.plan.minutes, points: step.plan.points))
+              </header>
+              \(nodes[..<lead].map(node))
+              \(scene)
+              \(nodes[lead...].map(node))
+              \(methods)
+              \(tasks)
+              \(furtherReading)
+              \(SolutionSection(step, prose: prose, id: id)?.markup())
+            </section>
+            """
+    }
+
+    private func node(_ node: PlannedNode) -> Markup {
+        let code = BlankCode(prose: prose, answers: work?.blanks)
+        switch node {
+        case .prose(let text): return prose.text(.prose(text))
+        case .code(let block): return prose.text(.code(block))
+        case .shell(let shell): return code.commands(shell)
+        case .given(let source, let summary): return given(source, summary: summary)
+        case .fill(let fill): return code.file(fill, values: work?.fileValues ?? [:])
+        case .quiz(let quiz): return Question(quiz, of: step).markup(prose)
+        case .picture(let block): return picture(block)
+        case .check, .goal: return ""
+        }
+    }
+
+    private func given(_ source: String, summary: String?) -> Markup {
+        """
+        <p class="lead-in"><b>Already defined in your shell\(summary == nil ? "." : ":")</b> \(summary.map(prose.inline))</p>
+        \(Markup.listing(source))
+        """
+    }
+
+    /// Most pictures are empty until the step's commands have run.
+    private func picture(_ block: ViewBlock) -> Markup {
+        let title = prose.values.text(block.title)
+        let picture = (step.solution?.end ?? step.start).pictures[block.line]
+        return Figures.picture(picture, title: title, isSolved: work != nil, id: "\(id)-picture-\(block.line)")
+    }
+
+    private var methods: Markup? {
+        let rows: [Markup] = step.plan.words.map { "<div><dt><code>\($0.call)</code></dt><dd>\($0.summary)</dd></div>" }
+        return rows.isEmpty ? nil : "<h3 class=\"label\">You will need</h3><dl class=\"methods\">\(rows)</dl>"
+    }
+
+    private var tasks: Markup? {
+        let checks = step.plan.checks.enumerated().map { index, check in
+            task(check.title, points: check.points, note: note(onCheck: index, check))
+        }
+        let rows = checks + step.plan.goals.map { task($0.title, points: $0.points, note: "Optional") }
+        guard !rows.isEmpty else { return nil }
+        return "<div class=\"tasks\"><h3 class=\"label\">Tasks</h3><ul role=\"list\">\(rows)</ul></div>"
+    }
+
+    private func task(_ title: String, points: Int, note: String?) -> Markup {
+        let text = note?.replacing(" %", with: "\u{A0}%")
+        return """
+            <li>
+              <span class="box"></span>
+              <span>\(prose.title(title))\(text.map { "<small>\($0)</small>" })</span>
+              \(Markup.effort(points: points))
+            </li>
+            """
+    }
+
+    private func note(onCheck index: Int, _ check: CheckPlan) -> String? {
+        if let reached = step.solution?.end.quantity(ofCheck: index), let figure = reached.figure {
+            return "Goal: \(reached.limitText). The solution reaches \(figure) \(reached.label)."
+        }
+        guard var quantity = step.start.quantity(ofCheck: index) else { return nil }
+        // The value decides how many decimals the limit gets.
+        quantity.value = nil
+        return "Goal: \(quantity.limitText) \(quantity.label)"
+    }
+
+    private var furtherReading: Markup? {
+        let readings = addresses.handout.readings
+        return readings.firstIndex { $0.reading.enhancement.id == step.plan.enhancement }.map { index in
+            """
+            <p class="more">More on this: <a href="\(addresses.link(toReading: index))">
+              appendix \(addresses.label(ofReading: index))</a></p>
+            """
+        }
+    }
+}
+
+extension PlannedNode {
+    fileprivate var isCode: Bool {
+        switch self {
+        case .code, .shell, .given, .fill: true
+        case .prose, .quiz, .check, .goal, .picture: false
+        }
+    }
+}

@@ -1,0 +1,61 @@
+import LabEngine
+import LabFormat
+
+/// What a handout shows of a lab, collected by playing it once. It keeps no sandbox, which could be large.
+struct PlayedLab {
+    let source: HandoutLab
+    let plan: LabPlan
+    private(set) var steps: [PlayedStep] = []
+    private(set) var readings: [Reading] = []
+
+    var lab: Lab { plan.lab }
+    var title: String { plan.replaced(lab.title) }
+    var minutes: Int { plan.steps.reduce(0) { $0 + $1.minutes } }
+
+    init(_ source: HandoutLab, showsAnswers: Bool) throws(HandoutError) {
+        var session: Session
+        do {
+            session = try Session(
+                source.edition.lab, enhancements: source.edition.enhancements, identity: source.identity,
+                mode: source.mode)
+        } catch {
+            throw HandoutError(error.description)
+        }
+        self.source = source
+        plan = session.plan
+        var unsolved = UnsolvedSandbox(session)
+        var linked = LinkedEnhancements(plan)
+        for step in plan.steps {
+            do {
+                try session.solveSteps(before: step.number)
+            } catch {
+                throw HandoutError(error.description)
+            }
+            let start =
+                showsAnswers ? StepView(session, verdicts: session.currentVerdicts) : unsolved.enter(stepOf: session)
+            let work = try WorkedStep(solving: &session)
+            let solution = showsAnswers ? PlayedStep.Solution(work, end: session) : nil
+            steps.append(PlayedStep(plan: step, start: start, solution: solution))
+            for enhancement in plan.enhancements.filter({ $0.id == step.enhancement }) + linked.find(in: step) {
+                readings.append(Reading(enhancement, in: session, showsAnswers: showsAnswers))
+            }
+        }
+    }
+}
+
+struct PlayedStep {
+    struct Solution {
+        let work: WorkedStep
+        let end: StepView
+
+        init(_ work: WorkedStep, end session: Session) {
+            self.work = work
+            end = StepView(session, verdicts: work.verdicts)
+        }
+    }
+
+    let plan: StepPlan
+    let start: StepView
+    /// Nil in a handout without answers.
+    let solution: Solution?
+}

@@ -1,0 +1,55 @@
+import LabEngine
+import LabFormat
+
+/// What happens when a step's first solution is played.
+struct WorkedStep {
+    struct Command {
+        let text: String
+        let effects: [Effect]
+    }
+
+    private(set) var commands: [Command] = []
+    /// By the number of the blank.
+    private(set) var blanks: [Int: String] = [:]
+    /// The text that answers a question, by its number.
+    private(set) var answers: [Int: String] = [:]
+    /// The values that files take from the sandbox, by their expression.
+    private(set) var fileValues: [String: String] = [:]
+    private(set) var verdicts: [Verdict] = []
+    private(set) var closingText: String?
+
+    /// Solves and checks the session's current step.
+    init(solving session: inout Session) throws(HandoutError) {
+        let step = session.step
+        for move in session.demonstration { play(move, in: &session) }
+        for case .verdicts(let found) in session.handle(.check) { verdicts = found }
+        guard session.hasPassed(step: step.number) else {
+            throw HandoutError(
+                "\(session.plan.lab.id), line \(step.line): the solution of step \(step.number) does not pass. "
+                    + "Run shardlab test on the lab.")
+        }
+        for blank in step.blanks where blank.place == .command { blanks[blank.number] = blank.answer }
+        readValues(of: step.fills, in: session)
+        closingText = session.closingText
+    }
+
+    private mutating func play(_ move: Move, in session: inout Session) {
+        guard let input = session.input(for: move) else { return }
+        let effects = session.handle(input)
+        switch input {
+        case .command(let text): commands.append(Command(text: text, effects: effects))
+        case .answer(let number, let text): answers[number] = text
+        case .fill(let number, let text):
+            blanks[number] = text
+            readValues(of: session.step.fills.filter { $0.blanks.last?.number == number }, in: session)
+        default: break
+        }
+    }
+
+    /// A value that was read when its file was written stays.
+    private mutating func readValues(of fills: [FillPlan], in session: Session) {
+        for case .value(let expression) in fills.flatMap(\.pieces) where fileValues[expression] == nil {
+            fileValues[expression] = session.fileValue(expression)
+        }
+    }
+}

@@ -1,0 +1,105 @@
+import ArgumentParser
+import Handouts
+import LabEngine
+import LabFormat
+import LabLibrary
+import LabServer
+import LabTerminal
+import LabViews
+import Progress
+import SystemIO
+import Wording
+
+/// Writes a course or a lab as static pages.
+struct Export: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Write a course or a lab as a handout: static pages to publish or print.",
+        discussion: """
+            The pages open without a server. To make a PDF, print \(Handout.printPage) from a browser. \
+            The folder must be new, empty, or an earlier export.
+            """)
+
+    @Argument(help: "A course name, topic/name, or the path of a lab file.", completion: .labs)
+    var name: String
+
+    @Option(name: .shortAndLong, help: "The folder to write to.", completion: .directory)
+    var output = "site"
+
+    @Flag(help: "Include answers, hints, solutions and their results.")
+    var answers = false
+
+    @Option(help: "Use the values and the order of options of this learner's graded attempt.")
+    var learner: String?
+
+    @Option(help: "With --learner and a single lab: the course in which the learner plays it.")
+    var course = ""
+
+    @Option(help: "Use the values of practice with this seed. Defaults to \(Self.defaultSeed).")
+    var seed: UInt64?
+
+    @Option(help: "Show the labs as in this mode. Defaults to lab, or to a lab's first graded mode.")
+    var mode: Mode?
+
+    @OptionGroup var labs: LabsOptions
+
+    @OptionGroup var data: DataFolder
+
+    private static let defaultSeed: UInt64 = 1
+
+    func validate() throws {
+        if output.isEmpty { throw ValidationError("--output must not be empty.") }
+        if learner != nil, seed != nil { throw ValidationError("--learner cannot be used with --seed.") }
+        if learner == nil, !course.isEmpty { throw ValidationError("--course can only be used with --learner.") }
+        if mode == .demo, !answers { throw ValidationError("--mode demo fills in the blanks, so it needs --answers.") }
+    }
+
+    func run() throws {
+        // An unusable folder is refused before the labs are played.
+        let folder = try HandoutFolder(output)
+        let library = try labs.searchPath(data)
+        let exported = try library.course(named: name)
+        if exported != nil, !course.isEmpty { throw Problem("--course can only be used with a single lab.") }
+        let context = try exported ?? library.course(played: course)
+        if let mode, let context, !context.modes.contains(mode) {
+            let offered = context.modes.map(\.rawValue).joined(separator: ", ")
+            throw Problem("The course \(context.id) has no \(mode.rawValue) mode. Choose one of: \(offered).")
+        }
+        let store = learner == nil ? nil : try data.storeToRead()
+        let chosen = try (exported?.labs.map(\.lab.name) ?? [name]).map { name in
+            try HandoutLab(name, in: library) { lab in
+                let mode = mode ?? lab.defaultMode(in: context)
+                return (try identity(for: lab, course: exported?.id ?? course, mode: mode, store), mode)
+            }
+        }
+        let handout = try ProgressLine.during("playing the labs", isShown: TerminalFacts.canRedrawErrors) {
+            try Handout(
+                course: exported.map { HandoutCourse($0, in: library) }, labs: chosen, showsAnswers: answers,
+                learner: learner.map { LearnerName.normalized($0) ?? $0 })
+        }
+        let pages = handout.pages()
+        try folder.write(pages)
+        for line in summary(of: handout, pages: pages.count) { try Console.print(TerminalText.cleanLine(line)) }
+    }
+
+    /// Without a store, there is no learner, and the values are those of practice.
+    private func identity(for lab: Lab, course: String, mode: Mode, _ store: ProgressStore?) throws -> SessionIdentity {
+        guard let store else {
+            return SessionIdentity(
+                lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? Self.defaultSeed)
+        }
+        let learner = try LearnerOption.stored(learner, in: store)
+        let requested = try store.requestedIdentity(of: learner, lab: lab.id, course: course)
+        return try Problem.wrapping { () throws(ProgressError) in try store.identity(opening: requested, mode: mode) }
+    }
+
+    private func summary(of handout: Handout, pages: Int) -> [String] {
+        let folder = output.hasSuffix("/") ? output : output + "/"
+        let omitted = handout.omittedScenes
+        return [
+            "Wrote \(counted(pages, "page")) \(answers ? "with" : "without") answers.",
+            "  To read:  \(folder)\(Handout.firstPage)", "  To print: \(folder)\(Handout.printPage)",
+        ]
+            + (omitted == 0
+                ? [] : ["Left out \(counted(omitted, "scene")) that would show how an earlier step is solved."])
+    }
+}
