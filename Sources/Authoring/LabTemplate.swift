@@ -5,15 +5,17 @@ import Wording
 
 /// The lab that `shardlab new` creates. Its text explains each part.
 package enum LabTemplate {
-    /// Creates `topic/name.md` in a labs folder without overwriting it, and returns its path.
+    /// Creates `topic/name.md` or `courses/name.md` in a labs folder without overwriting it, and returns its path.
     package static func create(_ id: String, in folder: String) throws(AuthoringError) -> String {
         let parts = id.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2,
             parts.allSatisfy({ $0.wholeMatch(of: /[a-z0-9][a-z0-9-]*/.matchingSemantics(.unicodeScalar)) != nil }),
-            parts[0] != LabsFolder.courses, parts[1] != "enhancements"
+            parts[1] != "enhancements"
         else { throw .invalidLabName(id) }
         let path = DisplayPath.relative("\(folder)/\(id).md")
-        let text = text(title: capitalised(String(parts[1]).replacing("-", with: " ")))
+        let title = capitalised(String(parts[1]).replacing("-", with: " "))
+        let labs = LabsFolder(root: URL(filePath: folder, directoryHint: .isDirectory))
+        let text = parts[0] == LabsFolder.courses ? CourseTemplate.text(title: title, in: labs) : text(title: title)
         do {
             try FileManager.default.createDirectory(
                 atPath: LabFolderFiles.parent(path), withIntermediateDirectories: true)

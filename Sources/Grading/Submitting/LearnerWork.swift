@@ -90,7 +90,8 @@ package struct LearnerWork {
             let labs = try startedCourseLabs()
             guard labs.isEmpty else { return labs }
             let advice =
-                try claimAdvice(for: names) ?? "Start with: \(RunCall(learner: argument, course: courseName).text)"
+                try claimAdvice(for: names)
+                ?? "Start with: \(RunCall(learner: argument, course: courseName, labsPath: library.labsOption).text)"
             throw GradingError("\(learner) has no work that counts for the course \(course.id). \(advice)")
         }
     }
@@ -127,7 +128,8 @@ package struct LearnerWork {
     }
 
     private func reasonForNone(_ lab: String, existing: [JournalHeader]) throws -> String {
-        let start = "Start with: \(RunCall(lab: lab, learner: argument, course: courseName).text)"
+        let start =
+            "Start with: \(RunCall(lab: lab, learner: argument, course: courseName, labsPath: library.labsOption).text)"
         let graded = existing.filter(\.isGraded)
         if let mode, let other = graded.first, !graded.contains(where: { $0.mode == mode.rawValue }) {
             return

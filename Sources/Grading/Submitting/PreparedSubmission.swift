@@ -61,8 +61,8 @@ package struct PreparedSubmission {
         "\(lab), \(session.points) of \(counted(session.plan.points, "point")), \(session.passedSteps) of \(session.plan.steps.count) steps passed."
     }
 
-    /// What the learner should know before uploading the file. `dataPath` is the `--data-dir` of suggested commands.
-    package func remarks(dataPath: String?) -> [String] {
+    /// What the learner should know before uploading the file. The paths are the options of suggested commands.
+    package func remarks(dataPath: String?, labsPath: String? = nil) -> [String] {
         let header = session.journal.header
         var remarks: [String] = []
         if header.learner != learner {
@@ -74,7 +74,7 @@ package struct PreparedSubmission {
         if session.isDoneUnchecked {
             let run = RunCall(
                 lab: header.lab, learner: argument, course: header.course, mode: session.plan.mode,
-                dataPath: dataPath)
+                dataPath: dataPath, labsPath: labsPath)
             remarks.append(
                 "Step \(session.stepNumber) is done but not checked, so it does not count. Type :check in the lab, then submit again: \(run.text)"
             )

@@ -15,7 +15,7 @@ extension LabSearchPath {
 
     /// The texts of a lab in one of the folders.
     package func texts(ofLab id: String, in folder: LabsFolder) throws(LibraryError) -> LogicTexts {
-        let position: Int? = folders.firstIndex { $0.origin == folder.origin && $0.diskPath == folder.diskPath }
+        let position = position(of: folder)
         let before = Array(folders.prefix(position ?? 0))
         let after = position.map { Array(folders.dropFirst($0)) } ?? [folder] + folders
         return try folder.texts(id + ".md", topic: String(id.prefix { $0 != "/" }) + "/", before: before, after: after)

@@ -81,12 +81,16 @@ package struct LabSearchPath: Sendable {
     package func courseNames() -> [String] { Self.unique(folders.flatMap { $0.courseNames() }) }
 
     /// The courses that have no errors and are not hidden: folder by folder, in the order in which they are to be taken.
-    package func coursesInOrder() -> [Course] {
-        var hidden: Set<String> = []
-        return folders.flatMap { (folder: LabsFolder) -> [Course] in
-            defer { hidden.formUnion(folder.courseNames()) }
-            return folder.coursesInOrder().filter { !hidden.contains($0.id) }
-        }
+    package func coursesInOrder() -> [Course] { folders.flatMap(courses) }
+
+    /// The courses of one of the folders that have no errors and are not hidden, in order.
+    package func courses(in folder: LabsFolder) -> [Course] {
+        let hidden = Set(folders.prefix(position(of: folder) ?? 0).flatMap { $0.courseNames() })
+        return folder.coursesInOrder().filter { !hidden.contains($0.id) }
+    }
+
+    func position(of folder: LabsFolder) -> Int? {
+        folders.firstIndex { $0.origin == folder.origin && $0.location == folder.location }
     }
 
     package func folder(ofLab id: String) -> LabsFolder? { folders.first { $0.hasLab(id) } }

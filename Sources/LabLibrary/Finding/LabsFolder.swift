@@ -75,6 +75,9 @@ package struct LabsFolder: Sendable {
     /// The folder on disk; nil for files in memory.
     package var diskPath: String? { if case .disk(let root) = place { root.relativePath } else { nil } }
 
+    /// The path of the folder or pack file, for messages.
+    package var location: String { diskPath ?? String(path("").dropLast()) }
+
     /// The ids of all labs, sorted, without enhancements and courses.
     package func ids() -> [String] {
         topics.filter { $0 != Self.courses }.flatMap { topic in
@@ -90,7 +93,7 @@ package struct LabsFolder: Sendable {
     }
 
     /// Compares with the folder's listing, so that a name from a request is never used as a path.
-    private func hasMarkdown(_ file: String) -> Bool {
+    package func hasMarkdown(_ file: String) -> Bool {
         let parts = file.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2, file.hasSuffix(".md"), !file.hasPrefix("."), !parts[0].isEmpty, !file.utf8.contains(0)
         else { return false }

@@ -65,15 +65,18 @@ package struct CourseText {
 /// Tables of courses.
 package enum CourseTable {
     package static func all(_ entries: [CourseEntry]) -> TextTable {
-        var table = TextTable([
+        let isMixed = entries.contains { $0.source != LabsFolder.Origin.bundled.kind }
+        let columns: [TextTable.Column] = [
             .init("course", isWhole: true), .init("title"), .init("labs", isNumeric: true),
             .init("minutes", isNumeric: true), .init("points", isNumeric: true), .init("modes"),
-        ])
+        ]
+        var table = TextTable(columns + (isMixed ? [.init("from", isWhole: true)] : []))
         for entry in entries where entry.problem == nil {
-            table.append([
+            let cells: [String] = [
                 entry.id, entry.title ?? "", "\((entry.labs ?? []).count)", "\(entry.minutes ?? 0)",
                 "\(entry.points ?? 0)", (entry.modes ?? []).joined(separator: ", "),
-            ])
+            ]
+            table.append(cells + (isMixed ? [origin(of: entry.source, pack: entry.pack)] : []))
         }
         return table
     }

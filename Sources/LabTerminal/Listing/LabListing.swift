@@ -1,18 +1,30 @@
-package import LabFormat
+import LabFormat
 package import LabLibrary
 package import LabViews
 
-/// The labs of `shardlab list`: by course, in the order of each, and then those of no course.
+/// The labs of `shardlab list`. For each folder of the search path: its courses, and then its labs that are in none.
 package struct LabListing {
-    private let sections: [(course: Course?, labs: [LabEntry])]
+    private var sections: [(heading: String, labs: [LabEntry])] = []
+    private let start: RunCall
 
-    package init(labs: [LabEntry], courses: [Course]) {
-        var sections: [(Course?, [LabEntry])] = courses.map { course in
-            (course, course.labs.compactMap { entry in labs.first { $0.id == entry.lab.name } })
+    /// `dataPath` is the `--data-dir` of the suggested command.
+    package init(labs: [LabEntry], in library: LabSearchPath, dataPath: String?) {
+        let byID = Dictionary(labs.map { ($0.id, $0) }) { first, _ in first }
+        var listed: Set<String> = []
+        for folder in library.folders {
+            let courses = library.courses(in: folder)
+            for course in courses {
+                let members = course.labs.compactMap { byID[$0.lab.name] }
+                sections.append((Self.heading(course, from: folder.origin), members))
+                listed.formUnion(members.map(\.id))
+            }
+            let rest = labs.filter {
+                ($0.source, $0.pack) == (folder.origin.kind, folder.origin.pack) && !listed.contains($0.id)
+            }
+            sections.append((Self.heading(ofRest: folder.origin, hasCourses: !courses.isEmpty), rest))
         }
-        let named = Set(sections.flatMap { $0.1.map(\.id) })
-        sections.append((nil, labs.filter { !named.contains($0.id) }))
-        self.sections = sections.filter { !$0.1.isEmpty }
+        sections.removeAll { $0.labs.isEmpty }
+        start = RunCall(lab: sections.first?.labs.first?.id, dataPath: dataPath, labsPath: library.labsOption)
     }
 
     package func lines(on surface: Surface) -> [String] {
@@ -20,18 +32,27 @@ package struct LabListing {
         guard let first = labs.first else { return ["No labs found."] }
         var rows = rows(labs, on: surface)[...]
         var lines = surface.isPlain ? [] : [surface.paint(rows.removeFirst(), .dim)]
-        for (course, own) in sections {
-            if sections.count > 1 { lines += ["", surface.paint(Self.heading(course), .bold)] }
+        for (heading, own) in sections {
+            if sections.count > 1 { lines += ["", surface.paint(TerminalText.cleanLine(heading), .bold)] }
             lines += rows.prefix(own.count)
             rows = rows.dropFirst(own.count)
         }
         let modes = hasOneSetOfModes ? "All labs offer these modes: \(Self.modes(of: first)). " : ""
         return lines + [""] + surface.sentence(modes + "See shardlab run --help for details on the modes.")
-            + ["Start with: shardlab run \(first.id)"]
+            + [TerminalText.cleanLine("Start with: \(start.text)")]
     }
 
-    private static func heading(_ course: Course?) -> String {
-        course.map { TerminalText.cleanLine("\($0.title) (course \($0.id))") } ?? "More labs"
+    private static func heading(_ course: Course, from origin: LabsFolder.Origin) -> String {
+        let owner = origin == .own ? "your " : ""
+        return "\(course.title) (\(owner)course \(course.id)\(origin.pack.map { ", pack \($0)" } ?? ""))"
+    }
+
+    private static func heading(ofRest origin: LabsFolder.Origin, hasCourses: Bool) -> String {
+        switch origin {
+        case .own: hasCourses ? "Your other labs" : "Your labs"
+        case .pack(let name): "\(hasCourses ? "Other labs" : "Labs") of the pack \(name)"
+        case .bundled: "More labs"
+        }
     }
 
     private static func modes(of lab: LabEntry) -> String { (lab.modes ?? []).joined(separator: ", ") }
@@ -46,6 +67,9 @@ package struct LabListing {
             (.init("difficulty", isWhole: true), { $0.difficulty ?? "" }),
             (.init("points", isNumeric: true, isWhole: true), { "\($0.points ?? 0)" }),
         ]
+        if Set(labs.map(\.source)) != [LabsFolder.Origin.bundled.kind] {
+            columns.insert((.init("from", isWhole: true), { origin(of: $0.source, pack: $0.pack) }), at: 2)
+        }
         if !hasOneSetOfModes { columns.append((.init("modes", isWhole: true), Self.modes)) }
         while true {
             var table = TextTable(columns.map(\.0))
@@ -56,4 +80,9 @@ package struct LabListing {
             columns.removeLast()
         }
     }
+}
+
+/// Where a lab or course comes from: "own", "pack NAME" or "bundled".
+func origin(of source: String?, pack: String?) -> String {
+    [source, pack].compactMap(\.self).joined(separator: " ")
 }

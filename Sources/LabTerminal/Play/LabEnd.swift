@@ -40,8 +40,8 @@ struct LabEnd {
 
     /// The course that the lab is played in, or else the first that has it; and the course after that.
     private var course: (Course, next: Course?)? {
-        for folder in library.folders {
-            let courses = folder.coursesInOrder()
+        for folder in [library.folder(ofCourse: call.course)].compactMap(\.self) + library.folders {
+            let courses = library.courses(in: folder)
             let own = courses.indices.filter { place in
                 courses[place].labs.contains { $0.lab.name == session.plan.lab.id }
             }

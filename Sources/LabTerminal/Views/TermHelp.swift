@@ -22,13 +22,11 @@ struct TermHelp {
     /// Nil if no lab explains it. Reads all labs.
     func any(_ term: String) -> [String]? {
         if let own = own(term) { return own }
-        for folder in library.folders {
-            for id in folder.ids() {
-                guard let lab = (try? folder.texts(ofLab: id)).flatMap({ try? PlayableLab.edition($0).lab }),
-                    let concept = Self.concept(term, in: lab)
-                else { continue }
-                return ProseView(lab, surface: surface).lines(concept, note: " (from \(id))")
-            }
+        for id in library.ids() {
+            guard let lab = (try? library.texts(of: id)).flatMap({ try? PlayableLab.edition($0).lab }),
+                let concept = Self.concept(term, in: lab)
+            else { continue }
+            return ProseView(lab, surface: surface).lines(concept, note: " (from \(id))")
         }
         return nil
     }

@@ -30,6 +30,8 @@ struct ShellCommand: ParsableCommand {
     @Flag(help: "For screen readers: no drawings, no colour, no cursor movement.")
     var plain = false
 
+    @OptionGroup var labs: LabsOptions
+
     func validate() throws {
         guard !tier.isEmpty, tier.allSatisfy({ $0.isLetter || $0.isNumber }) else {
             throw ValidationError("--tier must be a size such as M40.")
@@ -39,7 +41,7 @@ struct ShellCommand: ParsableCommand {
     func run() throws {
         let session = try ClusterShell.session(
             sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed)
-        let player = SessionPlayer(library: .bundled, script: script, isJSON: json, isPlain: plain)
+        let player = SessionPlayer(library: try labs.searchPath(), script: script, isJSON: json, isPlain: plain)
         let result = try player.play(
             PersistedSession(session), ClusterDisplay(base: player.display(RunCall())), resumeCommand: "shardlab shell")
         try result.check()

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Foundation
 import Grading
 import LabEngine
 import LabFormat
@@ -7,6 +8,7 @@ import LabTerminal
 import LabViews
 import Progress
 import SystemIO
+import Wording
 
 /// Writes a learner's work into submissions.
 struct Submit: ParsableCommand {
@@ -15,7 +17,7 @@ struct Submit: ParsableCommand {
         discussion: """
             The file holds your best attempt, whether you worked in the browser or in the terminal, and any attempt \
             that had more points at an earlier time. With --course and no lab, a file is written for each lab of the \
-            course that you have started.
+            course that you have started. With --all, files are written for every learner in the data folder.
             """)
 
     @Argument(help: "The lab, as topic/name.", completion: .labs)
@@ -28,7 +30,7 @@ struct Submit: ParsableCommand {
 
     @OptionGroup var learner: LearnerOption
 
-    @Option(help: "Use only attempts that count for this course.")
+    @Option(help: "Use only attempts that count for this course.", completion: .courses)
     var course = ""
 
     @Option(help: "Use only attempts in this mode.")
@@ -40,12 +42,22 @@ struct Submit: ParsableCommand {
     @Flag(help: "Overwrite an existing file, even if it is not a submission or has more points.")
     var force = false
 
+    @Flag(help: "Write a file for every learner and lab in the data folder.")
+    var all = false
+
     @OptionGroup var labs: LabsOptions
 
     @OptionGroup var data: DataFolder
 
+    func validate() throws {
+        if all, learner.name != nil || claim {
+            throw ValidationError("--all cannot be used with --learner or --claim.")
+        }
+    }
+
     func run() throws {
         let store = try data.storeToRead()
+        if all { return try submitAll(in: store) }
         let name = try name(in: store)
         let work = try LearnerWork(
             of: name, store: store, library: labs.searchPath(data).withUploads(in: store), course: course, mode: mode,
@@ -53,15 +65,50 @@ struct Submit: ParsableCommand {
         let target = SubmissionTarget(output: output, isForCourse: lab == nil)
         for lab in try lab.map({ [$0] }) ?? work.courseLabs() {
             let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
-            let written = try target.write(submission, force: force)
-            let remarks = [written.remark].compactMap(\.self) + submission.remarks(dataPath: data.path)
-            for line in ["\(written.path): \(submission.summary)"] + remarks {
-                try Console.print(TerminalText.cleanLine(line))
-            }
+            try print(target.write(submission, force: force), of: submission)
         }
         if work.learner == SessionIdentity.unnamed {
             Console.printError(
                 "warning: This submission has no name, so it gets no row in a gradebook. Add --learner 'First Last'.")
+        }
+    }
+
+    /// Continues after a submission that cannot be written.
+    private func submitAll(in store: ProgressStore) throws {
+        let target = SubmissionTarget(output: output, isForCourse: true)
+        if case .file(let path) = target { throw Problem("\(path) is a file. With --all, pass a folder to -o.") }
+        let everyone = try EveryonesWork.find(
+            in: store, library: labs.searchPath(data), lab: lab, course: course, mode: mode)
+        guard !everyone.isEmpty else {
+            let choice = lab == nil && course.isEmpty && mode == nil ? "" : " that matches these options"
+            throw Problem(
+                "There is no graded work\(choice) in \(data.url.relativePath). Use --data-dir for another data folder.")
+        }
+        var (count, failures) = (0, 0)
+        for (work, labs) in everyone {
+            for lab in labs {
+                do throws(GradingError) {
+                    let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
+                    let written = try target.write(submission, force: force)
+                    count += 1
+                    // A closed pipe is no reason to leave out somebody's work.
+                    try? print(written, of: submission)
+                } catch {
+                    failures += 1
+                    Console.printError(TerminalText.cleanLine("\(work.learner), \(lab): \(error.message)"))
+                }
+            }
+        }
+        guard failures == 0 else {
+            throw Problem("\(failures) of \(counted(count + failures, "submission")) could not be written.")
+        }
+        try Console.print("Wrote \(counted(count, "submission")) for \(counted(everyone.count, "learner")).")
+    }
+
+    private func print(_ written: SubmissionTarget.Written, of submission: PreparedSubmission) throws {
+        let remarks = [written.remark].compactMap(\.self) + submission.remarks(dataPath: data.path, labsPath: labs.path)
+        for line in ["\(written.path): \(submission.summary)"] + remarks {
+            try Console.print(TerminalText.cleanLine(line))
         }
     }
 

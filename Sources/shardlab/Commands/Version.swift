@@ -2,6 +2,7 @@ import ArgumentParser
 import CBuildInfo
 import LabEngine
 import LabFormat
+import LabLibrary
 import Progress
 import SystemIO
 
@@ -19,6 +20,7 @@ struct Version: ParsableCommand {
         let behaviour = Behaviour.current
         let labFormat = Lab.formatVersion
         let submission = Submission.version
+        let pack = Pack.formatVersion
         let progressDatabase = ProgressStore.schemaVersion
     }
 
@@ -33,6 +35,7 @@ struct Version: ParsableCommand {
             behaviour: \(versions.behaviour)
             lab format: \(versions.labFormat)
             submission format: \(versions.submission)
+            pack format: \(versions.pack)
             progress database: \(versions.progressDatabase)
             """)
     }

@@ -27,7 +27,8 @@ struct LabsPage {
         let extensions: Int = schedule.extensions.values.reduce(0) { $0 + $1.count }
         let selection: String =
             schedule.hasAllLabs
-            ? "All labs, including those added later" : "\(labs.count(where: schedule.contains)) of \(labs.count) labs"
+            ? "All labs, including those added later"
+            : "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
         let form: Markup = """
             <form class="stack" id="labs" method="post" action="\(request.address.path("labs"))">
               \(groups.map(table))

@@ -1,0 +1,34 @@
+import Foundation
+package import LabFormat
+package import LabLibrary
+
+/// The result of packing a folder, a course or a lab.
+package struct PackDraft {
+    /// Nil if lint found errors.
+    package private(set) var pack: Pack?
+    /// Of the files that the pack uses. Other files of the folder may be unfinished.
+    package private(set) var diagnostics: [Diagnostic]
+    /// The bundled labs that it refers to, sorted.
+    package let bundledLabs: [String]
+
+    /// - Parameter name: By default that of the course.
+    package init(_ argument: String?, name: String? = nil, in library: LabSearchPath) throws(AuthoringError) {
+        let source = try PackSource(argument, in: library)
+        let name = name ?? source.defaultName
+        // An installed version of this pack is replaced, so the new one cannot refer to it.
+        let searchPath = LabSearchPath(folders: source.library.folders.filter { $0.origin != .pack(name) })
+        let selection = try PackSelection(source.roots, of: source.folder, in: searchPath)
+        bundledLabs = selection.bundledLabs.sorted()
+        // Lint and the folder may spell the path to the folder differently.
+        diagnostics = try LintPaths.diagnostics(of: source.folder, in: searchPath).filter {
+            selection.documents.contains($0.path.split(separator: "/").suffix(2).joined(separator: "/"))
+        }
+        guard !diagnostics.contains(where: { $0.severity == .error }) else { return }
+        let pack = try fromLibrary(Pack(name: name, files: selection.files, requires: selection.requires.sorted()))
+        // This is the check that `shardlab add` makes.
+        let errors = try LintPaths.diagnostics(of: pack.folder, in: searchPath.forChecking(pack)).filter {
+            $0.severity == .error
+        }
+        if errors.isEmpty { self.pack = pack } else { diagnostics = errors }
+    }
+}
