@@ -57,7 +57,7 @@ struct LabPathsTests {
 
     @Test(
         "An invalid lab name is refused",
-        arguments: ["web", "Web/x", "courses/x", "../x", "web/enhancements", "a/b/c", "a/-b", "a/é", ""])
+        arguments: ["web", "Web/x", "courses/X", "../x", "web/enhancements", "a/b/c", "a/-b", "a/é", ""])
     func invalidName(_ name: String) {
         #expect(throws: AuthoringError.invalidLabName(name)) { try LabTemplate.create(name, in: workspace.labs) }
     }

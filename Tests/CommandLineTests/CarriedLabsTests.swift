@@ -71,11 +71,11 @@ extension CommandLineTests {
         func nearest() throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
-            #expect(try !shardlab("list").output.contains("scale-out/overview"))
+            #expect(try shardlab("list").output.hasSuffix("Start with: shardlab run sample/shop\n"))
             #expect(try shardlab("show", "scale-out/overview").status == 0)
             try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs/sample"))
             try shardlab.write("Results of 2025", to: "labs/notes.txt")
-            #expect(try shardlab("list").output.contains("scale-out/overview"))
+            #expect(try shardlab("list").output.hasSuffix("Start with: shardlab run scale-out/overview\n"))
         }
 
         @Test("Every released edition of a lab can still be graded", arguments: Release.earlier.map(\.version))

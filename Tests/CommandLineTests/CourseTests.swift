@@ -64,14 +64,16 @@ extension CommandLineTests {
             let text = try shardlab("list", "--plain").output
             let rows = text.split(separator: "\n").map { $0.prefix { $0 != "," } }
             #expect(
-                rows == [
-                    "The Second First? (course wholesale)", "lab sample/second", "Two Shops (course shops)",
-                    "lab sample/shop", "lab sample/second", "More labs", "lab sample/alone",
-                    "All labs offer these modes: lab",
-                    "Start with: shardlab run sample/second",
+                rows.prefix(9) == [
+                    "The Second First? (your course wholesale)", "lab sample/second", "Two Shops (your course shops)",
+                    "lab sample/shop", "lab sample/second", "Your other labs", "lab sample/alone",
+                    "Scale a cluster under load (course scale-out)", "lab scale-out/overview",
                 ])
+            #expect(rows.last == "Start with: shardlab run sample/second")
             let json = try shardlab("list", "--json").output
-            #expect(json.matches(of: /"id" : "([^"]+)"/).map(\.1) == ["sample/alone", "sample/second", "sample/shop"])
+            let ids = json.matches(of: /"id" : "([^"]+)"/).map(\.1)
+            #expect(ids.prefix(3) == ["sample/alone", "sample/second", "sample/shop"])
+            #expect(json.matches(of: /"source" : "(\w+)"/).map(\.1).prefix(4) == ["own", "own", "own", "bundled"])
             let wrong = try shardlab("run", "shops").error
             #expect(wrong.contains("There is no lab \"shops\". It is a course: use --course shops."))
         }

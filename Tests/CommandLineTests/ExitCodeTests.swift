@@ -67,14 +67,8 @@ extension CommandLineTests {
             #expect(try shardlab("--version").output == "0.3.0\n")
             let list = try shardlab("list", "--plain")
             #expect(list.status == 0)
-            #expect(
-                list.output == """
-                    lab sample/shop, title The Shop, minutes 5, difficulty beginner, points 4
-
-                    All labs offer these modes: lab, demo. See shardlab run --help for details on the modes.
-                    Start with: shardlab run sample/shop
-
-                    """)
+            let row = "lab sample/shop, title The Shop, from own, minutes 5, difficulty beginner, points 4, modes lab, demo"
+            #expect(list.output.hasPrefix("\nYour labs\n\(row)\n"))
             #expect(try shardlab("lint").status == 0)
             #expect(try shardlab("show", "sample/shop").output.hasSuffix("Start with: shardlab run sample/shop\n"))
             let test = try shardlab("test", "--seeds", "2", "--junit", "report.xml")

@@ -87,8 +87,8 @@ struct FileReadingTests {
         #expect(limit == 128 * 1024)
         #expect(
             rendered(Array(repeating: 0x0A, count: limit + 1)) == [
-                "a/b.md:1:1: The file is larger than the limit of 128 KiB. "
-                    + "Split it into two labs. [file-size]"
+                "a/b.md:1:1: The file has 129 KiB, more than the limit of 128 KiB. "
+                    + "Split it into two labs, or move data to a file. [file-size]"
             ])
         #expect(!rendered(Array(repeating: 0x0A, count: limit)).contains { $0.contains("file-size") })
     }

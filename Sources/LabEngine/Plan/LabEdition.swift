@@ -12,7 +12,9 @@ package struct LabEdition: Sendable {
 
     package init(lab: Lab, enhancements: [Enhancement]) {
         labBox = CopyOnWrite(lab)
-        self.enhancements = enhancements
+        // A file that is needed for one enhancement may also define one that an earlier file replaces.
+        var seen: Set<String> = []
+        self.enhancements = enhancements.filter { seen.insert($0.id).inserted }
     }
 
     /// The hash of what decides verdicts and points.

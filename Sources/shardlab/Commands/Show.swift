@@ -20,12 +20,15 @@ struct Show: ParsableCommand {
 
     func run() throws {
         let library = try labs.searchPath(data)
+        var lines: [String]
         if let course = try library.course(named: lab) {
-            let text = CourseText(course: course, labs: library.labs(of: course))
-            for line in text.lines { try Console.print(TerminalText.clean(line)) }
-            return
+            lines = CourseText(course: course, labs: library.labs(of: course)).lines
+        } else {
+            lines = LabText(try PlayableLab.edition(library.texts(of: lab))).lines
         }
-        let edition = try PlayableLab.edition(library.texts(of: lab))
-        for line in LabText(edition).lines { try Console.print(TerminalText.clean(line)) }
+        // The last line is the command to start with.
+        let options: [(String, String?)] = [("--labs", labs.path), ("--data-dir", data.path)]
+        for case (let option, let path?) in options { lines[lines.count - 1] += " \(option) \(RunCall.quoted(path))" }
+        for line in lines { try Console.print(TerminalText.clean(line)) }
     }
 }
