@@ -139,7 +139,8 @@ let package = Package(
         tests("LabHostingTests", ["LabHosting", grdb]),
         tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         tests(
-            "CommandLineTests", ["LabEngine", "Archives", grdb], reading: ["Transcripts", "WrongAnswers", "Labs", "Packs", "Released"]),
+            "CommandLineTests", ["LabEngine", "Archives", grdb],
+            reading: ["Transcripts", "WrongAnswers", "Labs", "Packs", "Released"]),
     ]
 )
 

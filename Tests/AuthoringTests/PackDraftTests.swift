@@ -11,9 +11,14 @@ import Testing
     /// The course has `shop/second`, which requires `shop/first`, and a bundled lab.
     init() throws {
         workspace = try Workspace()
-        let second = try workspace.save("shop/second.md", replacing: "```step", with: "```step\nenhancement: notes.more")
+        let second = try workspace.save(
+            "shop/second.md", replacing: "```step", with: "```step\nenhancement: notes.more")
         let text = try String(contentsOfFile: second, encoding: .utf8)
-            .replacing("scene: shards", with: "scene: shards\nprerequisites: [shop/first]")
+            .replacing(
+                "scene: shards",
+                with: "scene: shards\nprerequisites: [shop/first]\ndata: [{ file: data/a.csv, into: shop.a }]"
+            )
+            .replacing("```hint", with: "```shell setup file=seed.js\n```\n\n```hint")
             .replacing("Introduce the lab here.", with: "![A box](images/a%20b.svg) See [the third](third.md).")
         try write(text, to: "shop/second.md")
         try workspace.save("shop/third.md", replacing: "```step", with: "```step\nenhancement: scale-out.concepts")
@@ -23,6 +28,8 @@ import Testing
         for file in ["shop/images/a b.svg", "shop/images/unused.svg", "notes/box.svg", "shop/.hidden"] {
             try write(Self.image, to: file)
         }
+        try write("a,b\n1,2\n", to: "shop/data/a.csv")
+        try write("db.b.insertOne({})\n", to: "shop/seed.js")
         try write("Unfinished.", to: "shop/draft.md")
     }
 
@@ -37,8 +44,9 @@ import Testing
         let pack = try #require(draft.pack, "\(draft.diagnostics)")
         #expect(
             pack.files.keys.sorted() == [
-                "courses/ops.md", "notes/box.svg", "notes/enhancements.md", "shop/first.md", "shop/images/a b.svg",
-                "shop/second.md", "shop/third.md",
+                "courses/ops.md", "notes/box.svg", "notes/enhancements.md", "shop/data/a.csv", "shop/first.md",
+                "shop/images/a b.svg",
+                "shop/second.md", "shop/seed.js", "shop/third.md",
             ])
         #expect((pack.name, draft.bundledLabs) == ("ops", ["scale-out/overview"]))
     }

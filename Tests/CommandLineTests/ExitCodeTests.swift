@@ -67,7 +67,8 @@ extension CommandLineTests {
             #expect(try shardlab("--version").output == "0.3.0\n")
             let list = try shardlab("list", "--plain")
             #expect(list.status == 0)
-            let row = "lab sample/shop, title The Shop, from own, minutes 5, difficulty beginner, points 4, modes lab, demo"
+            let row =
+                "lab sample/shop, title The Shop, from own, minutes 5, difficulty beginner, points 4, modes lab, demo"
             #expect(list.output.hasPrefix("\nYour labs\n\(row)\n"))
             #expect(try shardlab("lint").status == 0)
             #expect(try shardlab("show", "sample/shop").output.hasSuffix("Start with: shardlab run sample/shop\n"))

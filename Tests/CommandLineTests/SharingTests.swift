@@ -12,7 +12,8 @@ extension CommandLineTests {
             let shardlab = try Shardlab()
             let project = shardlab.folder.appending(path: "project")
             try FileManager.default.createDirectory(at: project, withIntermediateDirectories: true)
-            try FileManager.default.moveItem(at: shardlab.folder.appending(path: "labs"), to: project.appending(path: "labs"))
+            try FileManager.default.moveItem(
+                at: shardlab.folder.appending(path: "labs"), to: project.appending(path: "labs"))
             return shardlab
         }
 
@@ -31,14 +32,17 @@ extension CommandLineTests {
 
             try shardlab.write(Shardlab.lab.replacing("== 1", with: "== 3"), to: "project/labs/sample/shop.md")
             #expect(try shardlab("pack", "project", "-o", "v2.labs").status == 0)
-            #expect(try shardlab("add", "v2.labs").output.hasPrefix("Updated the pack sample.\n  changed  sample/shop\n"))
+            #expect(
+                try shardlab("add", "v2.labs").output.hasPrefix("Updated the pack sample.\n  changed  sample/shop\n"))
             #expect(try play(shardlab, "Ann", ":status\n").contains("4 of 4 points"))
             _ = try play(shardlab, "Bo", Self.one + ":check\n")
 
-            #expect(try shardlab("submit", "--all", "-o", "work").output.hasSuffix("Wrote 2 submissions for 2 learners.\n"))
+            #expect(
+                try shardlab("submit", "--all", "-o", "work").output.hasSuffix("Wrote 2 submissions for 2 learners.\n"))
             let verdicts = try shardlab("verify", "work").output.split(separator: "\n")
             try #require(verdicts.count >= 2)
-            #expect(verdicts[0].contains("4 of 4 points") && verdicts[0].contains("an earlier version of the pack sample"))
+            #expect(
+                verdicts[0].contains("4 of 4 points") && verdicts[0].contains("an earlier version of the pack sample"))
             #expect(verdicts[1].contains("0 of 4 points") && verdicts[1].contains("sample/shop of the pack sample"))
             // With --labs, neither installed packs nor their earlier versions count.
             #expect(try shardlab("verify", "work", "--labs", "v2.labs").status == 1)
@@ -51,7 +55,8 @@ extension CommandLineTests {
         func adding() throws {
             let shardlab = try project()
             defer { shardlab.remove() }
-            let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Packs/format-1.labs").path
+            let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Packs/format-1.labs")
+                .path
             let added = try shardlab("add", fixture, "--data-dir", "class")
             #expect(added.output.contains("Start with: shardlab run --course ops --data-dir class\n"))
             #expect(try shardlab("show", "ops").status == 2)

@@ -30,7 +30,10 @@ import Testing
         #expect(try install("ops", first).isUnchanged)
         let second = ["t/a.md": "1", "t/b.md": "2", "t/d.md": "2", "t/x.csv": "2"]
         let change = try install("ops", second)
-        #expect([change.added, change.updated, change.removed, change.otherFiles] == [["t/d"], ["t/b"], ["t/c"], ["t/x.csv"]])
+        #expect(
+            [change.added, change.updated, change.removed, change.otherFiles] == [
+                ["t/d"], ["t/b"], ["t/c"], ["t/x.csv"],
+            ])
         #expect(store.pack(named: "ops")?.files == bytes(second))
         #expect(store.replacedFolders().map { $0.ids() } == [["t/a", "t/b", "t/c"]])
         try store.remove("ops")
@@ -54,7 +57,8 @@ import Testing
         try Data().write(to: URL(filePath: store.replacedPath))
         #expect(throws: LibraryError.self) { try self.install("ops", ["t/a.md": "new"]) }
         #expect(store.pack(named: "ops")?.files == bytes(["t/a.md": "old"]))
-        #expect(try FileManager.default.contentsOfDirectory(atPath: store.path).sorted() == [".lock", ".replaced", "ops"])
+        #expect(
+            try FileManager.default.contentsOfDirectory(atPath: store.path).sorted() == [".lock", ".replaced", "ops"])
     }
 
     @Test func aDamagedPackIsSkippedAndCanBeAddedAgain() throws {
@@ -76,14 +80,18 @@ import Testing
                 "t/enhancements.md": Self.enhancements("Packed.", "t.one", "t.two"),
                 "courses/c.md": Self.course("Packed"), "courses/scale-out.md": Self.course("Packed"),
             ])
-        let own = ["t/b.md": "", "u/enhancements.md": Self.enhancements("Own.", "t.one"), "courses/c.md": Self.course("Own")]
+        let own = [
+            "t/b.md": "", "u/enhancements.md": Self.enhancements("Own.", "t.one"), "courses/c.md": Self.course("Own"),
+        ]
         let library = LabSearchPath(own: LabsFolder(name: "own", files: bytes(own)), packStores: [store])
         let origins = ["t/b", "scale-out/setup", "scale-out/overview"].map { library.folder(ofLab: $0)?.origin }
         #expect(origins == [.own, .pack("ops"), .bundled])
         let courses = library.coursesInOrder().filter { ["c", "scale-out"].contains($0.id) }
         #expect(courses.map(\.title) == ["Own", "Packed"])
         let found = try #require(library.texts(of: "t/a").edition).enhancements.filter { named.contains($0.id) }
-        let paths = ["own/u/enhancements.md", store.path + "/ops/labs/t/enhancements.md", "labs/scale-out/enhancements.md"]
+        let paths = [
+            "own/u/enhancements.md", store.path + "/ops/labs/t/enhancements.md", "labs/scale-out/enhancements.md",
+        ]
         #expect(found.map(\.path) == paths)
     }
 }

@@ -42,7 +42,8 @@ import Testing
                 Entry("__MACOSX/labs/t/._a.md"),
             ],
             "GitHub": [
-                Entry("ops-main/README.md", "# Ops"), Entry("ops-main/docs/index.md"), Entry("ops-main/labs/" + markdown),
+                Entry("ops-main/README.md", "# Ops"), Entry("ops-main/docs/index.md"),
+                Entry("ops-main/labs/" + markdown),
                 Entry("ops-main/labs/" + image), Entry("ops-main/labs/t/README.md", "# Topic"),
                 Entry("ops-main/latest", "docs", mode: S_IFLNK), Entry("ops-main/tests/labs/u/b.md"),
             ],
@@ -51,7 +52,9 @@ import Testing
         ]
         for (system, entries) in layouts {
             let pack = try read(entries)
-            #expect(pack.files.keys.sorted().map { Array($0.utf8) } == [markdown, image].map { Array($0.utf8) }, "\(system)")
+            #expect(
+                pack.files.keys.sorted().map { Array($0.utf8) } == [markdown, image].map { Array($0.utf8) }, "\(system)"
+            )
             #expect(pack.name == "t", "\(system)")
         }
         #expect(try read([Self.lab, Entry("labs/courses/Ops 1.md")]).name == "ops-1")
@@ -110,19 +113,24 @@ import Testing
 
     @Test func mutatedPacksAreRefusedOrStayInTheirFolder() throws {
         var generator = Generator(seed: 1)
+        func random(below limit: Int) -> Int { Int(generator.next() % UInt64(limit)) }
         let files: [String: [UInt8]] = ["t/a.md": Array("---\n".utf8), "t/i/b.csv": Array(repeating: 7, count: 300)]
-        let originals = [try Pack(name: "ops", files: files).archive(), ZipFile.bytes([Self.lab, Entry("labs/t/i/b")])]
-        let pieces = ["labs", "t", "a.md", "A.md", "..", ".", "/", "/", "/", "\\", "\u{301}", "\0", ":", "shardlab-pack.json"]
+        let originals = [
+            try Pack(name: "ops", files: files).archive(), ZipFile.bytes([Self.lab, Entry("labs/t/i/b")]),
+        ]
+        let pieces = [
+            "labs", "t", "a.md", "A.md", "..", ".", "/", "/", "/", "\\", "\u{301}", "\0", ":", "shardlab-pack.json",
+        ]
         var accepted = 0
         for round in 0..<3_000 {
             var bytes = originals[round % 2]
             if round % 3 == 0 {
                 // Changing single bytes would only make the two copies of a name disagree.
-                let name = (0..<6).compactMap { _ in pieces.randomElement(using: &generator) }.joined()
+                let name = (0..<6).map { _ in pieces[random(below: pieces.count)] }.joined()
                 bytes = ZipFile.bytes([Self.lab, Entry((round % 2 == 0 ? "labs/t/" : "") + name)])
             } else {
                 for _ in 0...round % 4 {
-                    bytes[Int.random(in: bytes.indices, using: &generator)] = UInt8.random(in: 0...255, using: &generator)
+                    bytes[random(below: bytes.count)] = UInt8(random(below: 256))
                 }
             }
             guard let pack = try? Pack(bytes: bytes, fileName: "x.zip") else { continue }

@@ -21,7 +21,7 @@ package struct PackDraft {
         bundledLabs = selection.bundledLabs.sorted()
         // Lint and the folder may spell the path to the folder differently.
         diagnostics = try LintPaths.diagnostics(of: source.folder, in: searchPath).filter {
-            selection.documents.contains($0.path.split(separator: "/").suffix(2).joined(separator: "/"))
+            selection.documents.contains($0.origin.split(separator: "/").suffix(2).joined(separator: "/"))
         }
         guard !diagnostics.contains(where: { $0.severity == .error }) else { return }
         let pack = try fromLibrary(Pack(name: name, files: selection.files, requires: selection.requires.sorted()))

@@ -38,7 +38,7 @@ struct PackSelection {
         var (references, attachments): ([String], [String]) = ([], [])
         if let lab = parsed.labs.first?.lab {
             references = lab.prerequisites.map(\.name) + lab.linkedFiles
-            attachments = lab.imagePaths
+            attachments = lab.imagePaths + lab.attachedFiles.map(\.path)
             addEnhancements(of: lab)
         } else if let course = parsed.courses.first?.course {
             (references, attachments) = (course.labs.map(\.lab.name) + course.linkedFiles, course.imagePaths)

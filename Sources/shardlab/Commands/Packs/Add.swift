@@ -78,7 +78,8 @@ struct Add: ParsableCommand {
             guard !shared.isEmpty else { continue }
             let names = InstalledPacks.abridged(shared)
             switch other.origin {
-            case .own: PackText.warn("Your own labs (\(DisplayPath.relative(other.location))) hide \(names) of this pack.")
+            case .own:
+                PackText.warn("Your own labs (\(DisplayPath.relative(other.location))) hide \(names) of this pack.")
             case .pack(let name): PackText.warn("This pack hides \(names) of the pack \(name).")
             case .bundled: PackText.warn("This pack hides the bundled \(names).")
             }
