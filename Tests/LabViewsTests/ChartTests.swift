@@ -80,7 +80,8 @@ import Testing
 
     /// Numbers as a learner may chart them: at the edge of what a number can be, and too close to tell apart.
     @Test(arguments: [
-        [1e17], [1e17, 1e17], [1, 1.000_000_000_000_000_2], [-1e300, 1e300], [1e308, -1e308, 3], [5e-324, 0],
+        [1e17], [1e17, 1e17], [1, 1.000_000_000_000_000_2], [-1e300, 1e300], [1e308, -1e308, 3],
+        [.leastNonzeroMagnitude, 0],
     ])
     func everyNumberHasAChart(numbers: [Double]) {
         for axis in [ChartData.Axis.number, .time] {

@@ -62,7 +62,7 @@ final class MergeTests {
         #expect(again.learner == "Lou" && again.attempt == 2)
     }
 
-    @Test("An open attempt goes on, and a server reads both people's attempts again")
+    @Test("An open attempt continues, and a server reads both people's attempts again")
     func running() throws {
         let attempts = try ["Lou", "Laptop"].map {
             try store.begin(header(opening($0)), texts: Samples.texts, clock: 1)
