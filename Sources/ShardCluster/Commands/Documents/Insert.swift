@@ -20,6 +20,7 @@ extension Cluster {
             if catalog.views.contains(name) { return try refuseInserts(into: name, documents.count, isOrdered) }
             let route = try writeRoute(name, request)
             let mayBeKnown = if let session = request.session { mayKnow(session) } else { false }
+            let sharing = DocumentSharing.current
             for (index, document) in documents.enumerated() {
                 do throws(CommandError) {
                     if let statement = request.statement(index) {
@@ -32,7 +33,7 @@ extension Cluster {
                         }
                         runningStatement = RunningStatement(id: statement)
                     }
-                    batch.wrote(on: try insert(DocumentSharing.shared(document), into: name, route, request))
+                    batch.wrote(on: try insert(sharing?.intern(document) ?? document, into: name, route, request))
                     batch.matched += 1
                     remember(StatementResult(matched: 1))
                 } catch {
