@@ -40,13 +40,16 @@ struct GarbledTextTests {
     }
 
     @Test(arguments: [
-        ("> [!WARNING]\n> Wait.", "1:3 warning markdown-extension"),
+        ("> [!WARN]\n> Wait.", "1:3 warning markdown-extension"),
         ("!!! tip\n\n    ```js\n    a()\n    ```\n\nText.", "1:1 warning markdown-extension"),
         (":::note\nWait.\n:::", "1:1 warning markdown-extension"),
-        ("Größe[^1].", "1:6 warning markdown-extension"),
-        ("`~~a~~` and ~~old~~", "1:13 warning markdown-extension"),
-        ("```hint\nNot ~~old~~.\n```", "2:5 warning markdown-extension"),
-        (quiz("ask: Is it ~~old~~?\nanswer: 1"), "2:12 warning markdown-extension"),
+        ("Größe[^1].", "1:6 warning footnote"), ("Text.\n\n[^1]: https://example.org", "3:1 warning footnote"),
+        ("`$a$` and $5*3$ too", "1:11 warning markdown-extension"), ("$$\nx^2\n$$", "1:1 warning markdown-extension"),
+        ("```hint\nNot :tada:\n```", "2:5 warning markdown-extension"),
+        ("```mermaid\ngraph\n```", "1:1 warning markdown-extension"),
+        ("- ```math\n  x\n  ```", "1:3 warning markdown-extension"), ("See [the manual][m].", "1:5 warning link"),
+        ("```hint\nNot <b>so</b>.\n```", "2:5 warning html"), ("```hint\n<!-- a\n```", "2:1 warning html"),
+        (quiz("ask: Is it $x$?\nanswer: 1"), "2:12 warning markdown-extension"),
         ("| a | b |\n|---|\n| 1 | 2 |", "2:1 warning table"),
         ("| a |\n|---|\n| `x | y` |", "3:1 warning table"),
         (quiz("ask: >\n  | a |\n  |---|\nanswer: 1"), "4:4 warning table"),
@@ -71,6 +74,8 @@ struct GarbledTextTests {
 
     @Test(arguments: [
         "| a | b |\n|---|--:|\n| `x \\| y` | --- |", "`[^a]`, ``a ` ~~b~~``, \\[^1], `&#27;` and \\&#27;",
+        "$5 and $10, $5-$10, US$ 5 or 6 US$", "$match, $$ROOT and $$NOW; $set on a.$ or a.$[]", "\\$x$ and `$x$`",
+        "At 10:30:15, a:x:b, type :hint: or `:x:`", "rows[i][j], [0][1] and [^,]", "```hint\nUse <host>.\n```",
         "About ~5 or ~~ 6 ~~, R&D; &amp; &#233;", "- ```\n  > [!NOTE]\n  ```", "Stop!!! Now", "[![x]",
         "Text:\n\n    ~~~~~~\n\nText.", "Text:\n\n    ```js\n    a()\n    ```\n\nText.", "```\n    ```\n```",
         option("text: b\n    right: true # both\n    # a note\n    why: 'It matches /\\bb/, see #2'"),
@@ -88,7 +93,7 @@ struct GarbledTextTests {
     }
 
     @Test func enhancementsAndCoursesAreCheckedToo() {
-        let tips = "---\ntitle: x\n---\n\n## t.one\n\n### Tips\n\n- One,\n  ~~two~~\n"
+        let tips = "---\ntitle: x\n---\n\n## t.one\n\n### Tips\n\n- One,\n  $two$\n"
         let course = "---\ntitle: x\nlabs: [t/a]\nmodes: [lab]\n---\n\n:::tip\n"
         let library = Library([
             .init(path: "courses/c.md", bytes: Array(course.utf8)),

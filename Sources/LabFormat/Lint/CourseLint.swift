@@ -25,7 +25,7 @@ extension Linter {
             }
             earlier.append(entry.lab.name)
         }
-        ProseSyntax.check(course.nodes, findings)
+        ProseSyntax.check(course, index: index, findings)
         Images.check(course.texts, in: parsed.files, findings, wasChecked: false)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()

@@ -23,12 +23,13 @@ extension Linter {
         }
         // Variables of the lab that shows an enhancement are not known here, nor what its learner declared.
         let linted = LintedLab(
-            lab: Lab(file), findings: findings, vocabulary: nil, spelling: nil, index: nil, sandboxKeys: nil)
+            lab: Lab(file), findings: findings, vocabulary: nil, spelling: nil, index: nil, sandboxKeys: nil,
+            texts: file.texts)
         VariableUse.check(linted)
         ShellText.check(linted)
         BlankPlaces.check(linted)
         Images.check(file.texts, in: parsed.files, findings)
-        ProseSyntax.check(linted)
+        ProseSyntax.check(file, index: index, findings)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()
     }
@@ -48,11 +49,6 @@ extension Lab {
         steps = file.enhancements.map { enhancement in
             var step = Step(id: enhancement.id, title: enhancement.id, line: enhancement.line)
             step.nodes = enhancement.nodes
-            step.hints =
-                enhancement.tips
-                + enhancement.troubleshooting.map { trouble in
-                    Prose(markdown: "\(trouble.symptom)\n\(trouble.cause)\n\(trouble.remedy)", line: trouble.line)
-                }
             return step
         }
     }

@@ -21,6 +21,8 @@ struct LintedLab {
     /// The metrics that pictures can show; nil leaves them unchecked.
     var metrics: [KnownMetric]?
     var files = LabFiles.empty
+    /// Listed once for all rules.
+    var texts: [LabText] = []
 
     var source: LabSource { findings.source }
 }

@@ -43,7 +43,7 @@ package struct Linter: Sendable {
         let findings = Findings(source: source)
         let linted = LintedLab(
             lab: lab, findings: findings, vocabulary: vocabulary, spelling: spelling, index: index,
-            sandboxKeys: sandboxKeys, scenes: scenes, metrics: metrics, files: parsed.files)
+            sandboxKeys: sandboxKeys, scenes: scenes, metrics: metrics, files: parsed.files, texts: lab.texts)
         for rule in Self.rules { rule.check(linted) }
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()

@@ -29,19 +29,24 @@ extension Rule {
         yamlSyntax, yamlDuplicateKey, yamlAlias, yamlTag, yamlDepth, yamlComment, unknownKey, missingKey, value,
     ]
 
-    static let html = Rule("html", at: "the tag", "HTML in a lab.")
+    static let html = Rule("html", at: "the tag", "HTML that is not supported or not closed.")
     static let heading = Rule(
         "heading", at: "the heading", "A level 1 heading, or a section that is not allowed there.")
     static let openFence = Rule("open-fence", at: "the opening fence", "A block without a closing fence.")
     static let fencePlace = Rule(
-        "fence-place", at: "the opening fence", "A lab block that is indented, or inside a list or block quote.")
+        "fence-place", at: "the opening fence",
+        "A lab block that is indented, or inside a list, block quote or `<details>`.")
 
     static let markdownExtension = Rule(
-        "markdown-extension", at: "the marker", "An alert, admonition, footnote or strikethrough.", severity: .warning)
+        "markdown-extension", at: "the marker", "A formula, diagram, admonition, emoji shortcode or malformed alert.",
+        severity: .warning)
     static let table = Rule(
         "table", at: "the row", "A table that is not recognised, or a row with too many cells.", severity: .warning)
+    static let link = Rule("link", at: "the link", "A link whose target is missing or not allowed.", severity: .warning)
+    static let footnote = Rule(
+        "footnote", at: "the [^", "A footnote that is undefined, unused or defined twice.", severity: .warning)
 
-    static let markdownRules = [html, heading, openFence, fencePlace, markdownExtension, table]
+    static let markdownRules = [html, heading, openFence, fencePlace, markdownExtension, table, link, footnote]
 
     static let unknownBlock = Rule("unknown-block", at: "the word", "A misspelled block type.")
     static let infoString = Rule("info-string", at: "the token", "An invalid info string.")

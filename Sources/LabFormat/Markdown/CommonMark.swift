@@ -1,4 +1,5 @@
 import CCMark
+import Glibc
 
 /// A node of libcmark's tree; valid until the body of `CommonMark.parse` returns.
 struct CommonMarkNode {
@@ -41,6 +42,10 @@ struct CommonMarkNode {
 
     /// The text of a leaf; empty for any other node.
     var literal: String { string(cmark_node_get_literal(node)) }
+    var literalBytes: [UInt8] {
+        guard let text = cmark_node_get_literal(node) else { return [] }
+        return Array(UnsafeRawBufferPointer(start: text, count: strlen(text)))
+    }
     /// The whole info string of a fenced code block.
     var info: String { string(cmark_node_get_fence_info(node)) }
     var hasInfo: Bool { (cmark_node_get_fence_info(node)?.pointee ?? 0) != 0 }
@@ -61,7 +66,9 @@ struct CommonMarkNode {
     var next: CommonMarkNode? { CommonMarkNode(cmark_node_next(node)) }
 
     var children: [CommonMarkNode] {
-        Array(sequence(first: firstChild, next: { $0?.next }).prefix { $0 != nil }.compactMap { $0 })
+        var children: [CommonMarkNode] = []
+        while let child = children.isEmpty ? firstChild : children[children.count - 1].next { children.append(child) }
+        return children
     }
 
     /// Visits the node and its descendants in the order of the text, without recursion.

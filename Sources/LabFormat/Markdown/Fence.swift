@@ -11,6 +11,8 @@ struct Fence: Sendable {
     let backtick: Int?
     /// Whether the opening fence is indented.
     let isIndented: Bool
+    /// The columns before the opening fence, which the lines of its content do not keep.
+    let indent: Int
     let isClosed: Bool
     /// The line inside the block that looks like the opening fence of another one; the content ends before it.
     let swallowedLine: Int?
@@ -31,6 +33,7 @@ struct Fence: Sendable {
         lastLine = block.lastLine
         isTopLevel = block.isTopLevel
         isIndented = offset > opening.lowerBound
+        indent = bytes[opening.lowerBound..<offset].reduce(0) { $0 + ($1 == Byte.tab ? 4 - $0 % 4 : 1) }
 
         let closing = source.line(block.lastLine)
         isClosed =

@@ -4,6 +4,9 @@ struct MarkdownBlock: Sendable, Hashable {
         case heading(level: Int, text: String)
         case fence
         case list([ListItem])
+        /// HTML that starts a line and is not a comment.
+        case html
+        case comment
         case other
     }
 
@@ -13,6 +16,8 @@ struct MarkdownBlock: Sendable, Hashable {
         let lastLine: Int
         /// The column in bytes at which its text begins, from 1.
         let textColumn: Int
+        /// The number of the item that follows it in an ordered list.
+        let nextNumber: Int?
     }
 
     var kind: Kind
@@ -20,16 +25,20 @@ struct MarkdownBlock: Sendable, Hashable {
     var lastLine: Int
     /// False for a block inside a list or a quotation.
     let isTopLevel: Bool
-}
-
-/// HTML in the Markdown, with its position.
-struct MarkdownHTML: Sendable, Hashable {
-    let offset: Int
-    let text: String
+    /// The item of a top-level list that directly contains the block.
+    var item: ListItem?
+    /// The line of the `<details>` around the block.
+    var detailsLine: Int?
 }
 
 struct MarkdownText: Sendable {
     /// Top-level blocks and all fences, in file order.
     var blocks: [MarkdownBlock] = []
-    var html: [MarkdownHTML] = []
+}
+
+extension [MarkdownBlock] {
+    /// The texts of the headings.
+    var headings: [String] {
+        compactMap { if case .heading(_, let text) = $0.kind { text } else { nil } }
+    }
 }

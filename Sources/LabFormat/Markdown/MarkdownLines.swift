@@ -14,8 +14,19 @@ struct MarkdownLines {
     private let lines: [ArraySlice<UInt8>]
 
     init(_ markdown: String) {
-        bytes = Array(markdown.utf8)
+        self.init(Array(markdown.utf8))
+    }
+
+    init(_ bytes: [UInt8]) {
+        self.bytes = bytes
         lines = bytes.split(separator: Byte.newline, omittingEmptySubsequences: false)
+    }
+
+    /// The offset of a line, counted from 0; beyond the text, its end.
+    func start(of line: Int) -> Int { lines.indices.contains(line) ? lines[line].startIndex : bytes.count }
+
+    func textStart(of block: CommonMarkNode) -> Int {
+        min(start(of: block.startLine - 1) + max(block.startColumn - 1, 0), bytes.count)
     }
 
     func lines(of block: CommonMarkNode) -> [MarkdownLine] {

@@ -3,13 +3,15 @@ struct MarkdownParser {
     private let source: LabSource
     private let lineOffset: Int
     private var result = MarkdownText()
-    /// Where the search for the current paragraph's next HTML starts, and how many bytes may still be searched.
-    private var cursor = 0
-    private var searchBudget = 4_000_000
     private var containerDepth = 0
     /// The index of the current list among the blocks, and its items.
     private var openList: Int?
     private var items: [MarkdownBlock.ListItem] = []
+    private var listStart: Int?
+    /// The lines of the `<details>` that are not closed yet.
+    private var openDetails: [Int] = []
+    /// That of the current paragraph; inline nodes do not know theirs.
+    private var line = 0
 
     /// Parses the lines from `firstLine` to the end of the file.
     static func parse(_ source: LabSource, from firstLine: Int) -> MarkdownText {
@@ -50,28 +52,27 @@ struct MarkdownParser {
             containerDepth += 1
         case .list:
             append(.list([]), node)
-            if containerDepth == 0 { openList = result.blocks.count - 1 }
+            if containerDepth == 0 { (openList, listStart) = (result.blocks.count - 1, node.listStart) }
             containerDepth += 1
         case .item:
             enterItem(node)
         case .heading:
-            cursor = start(of: node)
+            // A missing `</details>` must not affect later steps.
+            if node.headingLevel == 2, containerDepth == 0 { openDetails = [] }
             append(.heading(level: node.headingLevel, text: Self.text(of: node)), node)
         case .paragraph:
-            cursor = start(of: node)
+            line = node.startLine + lineOffset
             append(.other, node)
         case .rule:
             append(.other, node)
         case .codeBlock:
             enterCode(node)
         case .htmlBlock:
-            append(.other, node)
-            result.html.append(MarkdownHTML(offset: start(of: node), text: node.literal))
+            line = node.startLine + lineOffset
+            append(Comments.isComment(node.literal) ? .comment : .html, node)
+            countDetails(in: node.literal)
         case .htmlInline:
-            let text = node.literal
-            result.html.append(MarkdownHTML(offset: find(text) ?? cursor, text: text))
-        case .code:
-            _ = find(node.literal)
+            countDetails(in: node.literal)
         default:
             break
         }
@@ -85,7 +86,16 @@ struct MarkdownParser {
     private func block(_ kind: MarkdownBlock.Kind, _ node: CommonMarkNode) -> MarkdownBlock {
         MarkdownBlock(
             kind: kind, firstLine: node.startLine + lineOffset,
-            lastLine: node.endLine + lineOffset, isTopLevel: containerDepth == 0)
+            lastLine: node.endLine + lineOffset, isTopLevel: containerDepth == 0,
+            item: containerDepth == 1 ? items.last : nil, detailsLine: openDetails.last)
+    }
+
+    private mutating func countDetails(in html: String) {
+        guard !Comments.isComment(html) else { return }
+        let bytes = Array(html.utf8)
+        for at in bytes.indices where HTMLTag.name(at: bytes[at...]) == "details" {
+            if bytes[at + 1] == Byte.slash { _ = openDetails.popLast() } else { openDetails.append(line) }
+        }
     }
 
     private mutating func enterItem(_ node: CommonMarkNode) {
@@ -95,7 +105,8 @@ struct MarkdownParser {
             MarkdownBlock.ListItem(
                 firstLine: node.startLine + lineOffset,
                 lastLine: node.endLine + lineOffset,
-                textColumn: content ?? node.startColumn + 2))
+                textColumn: content ?? node.startColumn + 2,
+                nextNumber: node.next == nil ? nil : listStart.map { $0 + items.count + 1 }))
     }
 
     /// An indented code block has no fence and is prose.
@@ -109,34 +120,12 @@ struct MarkdownParser {
         if fenced || containerDepth == 0 { result.blocks.append(block(fenced ? .fence : .other, node)) }
     }
 
-    private func start(of node: CommonMarkNode) -> Int {
-        let line = source.line(node.startLine + lineOffset)
-        return min(line.lowerBound + max(0, node.startColumn - 1), line.upperBound)
-    }
-
-    /// Finds the next occurrence of a text and moves the cursor past it: libcmark 0.30's inline positions
-    /// are not reliable.
-    private mutating func find(_ text: String) -> Int? {
-        let wanted = Array(text.utf8)
-        guard let first = wanted.first else { return nil }
-        var at = cursor
-        while at + wanted.count <= source.bytes.count, searchBudget > 0 {
-            searchBudget -= 1
-            if source.bytes[at] == first, source.bytes[at..<(at + wanted.count)].elementsEqual(wanted) {
-                cursor = at + wanted.count
-                return at
-            }
-            at += 1
-        }
-        return nil
-    }
-
     /// A heading's text without its markup.
     private static func text(of heading: CommonMarkNode) -> String {
         var text = ""
         heading.walk { node in
             switch node.kind {
-            case .text, .code, .htmlInline: text += node.literal
+            case .text, .code: text += node.literal
             case .softBreak, .lineBreak: text += " "
             default: break
             }

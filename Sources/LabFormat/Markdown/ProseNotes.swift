@@ -1,19 +1,50 @@
-/// What lint needs to know about a text.
-struct ProseNotes {
-    var references: [ProseReference] = []
+/// Something in a text that learners would not see as its author meant it.
+struct ProseProblem {
+    let rule: Rule
+    /// The UTF-8 offset in the text.
+    let offset: Int
+    let message: String
+    let remedy: String
+}
 
+/// What lint needs to know about a text; the reader fills it in while it parses. Offsets are those in the text.
+final class ProseNotes {
+    struct Label {
+        let name: String
+        let offset: Int
+    }
+
+    var cursor: SourceCursor
+    var references: [ProseReference] = []
+    var problems: [ProseProblem] = []
+    /// The tags that no extension took.
+    var tags: [(tag: HTMLTag, offset: Int)] = []
+    /// Where comments start.
+    var comments: [Int] = []
+    var footnoteDefinitions: [Label] = []
+    var footnoteReferences: [(label: Label, isDefined: Bool)] = []
+    /// The labels of `[text][label]` that have no definition.
+    var undefinedLinks: [Label] = []
+
+    /// What is found in the text's borrowed definitions is left to the text that has them.
     init(_ text: LabText) {
-        let bytes = Array(text.markdown.utf8)
-        var cursor = 0
-        CommonMark.parse(bytes) { document in
-            document.walk { node in
-                guard node.kind == .image, let offset = bytes.offset(of: Array("![".utf8), from: cursor) else { return }
-                cursor = offset + 2
-                var words = ""
-                node.walk { words += $0.literal }
-                references.append(
-                    ProseReference(isImage: true, destination: node.destination, text: words, offset: offset))
-            }
+        let end = text.markdown.utf8.count
+        let bytes = Array((text.definitions.isEmpty ? text.markdown : text.markdown + "\n\n" + text.definitions).utf8)
+        cursor = SourceCursor(MarkdownLines(bytes))
+        if text.isInline {
+            _ = InlineReader.texts(of: bytes, notes: self)
+        } else {
+            _ = ProseReader.blocks(of: bytes, notes: self)
         }
+        references = references.filter { $0.offset < end }.sorted { $0.offset < $1.offset }
+        problems.removeAll { $0.offset >= end }
+        tags = tags.filter { $0.offset < end }.sorted { $0.offset < $1.offset }
+        footnoteDefinitions.removeAll { $0.offset >= end }
+        footnoteReferences.removeAll { $0.label.offset >= end }
+        undefinedLinks.removeAll { $0.offset >= end }
+    }
+
+    func report(_ rule: Rule, at offset: Int, _ message: String, _ remedy: String) {
+        problems.append(ProseProblem(rule: rule, offset: offset, message: message, remedy: remedy))
     }
 }

@@ -33,7 +33,8 @@ struct BlockReader {
     func shell(_ fence: Fence, _ kind: BlockKind) -> ShellBlock {
         _ = isEmpty(fence, kind)
         let (fragment, notes) = FragmentReader.read(
-            fence.content, blanks: kind == .shell, notes: true, findings: findings)
+            fence.content, blanks: kind == .shell, notes: true, indent: fence.isTopLevel ? 0 : fence.indent,
+            findings: findings)
         return ShellBlock(fragment: fragment, notes: notes, output: nil, line: fence.firstLine)
     }
 

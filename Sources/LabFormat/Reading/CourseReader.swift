@@ -5,6 +5,7 @@ enum CourseReader {
     static func read(_ document: Document, id: String) -> Course {
         var course = Course(id: id, path: document.source.path)
         course.nodes = nodes(of: document)
+        course.headings = document.intro.blocks.headings + document.sections.flatMap { [$0.title] + $0.blocks.headings }
         guard let fields = document.frontMatterFields(.course) else { return course }
         course.title = fields.text("title")?.text ?? ""
         course.labs = labs(fields, document)

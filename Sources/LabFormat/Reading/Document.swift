@@ -6,6 +6,7 @@ struct Document {
     /// Everything before the first heading of level 2.
     let intro: Section
     let sections: [Section]
+    let definitions: Definitions
 
     var source: LabSource { findings.source }
 
@@ -16,10 +17,9 @@ struct Document {
         guard let body = Self.frontMatter(source, findings) else { return nil }
         frontMatter = body.yaml
         let markdown = MarkdownParser.parse(source, from: body.firstLine)
-        for html in markdown.html {
-            findings.report(
-                .html, at: html.offset, "HTML is not allowed: \(Self.short(html.text))",
-                "Use Markdown, or put it in backticks to show it as code")
+        definitions = Definitions(body: source.bytes[source.lines(body.firstLine, source.lineCount)]) {
+            markdown.blocks.filter { $0.kind == .fence }.map { Fence($0, in: source) }
+                .filter { [.hint, .passed].contains(BlockKind($0.info)) }.map { Array($0.content.text.utf8)[...] }
         }
         let (intro, sections) = Section.split(markdown.blocks, in: source, from: body.firstLine)
         self.intro = intro
@@ -45,11 +45,6 @@ struct Document {
             return nil
         }
         return (source.excerpt(source.lines(2, end - 1)), end + 1)
-    }
-
-    private static func short(_ text: String) -> String {
-        let line = text.split(separator: "\n").first.map(String.init) ?? text
-        return line.count > 40 ? line.prefix(40) + "..." : line
     }
 }
 

@@ -46,6 +46,7 @@ struct EnhancementReader {
     }
 
     private mutating func read(_ section: Section) {
+        enhancement.subheadings = section.blocks.headings
         let parts = EnhancementPart.split(section, findings: findings)
         for part in parts {
             switch part.kind {
@@ -97,23 +98,36 @@ struct EnhancementReader {
     }
 
     private mutating func readTips(_ part: EnhancementPart) {
-        for item in listItems(part, "a list of tips") { enhancement.tips.append(item) }
+        for item in listItems(part, "a list of tips") {
+            if let tip = document.prose(item.text, line: item.line) { enhancement.tips.append(tip) }
+        }
     }
 
     private mutating func readTroubles(_ part: EnhancementPart) {
         for item in listItems(part, "a list with symptom, cause and remedy") {
-            if let trouble = TroubleshootingReader.read(item, findings: findings) {
+            let comments = Comments.find(in: LabText(item, .prose)).closed
+            let entry = Prose(markdown: Comments.removing(comments, from: item.text), line: item.line)
+            if let trouble = TroubleshootingReader.read(entry, findings: findings) {
                 enhancement.troubleshooting.append(trouble)
             }
         }
     }
 
-    private func listItems(_ part: EnhancementPart, _ what: String) -> [Prose] {
+    private mutating func listItems(_ part: EnhancementPart, _ what: String) -> [Prose] {
         var items: [Prose] = []
-        for block in part.blocks {
+        var next = part.firstLine
+        for (index, block) in part.blocks.enumerated() where block.firstLine >= next {
             if case .list(let list) = block.kind {
                 items += list.compactMap(document.text)
-            } else {
+            } else if Footnotes.definition(at: document.source.bytes[document.source.line(block.firstLine)]) != nil {
+                // Footnotes usually end the file. As a node they show nothing, but lint reads them.
+                let list = part.blocks[index...].first { if case .list = $0.kind { true } else { false } }
+                next = list?.firstLine ?? part.lastLine + 1
+                let notes = document.prose(from: block.firstLine, to: next - 1)
+                if let notes { enhancement.nodes.append(.prose(notes)) }
+            } else if block.kind == .comment {
+                _ = document.prose(from: block.firstLine, to: block.lastLine)
+            } else if block.isTopLevel || BlockKind(Fence(block, in: document.source).info) != nil {
                 findings.report(
                     .heading, atLine: block.firstLine, "This section can only contain \(what)",
                     "Start each entry with `- `")

@@ -10,15 +10,19 @@ struct FragmentReader {
 
     /// Parses a block's content; the notes are removed from the fragment and returned.
     ///
-    /// With `blanks` false, blanks are reported; `notes` enables `// mutant ok:`.
+    /// With `blanks` false, blanks are reported; `notes` enables `// mutant ok:`. `indent` is that of a block in a list.
     static func read(
-        _ content: Excerpt, blanks: Bool, notes: Bool, findings: Findings
+        _ content: Excerpt, blanks: Bool, notes: Bool, indent: Int = 0, findings: Findings
     ) -> (fragment: Fragment, notes: [MutantNote]) {
         var reader = FragmentReader(source: findings.source, findings: findings)
         let end = content.offset + content.text.utf8.count
         var at = content.offset
         while at < end {
             let lineEnd = reader.source.bytes[at..<end].offset(of: Byte.newline) ?? end
+            if indent > 0 {
+                reader.flush()
+                at = reader.source.skipping(indent, in: at..<lineEnd)
+            }
             let cut = notes ? reader.takeNote(at..<lineEnd) : lineEnd
             reader.read(at..<cut, blanks: blanks)
             if cut < lineEnd { reader.flush() }

@@ -1,5 +1,3 @@
-import Wording
-
 /// The content of a section in file order: fences, and the Markdown between them.
 enum Item {
     case prose(Prose)
@@ -11,68 +9,79 @@ extension Document {
     func items(of blocks: [MarkdownBlock], from firstLine: Int, to lastLine: Int) -> [Item] {
         var items: [Item] = []
         var next = firstLine
-        for block in blocks {
-            if case .heading(level: 1, _) = block.kind {
-                findings.report(
-                    .heading, atLine: block.firstLine, "Level 1 headings are not allowed",
-                    "Put the title in the front matter, and start sections with ##")
+        // The list item that the last fence interrupted.
+        var interrupted: MarkdownBlock.ListItem?
+        func appendProse(to last: Int, marker: String = "") {
+            var listStart: Int?
+            if let item = interrupted {
+                let rest = prose(from: next, to: min(last, item.lastLine), indent: item.textColumn - 1)
+                if let rest { items.append(.prose(rest)) }
+                (next, listStart) = (max(next, item.lastLine + 1), item.nextNumber)
             }
-            if block.kind == .other { reportMistakenLines(of: block) }
+            if let prose = prose(from: next, to: last, marker: marker, listStart: listStart) {
+                items.append(.prose(prose))
+            }
+        }
+        for block in blocks {
+            reportMistakes(in: block)
             guard block.kind == .fence else { continue }
             let fence = Fence(block, in: source)
-            report(fence)
-            guard block.isTopLevel else { continue }
-            if let prose = prose(from: next, to: block.firstLine - 1) { items.append(.prose(prose)) }
+            report(fence, in: block)
+            guard block.isItem(BlockKind(fence.info)) else { continue }
+            appendProse(
+                to: block.firstLine - 1, marker: block.item == nil ? "" : source.text(beginning(of: fence)).trimmed)
             items.append(.fence(fence))
-            next = block.lastLine + 1
+            (next, interrupted) = (block.lastLine + 1, block.item)
         }
-        if let prose = prose(from: next, to: lastLine) { items.append(.prose(prose)) }
+        appendProse(to: lastLine)
         return items
     }
 
-    /// The Markdown of lines without leading and trailing empty lines; nil if nothing is left.
-    func prose(from firstLine: Int, to lastLine: Int) -> Prose? {
+    /// The Markdown of lines without leading and trailing empty lines; nil if only comments are left.
+    ///
+    /// - Parameter marker: that of a list item which starts with a fence; it ends the text.
+    func prose(from firstLine: Int, to lastLine: Int, indent: Int = 0, marker: String = "", listStart: Int? = nil)
+        -> Prose?
+    {
         var first = firstLine
         var last = min(lastLine, source.lineCount)
         while first <= last, source.isBlank(first) { first += 1 }
         while last >= first, source.isBlank(last) { last -= 1 }
-        guard first <= last else { return nil }
-        return Prose(markdown: source.text(source.lines(first, last)), line: first)
+        guard first <= last || !marker.isEmpty else { return nil }
+        let text = source.text(source.lines(first, last), without: indent) + (marker.isEmpty ? "" : "\n\(marker)\n")
+        return prose(text, line: first, listStart: listStart)
     }
 
-    private func report(_ fence: Fence) {
-        let kind = BlockKind(fence.info)
-        if fence.isTopLevel, !fence.isClosed {
+    /// Makes a text self-contained, and empties its comments; nil if it has nothing else.
+    func prose(_ text: String, line: Int, kind: LabText.Kind = .prose, listStart: Int? = nil) -> Prose? {
+        let written = LabText(text, kind, isInline: false, line: line)
+        let comments = Comments.find(in: written)
+        if let start = comments.unclosed {
             findings.report(
-                .openFence, at: fence.offset, "This block is not closed",
-                "Add a closing fence on its own line")
-        } else if let line = fence.swallowedLine {
-            findings.report(
-                .openFence, at: fence.offset, "This block is not closed before line \(line), where another one starts",
-                "Add a closing fence on its own line")
+                kind == .prose ? .html : Rule.html.asWarning, at: TextPlaces(written, in: source)[start],
+                "This comment is not closed, so it hides everything below it", "End it with `-->`")
         }
-        if let kind, !fence.isTopLevel {
+        if !comments.closed.isEmpty, Comments.removing(comments.closed, from: text).trimmed.isEmpty { return nil }
+        var prose = Prose(markdown: Comments.emptying(comments.closed, in: text), line: line)
+        let wasExhausted = definitions.isExhausted
+        prose.definitions = definitions.markdown(for: prose.text, listStart: listStart)
+        if definitions.isExhausted, !wasExhausted {
             findings.report(
-                .fencePlace, at: fence.offset, "\(capitalised(kind.phrase)) is not allowed in a list or block quote",
-                "Move it to the top level, without indentation")
-        } else if let kind, fence.isIndented, let offset = source.invisible(in: beginning(of: fence)) {
-            findings.report(
-                .fencePlace, at: offset, "\(source.invisibleName(at: offset)) is not allowed before \(kind.phrase)",
-                "Remove it: a block starts in the first column")
-        } else if let kind, fence.isIndented {
-            findings.report(
-                .fencePlace, at: fence.offset, "\(capitalised(kind.phrase)) is indented",
-                "Remove the indentation")
+                .footnote, atLine: line, "The texts of this file refer to more than 1 MiB of footnotes and links",
+                "Shorten the footnotes, or refer to them less often")
         }
-        if kind != nil, let backtick = fence.backtick {
-            findings.report(
-                .infoString, at: backtick,
-                "The info string contains a backtick, so Markdown does not read this as a block",
-                "Remove the backticks from the title, or use ~~~ fences")
-        }
-        if kind == nil { reportMistaken(fence.info) }
+        return prose
     }
 
-    /// The text before a fence on its line.
-    private func beginning(of fence: Fence) -> Range<Int> { source.line(fence.firstLine).lowerBound..<fence.offset }
+    /// The text of a `hint` or `passed` block. Hints are numbered, so one that is only a comment stays.
+    func help(_ prose: Prose) -> Prose {
+        self.prose(prose.text, line: prose.line, kind: .help) ?? Prose(markdown: "", line: prose.line)
+    }
+}
+
+extension MarkdownBlock {
+    /// Whether this fence is a part of its own. Others stay in the prose of their list, quote or `<details>`.
+    func isItem(_ kind: BlockKind?) -> Bool {
+        detailsLine == nil && (isTopLevel || (item != nil && (kind == .shell || kind == .output)))
+    }
 }

@@ -88,6 +88,7 @@ struct LabReader {
 
     private mutating func readIntro() {
         let section = document.intro
+        lab.subheadings = section.blocks.headings
         let blocks = BlockReader(findings: document.findings)
         for item in document.items(of: section.blocks, from: section.firstLine, to: section.lastLine) {
             switch item {

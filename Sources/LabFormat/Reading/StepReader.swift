@@ -15,6 +15,7 @@ struct StepReader {
         let items = document.items(of: section.blocks, from: section.firstLine, to: section.lastLine)
         reader.reportHeading(items)
         for (index, item) in items.enumerated() { reader.read(item, isFirst: index == 0) }
+        if reader.step.isReading { reader.finishReading() }
         PointShares.share(&reader.step, findings: document.findings)
         return reader.step
     }
@@ -23,24 +24,36 @@ struct StepReader {
         self.document = document
         self.section = section
         blocks = BlockReader(findings: document.findings)
-        step = Step(id: Slug.of(section.title), title: section.title, line: section.line)
-        step.heading = section.title
+        let heading = StepHeading(section, in: document.source)
+        step = Step(id: Slug.of(heading.title), title: heading.title, line: section.line)
+        step.heading = heading.markdown
+        step.isReading = heading.isReading
+        step.subheadings = section.blocks.headings
         step.modes = labModes
     }
 
     private mutating func reportHeading(_ items: [Item]) {
-        if section.title.trimmed.isEmpty {
+        if step.title.trimmed.isEmpty {
             findings.report(.emptyText, atLine: section.line, "This heading is empty", "Add the step's title")
         }
         let hasStep = items.contains { item in
             if case .fence(let fence) = item { BlockKind(fence.info) == .step } else { false }
         }
-        if !hasStep {
+        if !hasStep, !step.isReading {
             step.isIncomplete = true
             findings.report(
                 .missingKey, atLine: section.line, "This step has no `step` block",
-                "Add one directly after the heading, with `minutes` and `points`")
+                "Add one directly after the heading, with `minutes` and `points`, or end the heading with `{.reading}`")
         }
+    }
+
+    private mutating func finishReading() {
+        step.declaredPoints = step.declaredPoints ?? 0
+        guard let scored = step.nodes.lazy.compactMap(\.scored).first else { return }
+        step.isIncomplete = true
+        findings.report(
+            .points, atLine: scored.line, "A `{.reading}` step cannot have a check, quiz, fill or goal",
+            "Remove `{.reading}` from the heading, and give the step a `step` block")
     }
 
     private mutating func read(_ item: Item, isFirst: Bool) {
@@ -72,7 +85,8 @@ struct StepReader {
             return
         }
         guard !blocks.isEmpty(fence, .output) else { return }
-        shell.output = OutputBlock(text: fence.content.text, line: fence.firstLine)
+        let content = fence.content.offset..<(fence.content.offset + fence.content.text.utf8.count)
+        shell.output = OutputBlock(text: document.source.text(content, without: fence.indent), line: fence.firstLine)
         step.nodes[step.nodes.count - 1] = .shell(shell)
     }
 
@@ -101,7 +115,7 @@ struct StepReader {
         case .goal: append(blocks.goal(fence, info).map(LabNode.goal))
         case .quiz: append(blocks.quiz(fence, info).map(LabNode.quiz))
         case .fill: append(blocks.fill(fence, info).map(LabNode.fill))
-        case .hint: if let hint = blocks.prose(fence, .hint) { step.hints.append(hint) }
+        case .hint: if let hint = blocks.prose(fence, .hint) { step.hints.append(document.help(hint)) }
         case .passed: readPassed(fence)
         case .chart, .topology, .replication, .timeline, .table:
             append(blocks.view(fence, info.kind).map(LabNode.view))
@@ -131,7 +145,7 @@ struct StepReader {
                 "This step already has a `passed` block on line \(passed.line - 1)",
                 "Merge the two blocks")
         }
-        step.passed = blocks.prose(fence, .passed) ?? step.passed
+        step.passed = blocks.prose(fence, .passed).map(document.help) ?? step.passed
     }
 
     private mutating func readMetadata(_ fence: Fence, isFirst: Bool) {

@@ -41,6 +41,24 @@ package struct LabSource: Sendable {
         String(decoding: bytes[range], as: UTF8.self)
     }
 
+    /// Whole lines, each without its first `indent` columns of white space.
+    func text(_ range: Range<Int>, without indent: Int) -> String {
+        guard indent > 0 else { return text(range) }
+        let lines = bytes[range].split(separator: Byte.newline, omittingEmptySubsequences: false)
+        let rests = lines.map { bytes[skipping(indent, in: $0.indices)..<$0.endIndex] }
+        return String(decoding: Array(rests.joined(separator: [Byte.newline])), as: UTF8.self)
+    }
+
+    /// The offset after at most `indent` columns of white space.
+    func skipping(_ indent: Int, in line: Range<Int>) -> Int {
+        var (at, column) = (line.lowerBound, 0)
+        while at < line.upperBound, column < indent, Byte.isSpaceOrTab(bytes[at]) {
+            column += bytes[at] == Byte.tab ? 4 - column % 4 : 1
+            at += 1
+        }
+        return at
+    }
+
     func excerpt(_ range: Range<Int>) -> Excerpt {
         Excerpt(text: text(range), offset: range.lowerBound, line: lineNumber(at: range.lowerBound))
     }
@@ -113,6 +131,22 @@ enum Byte {
     static let bar = UInt8(ascii: "|")
     static let openBrace = UInt8(ascii: "{")
     static let closeBrace = UInt8(ascii: "}")
+    static let openBracket = UInt8(ascii: "[")
+    static let closeBracket = UInt8(ascii: "]")
+    static let openParenthesis = UInt8(ascii: "(")
+    static let closeParenthesis = UInt8(ascii: ")")
+    static let lessThan = UInt8(ascii: "<")
+    static let greaterThan = UInt8(ascii: ">")
+    static let colon = UInt8(ascii: ":")
+    static let period = UInt8(ascii: ".")
+    static let dash = UInt8(ascii: "-")
+    static let underscore = UInt8(ascii: "_")
+    static let caret = UInt8(ascii: "^")
+    static let exclamation = UInt8(ascii: "!")
 
     static func isSpaceOrTab(_ byte: UInt8) -> Bool { byte == space || byte == tab }
+    static func isDigit(_ byte: UInt8) -> Bool { byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9") }
+    static func isLetter(_ byte: UInt8) -> Bool { byte | 0x20 >= UInt8(ascii: "a") && byte | 0x20 <= UInt8(ascii: "z") }
+    static func isAlphanumeric(_ byte: UInt8) -> Bool { isLetter(byte) || isDigit(byte) }
+    static func isPunctuation(_ byte: UInt8) -> Bool { byte > space && byte < 0x7F && !isAlphanumeric(byte) }
 }

@@ -54,7 +54,7 @@ extension LabNode {
 
 extension QuizBlock {
     fileprivate var texts: [LabText] {
-        var texts = [LabText(ask, isInline: false, line: line)]
+        var texts = [LabText(ask, isInline: !ask.trimmed.utf8.contains(Byte.newline), line: line)]
         guard case .options(let options) = response else { return texts }
         for option in options {
             texts += [LabText(option.text, line: line), LabText(option.why, isInline: false, line: line)]

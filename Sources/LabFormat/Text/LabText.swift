@@ -18,6 +18,9 @@ struct LabText {
     /// What the text needs from the rest of its file.
     private(set) var definitions = ""
 
+    /// Whether the definitions of its file hold in it.
+    var takesDefinitions: Bool { kind != .value && !isInline }
+
     init(_ prose: Prose, _ kind: Kind) {
         self.init(prose.text, kind, isInline: false, line: prose.line)
         definitions = prose.definitions
@@ -44,7 +47,7 @@ struct ProseReference {
 extension LabText {
     /// The images in text order. Those in a footnote belong to the text that defines it.
     var images: [ProseReference] {
-        guard markdown.containsBytes(of: "![") || markdown.containsBytes(of: "<") else { return [] }
+        guard ["![", "<i", "<I"].contains(where: markdown.containsBytes) else { return [] }
         return ProseNotes(self).references.filter(\.isImage)
     }
 }

@@ -1,6 +1,6 @@
 /// Maps offsets in a text to offsets in its file.
 ///
-/// YAML values and list items lose their quotes, escapes and indentation, so their bytes are matched one by one.
+/// YAML values lose their quotes, escapes and indentation, so their bytes are matched one by one.
 struct TextPlaces {
     /// How far an escape or an indentation may put the next byte of a text.
     private static let maxGap = 256
@@ -12,22 +12,33 @@ struct TextPlaces {
     init(_ text: LabText, in source: LabSource) {
         let bytes = Array(text.markdown.utf8)
         let lineStart = source.line(text.line).lowerBound
-        // A later copy of a prose text is another text.
-        let verbatim =
-            text.kind == .value || text.isInline
-            ? source.bytes.offset(of: bytes, from: lineStart)
-            : source.hasText(text.markdown, at: lineStart) ? lineStart : nil
-        if let verbatim {
+        if text.takesDefinitions {
+            start = lineStart
+            if !source.hasText(text.markdown, at: start) {
+                offsets = Self.offsets(ofLines: bytes, from: text.line, in: source)
+            }
+            return
+        }
+        if let verbatim = source.bytes.offset(of: bytes, from: lineStart) {
             start = verbatim
             return
         }
-        start = text.kind == .value ? Self.start(of: bytes, in: source, from: lineStart) : lineStart
+        start = Self.start(of: bytes, in: source, from: lineStart)
         var cursor = start
         for byte in bytes {
             let isSpace = byte == Byte.newline || Byte.isSpaceOrTab(byte)
             let found = isSpace ? nil : source.bytes[cursor...].prefix(Self.maxGap).offset(of: byte)
             offsets.append(found ?? cursor)
             cursor = found.map { $0 + 1 } ?? cursor
+        }
+    }
+
+    /// The lines of a list item have lost only their beginning.
+    private static func offsets(ofLines bytes: [UInt8], from first: Int, in source: LabSource) -> [Int] {
+        bytes.split(separator: Byte.newline, omittingEmptySubsequences: false).enumerated().flatMap { index, text in
+            let line = source.line(first + index)
+            let start = max(line.upperBound - text.count, line.lowerBound)
+            return (0...text.count).map { min(start + $0, line.upperBound) }
         }
     }
 

@@ -10,7 +10,7 @@ enum VariableSyntax {
 
     static func isName(_ text: String) -> Bool {
         let bytes = text.utf8
-        guard let first = bytes.first, isNameByte(first), !isDigit(first) else { return false }
+        guard let first = bytes.first, isNameByte(first), !Byte.isDigit(first) else { return false }
         return bytes.allSatisfy(isNameByte)
     }
 
@@ -39,7 +39,7 @@ enum VariableSyntax {
         }
         var end = start + 2
         while end < bytes.count, isNameByte(bytes[end]) { end += 1 }
-        guard end < bytes.count, bytes[end] == Byte.closeBrace, end > start + 2, !isDigit(bytes[start + 2]) else {
+        guard end < bytes.count, bytes[end] == Byte.closeBrace, end > start + 2, !Byte.isDigit(bytes[start + 2]) else {
             return nil
         }
         let name = String(decoding: bytes[(start + 2)..<end], as: UTF8.self)
@@ -50,11 +50,5 @@ enum VariableSyntax {
         at > 0 && bytes[at - 1] == Byte.backslash
     }
 
-    private static func isDigit(_ byte: UInt8) -> Bool {
-        (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
-    }
-
-    static func isNameByte(_ byte: UInt8) -> Bool {
-        isDigit(byte) || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20) || byte == UInt8(ascii: "_")
-    }
+    static func isNameByte(_ byte: UInt8) -> Bool { Byte.isAlphanumeric(byte) || byte == Byte.underscore }
 }

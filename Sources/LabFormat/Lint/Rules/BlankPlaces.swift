@@ -3,47 +3,49 @@ enum BlankPlaces: LabRule {
     static func check(_ linted: LintedLab) {
         let lab = linted.lab
         nodes(lab.intro, linted)
-        for step in lab.steps {
-            report(in: linted.source.line(step.line), linted)
-            nodes(step.nodes, linted)
-            for hint in step.hints { prose(hint, linted) }
-            if let passed = step.passed { prose(passed, linted, mayHoldValues: true) }
+        for step in lab.steps { nodes(step.nodes, linted) }
+        let closingLines = Set(lab.steps.compactMap(\.passed?.line))
+        for text in linted.texts where text.kind != .value && text.markdown.containsBytes(of: "{{") {
+            prose(text, linted, mayHoldValues: closingLines.contains(text.line))
         }
     }
 
     private static func nodes(_ nodes: [LabNode], _ linted: LintedLab) {
         for node in nodes {
             switch node {
-            case .prose(let block): prose(block, linted)
             case .quiz(let block): report(in: linted.source.block(at: block.line), linted)
             case .view(let block): report(in: linted.source.block(at: block.line), linted)
             case .check(let block):
                 report(in: linted.source.line(block.line), linted)
                 if let quantity = block.quantity { report(in: linted.source.block(at: quantity.line), linted) }
             case .given(let block): report(in: linted.source.line(block.line), linted)
-            case .shell, .goal, .fill, .code: break
+            case .prose, .shell, .goal, .fill, .code: break
             }
         }
     }
 
-    /// Code blocks inside lists and quotations may hold any braces.
-    private static func prose(_ block: Prose, _ linted: LintedLab, mayHoldValues: Bool = false) {
-        guard block.markdown.containsBytes(of: "{{") else { return }
-        var isCode = false
-        for number in block.line...(block.line + block.markdown.utf8.dropLast().count { $0 == Byte.newline }) {
-            let line = linted.source.line(number)
-            let text = linted.source.bytes[line].drop { [Byte.space, Byte.tab, UInt8(ascii: ">")].contains($0) }
-            if text.starts(with: "```".utf8) || text.starts(with: "~~~".utf8) {
-                isCode.toggle()
-            } else if !isCode {
-                report(in: line, linted, mayHoldValues: mayHoldValues)
+    /// Code blocks may hold any braces.
+    private static func prose(_ text: LabText, _ linted: LintedLab, mayHoldValues: Bool) {
+        let visible = LabSource(path: "", bytes: text.bytesWithoutCodeBlocks)
+        var places: TextPlaces?
+        for number in 1...visible.lineCount {
+            find(in: visible.line(number), of: visible, mayHoldValues: mayHoldValues) { offset, message, remedy in
+                places = places ?? TextPlaces(text, in: linted.source)
+                linted.findings.report(.blank, at: places?[offset] ?? 0, message, remedy)
             }
         }
     }
 
-    private static func report(in range: Range<Int>, _ linted: LintedLab, mayHoldValues: Bool = false) {
-        guard linted.source.contains("{{", in: range) else { return }
-        let bytes = linted.source.bytes
+    private static func report(in range: Range<Int>, _ linted: LintedLab) {
+        find(in: range, of: linted.source, mayHoldValues: false) { linted.findings.report(.blank, at: $0, $1, $2) }
+    }
+
+    private static func find(
+        in range: Range<Int>, of source: LabSource, mayHoldValues: Bool,
+        report: (_ offset: Int, _ message: String, _ remedy: String) -> Void
+    ) {
+        guard source.contains("{{", in: range) else { return }
+        let bytes = source.bytes
         var at = range.lowerBound
         var isCode = false
         while at + 1 < range.upperBound {
@@ -55,17 +57,17 @@ enum BlankPlaces: LabRule {
                 continue
             }
             let content = at + 2..<end
-            if mayHoldValues, linted.source.bytes[content].first == UInt8(ascii: "=") {
+            if mayHoldValues, source.bytes[content].first == UInt8(ascii: "=") {
                 at = end + 2
                 continue
             }
-            if BlankSyntax(content, in: linted.source).hasSeparator {
-                linted.findings.report(
-                    .blank, at: at, "Blanks are not allowed in prose, where learners would see the answer",
+            if BlankSyntax(content, in: source).hasSeparator {
+                report(
+                    at, "Blanks are not allowed in prose, where learners would see the answer",
                     "Move the blank to a `shell` or `fill` block")
             } else if !isCode {
-                linted.findings.report(
-                    .blank, at: at, "`{{\(linted.source.text(content))}}` has no effect in prose",
+                report(
+                    at, "`{{\(source.text(content))}}` has no effect in prose",
                     "Remove it, or write \\{{ for two braces")
             }
             at = end + 2

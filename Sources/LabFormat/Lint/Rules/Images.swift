@@ -12,7 +12,7 @@ struct Images: LabRule {
     private var listing: [String] = []
 
     static func check(_ linted: LintedLab) {
-        check(linted.lab.texts, in: linted.files, linted.findings)
+        check(linted.texts, in: linted.files, linted.findings)
     }
 
     /// `wasChecked` is false for a kind of file in which released versions accepted any image.

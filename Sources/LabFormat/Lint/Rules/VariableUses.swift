@@ -18,10 +18,10 @@ struct VariableUses {
         nodes(lab.intro)
         for block in lab.setup { setup(block) }
         for step in lab.steps { read(step) }
+        for text in linted.texts where text.kind != .value { prose(text) }
     }
 
     private mutating func read(_ step: Step) {
-        plain(linted.source.line(step.line))
         nodes(step.nodes)
         for line in Set(step.parts.map(\.position.line)).sorted() { plain(linted.source.line(line)) }
         for block in step.given { plain(linted.source.line(block.line)) }
@@ -32,8 +32,6 @@ struct VariableUses {
             plain(linted.source.line(block.line))
             shell(block.fragment)
         }
-        for hint in step.hints { prose(hint) }
-        if let passed = step.passed { prose(passed) }
     }
 
     private mutating func setup(_ block: ShellBlock) {
@@ -48,10 +46,12 @@ struct VariableUses {
     private mutating func nodes(_ nodes: [LabNode]) {
         for node in nodes {
             switch node {
-            case .prose(let block): prose(block)
             case .shell(let block):
                 shell(block.fragment)
-                if let output = block.output { self.block(output.line) }
+                if let output = block.output {
+                    let lines = output.text.utf8.count { $0 == Byte.newline }
+                    plain(linted.source.lines(output.line + 1, output.line + lines))
+                }
             case .check(let block):
                 plain(linted.source.line(block.line))
                 shell(MappedText(block.source, in: linted.source))
@@ -60,16 +60,19 @@ struct VariableUses {
             case .quiz(let block): self.block(block.line)
             case .fill(let block): fill(block)
             case .view(let block): self.block(block.line)
-            // Its code is read with the step's set-up.
-            case .given, .code: break
+            // The code of `given` is read with the step's set-up, and prose with the lab's texts.
+            case .given, .prose, .code: break
             }
         }
     }
 
-    private mutating func prose(_ block: Prose) {
-        guard block.markdown.containsBytes(of: "${") else { return }
-        let breaks = block.markdown.utf8.dropLast().count { $0 == Byte.newline }
-        plain(linted.source.lines(block.line, block.line + breaks))
+    private mutating func prose(_ text: LabText) {
+        guard text.markdown.containsBytes(of: "${") else { return }
+        var places: TextPlaces?
+        for occurrence in VariableSyntax.occurrences(in: text.bytesWithoutCodeBlocks) {
+            if !declared.contains(occurrence.name) { places = places ?? TextPlaces(text, in: linted.source) }
+            use(occurrence.name, at: places?[occurrence.range.lowerBound] ?? 0)
+        }
     }
 
     /// A block whose whole content is text, from its opening fence to the closing one.

@@ -1,36 +1,26 @@
-/// Finds unsupported Markdown extensions, broken tables and encoded control characters in a text, outside its code.
+/// Finds unsupported Markdown extensions, broken tables and encoded control characters in a paragraph, outside its code.
 struct ProseScanner {
-    struct Problem {
-        let rule: Rule
-        /// The indices are offsets in the text.
-        let token: ArraySlice<UInt8>
-        let message: String
-        let remedy: String
+    private let notes: ProseNotes
+
+    static func scan(_ block: CommonMarkNode, into notes: ProseNotes) {
+        ProseScanner(notes: notes).scan(notes.cursor.lines.lines(of: block), notes.cursor.lines.bytes)
     }
 
-    private var problems: [Problem] = []
-    private static let markers: [StaticString] = ["|", "&", "~~", "^", "[!", "!!!", ":::"]
-    private static let calloutRemedy = "Use a block quote, such as `> **Warning:** ...`"
-
-    /// In text order.
-    static func problems(in markdown: String) -> [Problem] {
-        guard mayHaveProblems(markdown) else { return [] }
-        let lines = MarkdownLines(markdown)
-        var scanner = ProseScanner()
-        CommonMark.parse(lines.bytes) { document in
-            document.walk { node in
-                if node.kind == .paragraph || node.kind == .heading { scanner.scan(lines.lines(of: node), lines.bytes) }
-            }
-        }
-        return scanner.problems.sorted { $0.token.startIndex < $1.token.startIndex }
+    static func scan(shortText: [UInt8], into notes: ProseNotes) {
+        ProseScanner(notes: notes).scan([MarkdownLine(number: 0, bytes: shortText[...])], shortText)
     }
 
-    /// Most texts have none of the characters in question, and need not be parsed.
-    private static func mayHaveProblems(_ markdown: String) -> Bool {
-        markers.contains(where: markdown.containsBytes)
+    /// GitHub draws some languages instead of showing their source.
+    static func problem(ofLanguage info: String, at offset: Int) -> ProseProblem? {
+        let language = info.prefix { $0 != " " }.lowercased()
+        guard ["math", "mermaid", "geojson", "topojson", "stl"].contains(language) else { return nil }
+        return ProseProblem(
+            rule: .markdownExtension, offset: offset,
+            message: "A `\(language)` block is not drawn, so learners see its source",
+            remedy: "Save it as an SVG file and write `![description](file.svg)`, or use a `text` block")
     }
 
-    private mutating func scan(_ lines: [MarkdownLine], _ text: [UInt8]) {
+    private func scan(_ lines: [MarkdownLine], _ text: [UInt8]) {
         guard let first = lines.first, let last = lines.last else { return }
         let table = PipeTable(in: lines)
         if let table { scanRows(of: table) }
@@ -40,6 +30,12 @@ struct ProseScanner {
             scanCallout(visible)
             if table?.lineNumbers.contains(line.number) != true { scanDelimiterRow(line, visible) }
             scanInline(visible)
+        }
+        for offset in Formulas.find(in: bytes) {
+            notes.report(
+                .markdownExtension, at: offset,
+                "Formulas are not supported, so learners do not see this as GitHub shows it",
+                "Put it in backticks, use an image, or write \\$ for a dollar sign")
         }
     }
 
@@ -61,7 +57,7 @@ struct ProseScanner {
         return bytes
     }
 
-    private mutating func scanRows(of table: PipeTable) {
+    private func scanRows(of table: PipeTable) {
         // An expression of a `passed` text may contain `||`; it is replaced before the table is read.
         for row in table.rows where !row.text.contains("{{=") {
             let count = PipeTable.cells(of: row).count
@@ -72,7 +68,7 @@ struct ProseScanner {
         }
     }
 
-    private mutating func scanDelimiterRow(_ line: MarkdownLine, _ visible: ArraySlice<UInt8>) {
+    private func scanDelimiterRow(_ line: MarkdownLine, _ visible: ArraySlice<UInt8>) {
         let cells = visible.split(separator: Byte.bar, omittingEmptySubsequences: false).dropFirst().dropLast()
         if PipeTable.alignments(of: line) != nil {
             report(
@@ -89,41 +85,37 @@ struct ProseScanner {
         cell.allSatisfy { "-: ".utf8.contains($0) } && cell.count { $0 == UInt8(ascii: "-") } >= 3
     }
 
-    /// GitHub's `> [!NOTE]`, MkDocs' `!!! note` and Docusaurus' `:::note`.
-    private mutating func scanCallout(_ line: ArraySlice<UInt8>) {
-        if line.starts(with: "[!".utf8), let token = Self.token(line, prefix: 2, end: "]") {
-            reportUnsupported(token, "Alerts", Self.calloutRemedy)
-        } else if line.starts(with: "!!!".utf8) || line.starts(with: ":::".utf8) {
-            let name = line.drop { $0 == line.first }.drop(while: Byte.isSpaceOrTab).prefix(while: Self.isNameByte)
-            if !name.isEmpty { reportUnsupported(line[..<name.endIndex], "Admonitions", Self.calloutRemedy) }
-        }
+    /// MkDocs' `!!! note` and Docusaurus' `:::note`.
+    private func scanCallout(_ line: ArraySlice<UInt8>) {
+        guard line.starts(with: "!!!".utf8) || line.starts(with: ":::".utf8) else { return }
+        let name = line.drop { $0 == line.first }.drop(while: Byte.isSpaceOrTab).prefix(while: Self.isNameByte)
+        guard !name.isEmpty else { return }
+        let word = String(decoding: name, as: UTF8.self).uppercased()
+        let alert = ProseAlert(rawValue: word.prefix(1) + word.dropFirst().lowercased()) == nil ? "NOTE" : word
+        let token = line[..<name.endIndex]
+        report(
+            .markdownExtension, token,
+            "Admonitions are not supported, so learners see `\(String(decoding: token, as: UTF8.self))` as typed",
+            "Write `> [!\(alert)]`, and start each line of the text below it with `> `")
     }
 
-    private mutating func scanInline(_ line: ArraySlice<UInt8>) {
-        var strikethrough: Int?
-        for offset in line.indices {
+    private func scanInline(_ line: ArraySlice<UInt8>) {
+        for offset in line.indices where line[offset] == Byte.ampersand || line[offset] == Byte.colon {
             let rest = line[offset...]
-            if rest.starts(with: "[^".utf8), let token = Self.token(rest, prefix: 2, end: "]") {
-                reportUnsupported(token, "Footnotes", "Put the note in the text, for example in parentheses")
-            } else if rest.first == Byte.ampersand {
+            if rest.first == Byte.ampersand {
                 if let token = Self.token(rest, prefix: rest.starts(with: "&#".utf8) ? 2 : 1, end: ";") {
                     scanEntity(token)
                 }
-            } else if rest.starts(with: "~~".utf8) {
-                if let start = strikethrough, offset > start + 2, !Byte.isSpaceOrTab(line[offset - 1]) {
-                    report(
-                        .markdownExtension, line[start..<(offset + 2)],
-                        "Strikethrough is not supported, so learners see the `~~` as typed",
-                        "Remove the text, or reword it")
-                    strikethrough = nil
-                } else if let next = rest.dropFirst(2).first, !Byte.isSpaceOrTab(next), next != Byte.tilde {
-                    strikethrough = offset
-                }
+            } else if let (name, character) = Emoji.shortcode(in: line, at: offset) {
+                report(
+                    .markdownExtension, rest,
+                    "Emoji shortcodes are not supported, so learners see `:\(name):` as typed",
+                    "Write the character itself: \(character)")
             }
         }
     }
 
-    private mutating func scanEntity(_ token: ArraySlice<UInt8>) {
+    private func scanEntity(_ token: ArraySlice<UInt8>) {
         let entity = String(decoding: token, as: UTF8.self)
         var decoded = ""
         CommonMark.parse(Array(token)) { $0.walk { decoded += $0.literal } }
@@ -142,12 +134,7 @@ struct ProseScanner {
         VariableSyntax.isNameByte(byte) || byte == UInt8(ascii: "-")
     }
 
-    private mutating func reportUnsupported(_ token: ArraySlice<UInt8>, _ feature: String, _ remedy: String) {
-        let text = String(decoding: token, as: UTF8.self)
-        report(.markdownExtension, token, "\(feature) are not supported, so learners see `\(text)` as typed", remedy)
-    }
-
-    private mutating func report(_ rule: Rule, _ token: ArraySlice<UInt8>, _ message: String, _ remedy: String) {
-        problems.append(Problem(rule: rule, token: token, message: message, remedy: remedy))
+    private func report(_ rule: Rule, _ token: ArraySlice<UInt8>, _ message: String, _ remedy: String) {
+        notes.report(rule, at: token.startIndex, message, remedy)
     }
 }
