@@ -103,4 +103,10 @@ package enum LabPaths {
         let labs = try files(names, in: library)
         return labs + Set(labs.map { LabFolderFiles.parent($0) + "/enhancements.md" }).sorted()
     }
+
+    /// The images, data files, scripts and enhancement files that the labs name.
+    package static func namedFiles(_ names: [String], in library: LabSearchPath) -> [String] {
+        let found: [LogicTexts] = ((try? labs(names, in: library)) ?? []).compactMap { try? $0.texts.get() }
+        return found.flatMap { LabWatch.files(namedBy: $0, library.images(of: $0)) }
+    }
 }

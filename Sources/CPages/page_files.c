@@ -13,6 +13,7 @@ static const struct page_file files[] = {
         #embed "styles/header.css" suffix(,)
         #embed "styles/layout.css" suffix(,)
         #embed "styles/prose.css" suffix(,)
+        #embed "styles/images.css" suffix(,)
         #embed "styles/step.css" suffix(,)
         #embed "styles/tasks.css" suffix(,)
         #embed "styles/shell.css" suffix(,)
@@ -36,6 +37,7 @@ static const struct page_file files[] = {
     {"handout.css", CSS, (text){
         #embed "styles/base.css" suffix(,)
         #embed "styles/prose.css" suffix(,)
+        #embed "styles/images.css" suffix(,)
         #embed "styles/charts.css" suffix(,)
         #embed "styles/handout.css" suffix(,)
         #embed "styles/handout-print.css" suffix(,)
@@ -60,6 +62,9 @@ static const struct page_file files[] = {
     }},
     {"help.js", JS, (text){
         #embed "scripts/help.js" suffix(, 0)
+    }},
+    {"images.js", JS, (text){
+        #embed "scripts/images.js" suffix(, 0)
     }},
     {"lab.js", JS, (text){
         #embed "scripts/lab.js" suffix(, 0)

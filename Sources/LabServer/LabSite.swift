@@ -41,6 +41,7 @@ package struct LabSite: Sendable {
         let services = authenticator.services
         let router = Router.site(access, authenticator)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
+        ImageRoutes(host: host, source: .library(labs)).add(to: router)
         if access != .owner {
             ClassRoutes(services: services, labs: labs, grader: grader).add(to: router)
             PackRoutes(authenticator: authenticator, labs: labs, checker: packChecker).add(to: router)

@@ -130,6 +130,10 @@ extension CommandLineTests {
                 #expect(rename(new.path, shardlab.folder.appending(path: old).path) == 0)
                 #expect(terminal.shows(end, times: 3), "\(terminal.text)")
                 #expect(terminal.shows("sample/shop: 6 tests passed with 1 seed.", times: 2), "\(terminal.text)")
+                try shardlab.write(Shardlab.lab + "\n\n![A shelf](shelf.svg)\n", to: old)
+                #expect(terminal.shows(end, times: 4), "\(terminal.text)")
+                try shardlab.write("GIF89a", to: "labs/sample/shelf.svg")
+                #expect(terminal.shows("`shelf.svg` is a GIF image"), "\(terminal.text)")
                 terminal.type("\u{3}")
                 #expect(terminal.status() != 0)
             }

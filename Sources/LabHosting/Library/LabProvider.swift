@@ -74,7 +74,7 @@ package final class LabProvider: Sendable {
         }
     }
 
-    private var parsed: ParsedLibrary {
+    var parsed: ParsedLibrary {
         state.withLock { state in
             guard !state.stamps.isEmpty, ContinuousClock.now - state.lastScan > Self.rescanInterval else {
                 return state.parsed

@@ -1,4 +1,6 @@
 import Classroom
+import LabEngine
+import LabFormat
 import LabLibrary
 import Progress
 import Synchronization
@@ -9,6 +11,8 @@ final class ParsedLibrary: Sendable {
     let courseRules: CourseRules
     /// In the order of `library.folders`.
     let folders: [ParsedFolder]
+    let labImages = ImageIndex<LogicTexts>()
+    let courseImages = ImageIndex<Course>()
     private let classes: ClassStore
     /// With the revisions of the listings that it was made from.
     private let merged = Mutex<(revisions: [Int], catalogue: Catalogue)?>(nil)

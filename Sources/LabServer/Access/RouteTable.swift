@@ -54,6 +54,7 @@ enum RouteTable {
             POST /join
             GET /classes
             GET /courses/:id
+            GET /courses/:id/images/:image
             GET /courses/:id/submissions
             GET /labs/:topic/:name
             POST /labs/:topic/:name
@@ -62,6 +63,7 @@ enum RouteTable {
             GET /labs/:topic/:name/finish
             GET /labs/:topic/:name/help
             POST /labs/:topic/:name/help
+            GET /labs/:topic/:name/images/:image
             GET /labs/:topic/:name/output
             GET /labs/:topic/:name/scene.svg
             GET /labs/:topic/:name/submission

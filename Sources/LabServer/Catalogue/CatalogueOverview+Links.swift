@@ -31,6 +31,7 @@ extension CatalogueOverview {
     func prose(of course: Course) -> ProseMarkup {
         var prose = ProseMarkup(course)
         prose.address = { address(of: $0, course: course.id) }
+        prose.image = PageImages(of: course, from: provider).lookup()
         prose.headingLevel = 4
         return prose
     }

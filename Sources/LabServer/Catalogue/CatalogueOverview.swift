@@ -27,6 +27,7 @@ struct CatalogueOverview {
     /// The attempts that have inputs, the most recent first.
     private let recent: [AttemptSummary]
     let catalogue: Catalogue
+    let provider: LabProvider
 
     init(_ labs: LabProvider, visitor: Visitor) throws {
         let classes = visitor.isOwner ? [] : try ClassStore(labs.store).scheduledClasses(of: visitor.person)
@@ -50,7 +51,7 @@ struct CatalogueOverview {
         recent = started.sorted {
             ($0.status.lastInput ?? 0, $0.attempt.id) > ($1.status.lastInput ?? 0, $1.attempt.id)
         }
-        self.catalogue = catalogue
+        (self.catalogue, provider) = (catalogue, labs)
         let (listed, clock) = (sections.flatMap(\.labs), PersistedSession.now())
         let classSections = classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
             ClassSection($0, person: person.id, listed: listed, clock: clock)

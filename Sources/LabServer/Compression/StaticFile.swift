@@ -8,11 +8,13 @@ struct StaticFile: Sendable {
     let plain: ByteBuffer
     private let gzipped: ByteBuffer?
 
-    init(type: String, bytes: some Sequence<UInt8>) {
+    init(type: String, bytes: some Sequence<UInt8>, isCompressible: Bool = true) {
         self.type = type
         plain = ByteBuffer(bytes: bytes)
-        gzipped = Deflate.gzip(plain, level: .smallest)
+        gzipped = isCompressible ? Deflate.gzip(plain, level: .smallest) : nil
     }
+
+    var memoryBytes: Int { plain.capacity + (gzipped?.capacity ?? 0) }
 
     func response(to request: Request, cacheControl: String) -> Response {
         var headers: HTTPFields = [

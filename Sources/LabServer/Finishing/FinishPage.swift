@@ -18,6 +18,7 @@ struct FinishPage {
     let visitor: Visitor
     /// Nil in a preview, which stores no work and has no other labs.
     let overview: CatalogueOverview?
+    let images: PageImages
 
     private var session: Session { live.session }
     private var plan: LabPlan { live.session.plan }
@@ -27,6 +28,7 @@ struct FinishPage {
     private var prose: ProseMarkup {
         var prose = ProseMarkup(plan)
         prose.address = { overview?.address(of: $0, course: address.course) }
+        prose.image = images.lookup()
         return prose
     }
 

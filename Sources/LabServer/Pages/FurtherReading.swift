@@ -11,7 +11,11 @@ struct FurtherReading {
     /// Whether it is on the page because of a link, next to the step's own.
     var isLinked = false
 
-    private var prose: ProseMarkup { page.prose.reading(enhancement) }
+    private var prose: ProseMarkup {
+        var prose = page.prose.reading(enhancement)
+        prose.image = page.images.lookup(enhancement: enhancement.id)
+        return prose
+    }
 
     /// Links point into the folded part, so that browsers unfold it.
     static func contentID(of enhancement: Enhancement) -> String { "reading-\(enhancement.id)" }

@@ -37,6 +37,7 @@ final class LabPage {
     var knownInputs = 0
     /// Set if a member of staff looks at a learner's attempt. The page is then read-only.
     var review: Review?
+    var images = PageImages()
 
     private let path: String
     private let version: Int
@@ -130,6 +131,7 @@ final class LabPage {
         var prose = ProseMarkup(live.session.plan)
         prose.names = PartNames(renderedScene.parts)
         prose.address = links.address(of:)
+        prose.image = images.lookup()
         return prose
     }()
 

@@ -5,9 +5,8 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import Synchronization
-import SystemIO
 
-/// Reads a lab's file whenever it is saved, then lints and tests it.
+/// Reads a lab whenever it or a file that it names is saved, then lints and tests it.
 final class PreviewFollower: Sendable {
     /// The file's path.
     let path: String
@@ -31,23 +30,22 @@ final class PreviewFollower: Sendable {
 
     /// Reads the lab, and follows it on a thread of its own.
     func start() {
-        let watch = FileWatch([path, enhancements])
-        let files = read()
-        Thread.detachNewThread { [self] in follow(files, watch) }
+        var watch = LabWatch([path, enhancements])
+        read(&watch)
+        Thread.detachNewThread { [self, watch] in follow(watch) }
     }
 
-    private func follow(_ files: [String], _ watch: FileWatch) {
-        var (files, watch) = (files, watch)
+    private func follow(_ watch: LabWatch) {
+        var watch = watch
         while true {
             Thread.sleep(forTimeInterval: Self.interval)
-            if watch.hasChange(files) { files = read() }
+            if watch.hasChange([path, enhancements]) { read(&watch) }
         }
     }
 
     private var enhancements: String { LabFolderFiles.parent(path) + "/enhancements.md" }
 
-    /// Returns the files that the lab consists of.
-    private func read() -> [String] {
+    private func read(_ watch: inout LabWatch) {
         let number = newest.withLock { number in
             number += 1
             return number
@@ -58,20 +56,23 @@ final class PreviewFollower: Sendable {
         } catch {
             let mistake = Diagnostic(path: path, line: 1, column: 1, message: error.message, remedy: "", rule: "")
             feed.change { $0.note(mistakes: [mistake]) }
-            return [path, enhancements]
+            return
         }
         let parsed = try? PlayableLab.edition(texts)
         let mistakes = parsed.map { LintPaths.obstacles(of: $0.lab) } ?? Self.mistakes(in: texts)
         let edition = mistakes.isEmpty ? parsed : nil
+        let images = library.images(of: texts, known: feed.lab.images)
+        watch.follow(LabWatch.files(namedBy: texts, images))
         feed.change { lab in
-            if let edition { lab.note(edition) } else { lab.note(mistakes: mistakes) }
+            guard let edition else { return lab.note(mistakes: mistakes) }
+            lab.note(edition)
+            lab.images = images
         }
         Task {
             // The page comes first.
             try? await Task.sleep(for: Self.pause)
             await pool.run(for: "author") { [self] in check(edition, number) }
         }
-        return Set([path, enhancements] + texts.enhancements.map(\.path)).sorted()
     }
 
     /// What keeps a lab from being parsed.

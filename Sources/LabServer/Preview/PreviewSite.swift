@@ -41,10 +41,11 @@ package struct PreviewSite: Sendable {
         router.get("/preview") { request, _ in await page(request) }
         router.post("/preview") { request, _ in try await restart(request) }
         router.get("/preview/version") { request, _ in await version(request) }
-        FinishRoutes(host: host, labs: nil).add(to: router)
+        ImageRoutes(host: host, source: .preview(feed)).add(to: router)
+        FinishRoutes(host: host, labs: nil, images: .preview(feed)).add(to: router)
         LabRoutes(
             host: host, forms: forms,
-            views: ViewCommands(library: library, isPreview: true)
+            views: ViewCommands(library: library, isPreview: true), images: .preview(feed)
         ).add(to: router)
         return router
     }

@@ -1,10 +1,12 @@
 package import LabEngine
 package import LabFormat
+import LabLibrary
 
 /// What is known of a lab that is being written.
 package struct PreviewedLab: Sendable {
     /// The lab as it was when it could last be played; nil until then.
     package private(set) var edition: LabEdition?
+    var images = LabImages()
     /// Counts the editions.
     package private(set) var number = 0
     /// Whether the file was saved since, and cannot be played as it is.

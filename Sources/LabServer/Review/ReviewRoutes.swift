@@ -61,6 +61,7 @@ struct ReviewRoutes: Sendable {
             let page = LabPage(live: live, address: address, visitor: visitor)
             page.review = review
             page.still = still
+            page.images = PageImages(ofLab: work.lab, from: .library(labs), packs: context.packs)
             return page.markup()
         }
         return .page(markup)

@@ -7,6 +7,7 @@ struct FinishRoutes: Sendable {
     let host: LabHost
     /// Nil in a preview.
     let labs: LabProvider?
+    let images: ImageSource
 
     static let part = "finish"
 
@@ -21,7 +22,9 @@ struct FinishRoutes: Sendable {
         let live = try await host.attempt(address.key(in: context)).view().live
         let page = try await host.pages.run(for: visitor.person.learner) { () throws -> String in
             let overview = try labs.map { try CatalogueOverview($0.including(context.packs), visitor: visitor) }
-            return FinishPage(live: live, address: address, visitor: visitor, overview: overview).markup()
+            let images = PageImages(ofLab: address.lab, from: images, packs: context.packs)
+            return FinishPage(live: live, address: address, visitor: visitor, overview: overview, images: images)
+                .markup()
         }
         return .page(page)
     }

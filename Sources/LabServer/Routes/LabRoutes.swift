@@ -12,6 +12,7 @@ struct LabRoutes: Sendable {
     let host: LabHost
     let forms: FormReader
     let views: ViewCommands
+    let images: ImageSource
 
     /// A request for a lab, from a known learner.
     private struct Visit {
@@ -136,6 +137,7 @@ struct LabRoutes: Sendable {
             if case .library(let labs) = host.source {
                 page.links.loadOverview = { try? CatalogueOverview(labs, visitor: visit.visitor) }
             }
+            page.images = PageImages(ofLab: address.lab, from: images, packs: visit.attempt.key.packs)
             configure(page)
             return page.markup()
         }

@@ -8,9 +8,9 @@ struct SandboxRoutes: Sendable {
 
     func add(to router: Router<SiteContext>) {
         let host = services.host
-        LabRoutes(host: host, forms: services.forms, views: ViewCommands(library: labs.library, isPreview: false))
-            .add(to: router)
-        FinishRoutes(host: host, labs: labs).add(to: router)
+        let views = ViewCommands(library: labs.library, isPreview: false)
+        LabRoutes(host: host, forms: services.forms, views: views, images: .library(labs)).add(to: router)
+        FinishRoutes(host: host, labs: labs, images: .library(labs)).add(to: router)
         SubmissionRoutes(host: host, labs: labs).add(to: router)
         ReviewRoutes(host: host, labs: labs).add(to: router)
         PictureRoutes(host: host, labs: labs).add(to: router)

@@ -56,8 +56,9 @@ struct Test: ParsableCommand {
     }
 
     private func watchFiles(in library: LabSearchPath) throws -> Never {
-        var watch = FileWatch(try LabPaths.watchedFiles(paths, in: library))
+        var watch = LabWatch(try LabPaths.watchedFiles(paths, in: library))
         while true {
+            watch.follow(LabPaths.namedFiles(paths, in: library))
             do {
                 let diagnostics = try LintPaths.diagnostics(LabPaths.files(paths, in: library), in: library)
                 try Lint.printText(diagnostics)

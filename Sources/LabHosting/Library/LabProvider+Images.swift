@@ -1,0 +1,16 @@
+package import LabFormat
+package import LabLibrary
+
+extension LabProvider {
+    /// Those of the lab as it is now, also for attempts on earlier editions. None if it is missing or has errors.
+    package func images(ofLab id: String) -> LabImages {
+        guard let texts = try? lab(id).texts else { return LabImages() }
+        let parsed = parsed
+        return parsed.labImages.images(of: texts, id: id) { parsed.library.images(of: texts) }
+    }
+
+    package func images(of course: Course) -> LabImages {
+        let parsed = parsed
+        return parsed.courseImages.images(of: course, id: course.id) { parsed.library.images(of: course) }
+    }
+}

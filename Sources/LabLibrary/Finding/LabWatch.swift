@@ -1,0 +1,33 @@
+package import LabEngine
+import SystemIO
+
+/// Detects that labs are saved, and that the images, data files and scripts which they name change.
+package struct LabWatch: Sendable {
+    private var labs: FileWatch
+    private var named = FileStamps()
+    /// A change that may not be complete yet.
+    private var arriving: FileStamps?
+
+    package init(_ paths: [String]) {
+        labs = FileWatch(paths)
+    }
+
+    /// Replaces the named files. Those that were already watched keep their state from before they were read.
+    package mutating func follow(_ paths: [String]) {
+        named.select(paths)
+    }
+
+    /// True once after each change, as soon as two polls find the same files.
+    package mutating func hasChange(_ paths: [String]) -> Bool {
+        let (present, before) = (named.refreshed, arriving)
+        arriving = present
+        guard labs.hasChange(paths) || (present != named && present == before) else { return false }
+        named = present
+        return true
+    }
+
+    /// The files that a lab names, whether they exist or not.
+    package static func files(namedBy texts: LogicTexts, _ images: LabImages) -> [String] {
+        texts.enhancements.map(\.path) + texts.filePaths + images.stamps.paths
+    }
+}

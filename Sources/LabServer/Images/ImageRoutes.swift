@@ -1,0 +1,43 @@
+import HTTPTypes
+import Hummingbird
+import LabHosting
+import LabLibrary
+import Progress
+
+/// The images of labs and courses. An address has the hash of an image that a text names, and never a path.
+struct ImageRoutes: Sendable {
+    let host: LabHost
+    let source: ImageSource
+    private let cache = ImageCache()
+
+    static let folder = "images"
+    /// For an SVG that is opened on its own: it keeps its styles and embedded data, but can run and load nothing.
+    private static let policy =
+        "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; frame-ancestors 'none'; sandbox"
+
+    init(host: LabHost, source: ImageSource) {
+        (self.host, self.source) = (host, source)
+    }
+
+    func add(to router: Router<SiteContext>) {
+        router.get("\(LabAddress.route)/\(Self.folder)/:image") { request, context in
+            try await respond(request, context) { source.images(ofLab: context.labID ?? "", packs: context.packs) }
+        }
+        router.get("/courses/:id/\(Self.folder)/:image") { request, context in
+            try await respond(request, context) { source.images(ofCourse: context.courseID, packs: context.packs) }
+        }
+    }
+
+    private func respond(
+        _ request: Request, _ context: SiteContext, images: @escaping @Sendable () -> LabImages
+    ) async throws -> Response {
+        let name = context.parameters.get("image")
+        let file: StaticFile? = try await host.pages.run(for: context.visitor.person.learner) {
+            images().files.first { $0.name == name }.flatMap(cache.file)
+        }
+        guard let file else { throw SiteError(.notFound, "Image not found.") }
+        var response = file.response(to: request, cacheControl: "private, max-age=31536000, immutable")
+        response.headers[.contentSecurityPolicy] = Self.policy
+        return response
+    }
+}

@@ -1,0 +1,33 @@
+import Classroom
+import LabFormat
+import LabHosting
+import LabLibrary
+
+/// Gives the images of a lab or course their addresses. Most pages have none, so it looks them up on first use.
+final class PageImages {
+    private let folder: String
+    private let load: () -> LabImages
+    private lazy var images = load()
+
+    /// For a page that shows only descriptions.
+    init() {
+        (folder, load) = ("", LabImages.init)
+    }
+
+    init(ofLab id: String, from source: ImageSource, packs: [ClassPacks]) {
+        folder = LabAddress(lab: id).path(ImageRoutes.folder)
+        load = { source.images(ofLab: id, packs: packs) }
+    }
+
+    init(of course: Course, from labs: LabProvider) {
+        folder = course.pagePath(ImageRoutes.folder)
+        load = { labs.images(of: course) }
+    }
+
+    /// For `ProseMarkup.image`, in the text of the lab or course, or of an enhancement.
+    func lookup(enhancement: String? = nil) -> (String) -> (address: String, info: ImageInfo)? {
+        { [self] destination in
+            images.file(destination, enhancement: enhancement).map { ("\(folder)/\($0.name)", $0.info) }
+        }
+    }
+}
