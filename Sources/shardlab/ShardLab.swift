@@ -12,7 +12,7 @@ struct ShardLab: ParsableCommand {
         version: Release.version,
         subcommands: [
             Run.self, Serve.self, List.self, Show.self, ShellCommand.self, New.self, Preview.self, Lint.self, Test.self,
-            Export.self, PackCommand.self, Add.self, Remove.self, ProgressCommand.self,
+            Schema.self, Export.self, PackCommand.self, Add.self, Remove.self, ProgressCommand.self,
             Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, Bench.self, Version.self,
         ])
 

@@ -104,8 +104,8 @@ extension KeySet {
         .chart,
         [
             .caption, .series,
-            YAMLKey("x", .text, "The field on the horizontal axis."),
-            YAMLKey("y", .text, "The field on the vertical axis."),
+            YAMLKey("x", .text, "Has no effect: the horizontal axis is the time."),
+            YAMLKey("y", .text, "Has no effect: the vertical axis is the value of the metric."),
             YAMLKey("type", .choice(["line", "bar", "area"]), "How the values are drawn."),
             .window,
         ], atLeastOne: ["series"])

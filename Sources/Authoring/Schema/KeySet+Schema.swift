@@ -1,0 +1,40 @@
+import LabFormat
+
+/// The keywords of a JSON Schema.
+typealias Keywords = [String: JSONValue]
+
+extension KeySet {
+    var schema: Keywords {
+        var properties: Keywords = [:]
+        var dependencies: Keywords = [:]
+        for key in keys {
+            var property = key.kind.schema
+            property["description"] = .string(key.summary)
+            properties[key.name] = .object(property)
+            dependencies[key.name] = key.appliesTo.map { .strings([$0]) }
+        }
+        var schema: Keywords = [
+            "type": mayBeEmpty ? .strings(["object", "null"]) : .string("object"),
+            "properties": .object(properties),
+            "additionalProperties": .bool(false),
+        ]
+        let required = keys.filter { $0.remedyIfMissing != nil && $0.optionalIf == nil }.map(\.name)
+        let conditions = keys.compactMap(Self.condition)
+        if !required.isEmpty { schema["required"] = .strings(required) }
+        if !dependencies.isEmpty { schema["dependencies"] = .object(dependencies) }
+        if !conditions.isEmpty { schema["allOf"] = .array(conditions) }
+        if !exactlyOne.isEmpty { schema["oneOf"] = .array(exactlyOne.map(Self.requiring)) }
+        if !atLeastOne.isEmpty { schema["anyOf"] = .array(atLeastOne.map(Self.requiring)) }
+        return schema
+    }
+
+    private static func requiring(_ key: String) -> JSONValue { .object(["required": .strings([key])]) }
+
+    /// Requires a key unless its flag is true.
+    private static func condition(_ key: YAMLKey) -> JSONValue? {
+        guard let flag = key.optionalIf else { return nil }
+        let isTrue: JSONValue = .object(["enum": .array([.bool(true), .string("true")])])
+        let isSet: JSONValue = .object(["required": .strings([flag]), "properties": .object([flag: isTrue])])
+        return .object(["if": isSet, "else": requiring(key.name)])
+    }
+}
