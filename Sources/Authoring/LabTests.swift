@@ -1,27 +1,45 @@
 import Foundation
 package import LabEngine
 import LabFormat
-import LabLibrary
+package import LabLibrary
 import Synchronization
 
 /// Tests several labs on all cores.
 package final class LabTests: Sendable {
     private let tests: [LabTest]
+    /// For each lab, its report if it cannot be read, and nil if it is among `tests`.
+    private let untested: [LabReport?]
     private let runs: [(test: Int, part: Int)]
     /// Nil for the runs that have not finished.
     private let results: Mutex<[[ProofResult]?]>
 
-    package init(_ labs: [LogicTexts], options: LabTest.Options) throws(AuthoringError) {
-        let tests = try labs.map { texts throws(AuthoringError) in
-            let edition = try fromLibrary(PlayableLab.edition(texts))
+    /// A lab that cannot be read gets a failed report, with the errors that lint finds when it searches `library`.
+    package init(_ labs: [LabPaths.Found], in library: LabSearchPath?, options: LabTest.Options) throws(AuthoringError)
+    {
+        var tests: [LabTest] = []
+        var untested: [LabReport?] = []
+        for lab in labs {
+            let edition: LabEdition
+            do throws(LibraryError) {
+                edition = try PlayableLab.edition(lab.texts.get())
+            } catch {
+                untested.append(LabReport(unreadable: lab.path, error: error, in: library))
+                continue
+            }
             if let step = options.step, step > edition.lab.steps.count {
                 throw .noSuchStep(step, lab: edition.lab.id, stepCount: edition.lab.steps.count)
             }
-            return LabTest(edition, options: options)
+            tests.append(LabTest(edition, options: options))
+            untested.append(nil)
         }
         self.tests = tests
+        self.untested = untested
         runs = tests.indices.flatMap { test in (0..<tests[test].allPartCount).map { (test: test, part: $0) } }
         results = Mutex(Array(repeating: nil, count: runs.count))
+    }
+
+    package convenience init(_ labs: [LogicTexts], options: LabTest.Options) throws(AuthoringError) {
+        try self.init(labs.map { ($0.path, .success($0)) }, in: nil, options: options)
     }
 
     /// Can be read from another thread during `run`.
@@ -34,10 +52,12 @@ package final class LabTests: Sendable {
             results.withLock { $0[index] = found }
         }
         var remaining = results.withLock { $0 }[...]
-        return tests.map { test in
+        let reports = tests.map { test in
             defer { remaining = remaining.dropFirst(test.allPartCount) }
             return test.report(remaining.prefix(test.allPartCount).map { $0 ?? [] })
         }
+        var tested = reports.makeIterator()
+        return untested.compactMap { $0 ?? tested.next() }
     }
 }
 

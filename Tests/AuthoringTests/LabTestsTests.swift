@@ -33,9 +33,12 @@ struct LabTestsTests {
                 "  To reproduce: shardlab run web/second --learner learner-1 --step 1, then :wrong \"a <b>\"",
                 "web/second: 1 of 4 tests failed with 1 seed.",
             ])
-        let xml = JUnitText.xml(reports)
+        let xml = JUnitText.xml(reports, in: workspace.library, paths: .asTyped([], in: workspace.root))
         #expect(xml.contains("<testsuite name=\"web/second\" tests=\"4\" failures=\"1\">"))
-        #expect(xml.contains("a &lt;b&gt;: learner-1\"><failure message=\"It should fail &quot;Other&quot;"))
+        let failure =
+            "name=\"wrong answer: Insert documents: a &lt;b&gt;: learner-1: lab\" file=\"labs/web/second.md\" "
+            + "line=\"43\"><failure message=\"It should fail &quot;Other&quot;"
+        #expect(xml.contains(failure))
     }
 
     @Test("A step that a lab does not have is refused")

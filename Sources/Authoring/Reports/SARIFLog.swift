@@ -8,14 +8,16 @@ package struct SARIFLog: Encodable {
     private let schema = "https://json.schemastore.org/sarif-2.1.0.json"
     private let runs: [Run]
 
-    /// Reads the files that the diagnostics refer to, for their columns. URIs are relative to `workingDirectory`.
+    /// Reads the files that the diagnostics refer to, for their columns, unless they are among `unsaved`.
+    /// URIs are relative to `workingDirectory`.
     package init(
-        _ diagnostics: [Diagnostic], workingDirectory: String = FileManager.default.currentDirectoryPath
+        _ diagnostics: [Diagnostic], unsaved: [String: [UInt8]] = [:],
+        workingDirectory: String = FileManager.default.currentDirectoryPath
     ) {
         var sources: [String: LabSource] = [:]
         for path in Set(diagnostics.map(\.path)) {
-            guard let file = try? Library.file(path).get() else { continue }
-            sources[path] = try? LabSource.read(file.bytes, path: path).get()
+            guard let bytes = unsaved[path] ?? (try? Library.file(path).get())?.bytes else { continue }
+            sources[path] = try? LabSource.read(bytes, path: path).get()
         }
         runs = [Run(results: diagnostics.map { Result($0, in: sources[$0.path], base: workingDirectory) })]
     }
@@ -91,16 +93,9 @@ package struct SARIFLog: Encodable {
 
         /// RFC 3986: a colon in the first segment would end a scheme.
         init(path: String, base: String) {
-            let path = path.hasPrefix("/") ? Self.relative(path, to: base) : path
+            let path = path.hasPrefix("/") ? ReportPaths.relative(path, to: base) : path
             let allowed = CharacterSet.urlPathAllowed.subtracting(CharacterSet(charactersIn: ":"))
             uri = path.addingPercentEncoding(withAllowedCharacters: allowed) ?? path
-        }
-
-        private static func relative(_ path: String, to base: String) -> String {
-            let (target, start) = (path.split(separator: "/"), base.split(separator: "/"))
-            let shared = zip(target, start).prefix { $0 == $1 }.count
-            return (Array(repeating: "..", count: start.count - shared) + target.dropFirst(shared)).joined(
-                separator: "/")
         }
     }
 

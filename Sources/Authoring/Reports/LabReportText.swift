@@ -1,0 +1,35 @@
+package import LabEngine
+import LabFormat
+package import LabLibrary
+import Wording
+
+/// A lab test's report as text: a line per failure or warning with its place, how to play it, and a summary.
+package enum LabReportText {
+    package static func lines(
+        _ report: LabReport, in library: LabSearchPath, paths: ReportPaths = .unchanged
+    ) -> [String] {
+        let lines = TestFinding.all(of: report, in: library, paths: paths).flatMap { finding -> [String] in
+            [finding.text] + (finding.reproduction.map { ["  " + $0] } ?? [])
+        }
+        return lines + [summary(report)]
+    }
+
+    /// The same for GitHub Actions, with an annotation for each failure or warning.
+    package static func annotations(_ report: LabReport, in library: LabSearchPath, paths: ReportPaths) -> [String] {
+        let annotations = TestFinding.all(of: report, in: library, paths: paths).map { finding in
+            GitHubAnnotation(
+                severity: finding.result.passed ? .warning : .error, path: finding.path, line: finding.result.line,
+                title: "shardlab test (\(finding.result.kind.name))", message: finding.details)
+        }
+        return annotations.map(\.text) + [GitHubAnnotation.inert(summary(report))]
+    }
+
+    private static func summary(_ report: LabReport) -> String {
+        if report.isUntested {
+            return "\(report.lab): not tested because of \(counted(report.results.count, "error"))."
+        }
+        let (tests, seeds) = (counted(report.results.count, "test"), counted(report.seeds, "seed"))
+        let outcome = report.passed ? "\(tests) passed" : "\(report.failures.count) of \(tests) failed"
+        return "\(report.lab): \(outcome) with \(seeds)."
+    }
+}

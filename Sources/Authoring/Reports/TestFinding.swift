@@ -1,0 +1,60 @@
+import LabEngine
+import LabFormat
+import LabLibrary
+
+/// A failure or a warning of a lab's test, as every report words it.
+struct TestFinding {
+    let result: ProofResult
+    /// The lab's file, as reports name it.
+    let path: String
+    /// One line that starts with the file and the line.
+    let text: String
+    /// How to play the step as the learner for whom it fails; nil where that would show nothing.
+    var reproduction: String?
+
+    /// Nil if the test passed without a warning.
+    init?(_ result: ProofResult, of report: LabReport, in library: LabSearchPath, paths: ReportPaths) {
+        guard let message = result.failure ?? result.warning.map({ "Warning: \($0)" }) else { return nil }
+        self.result = result
+        path = paths.shown(report.path)
+        let step = result.step.map { "\($0): " } ?? ""
+        let test = "\(step)\(result.kind.name) \"\(result.subject)\" (\(result.learner)): "
+        text = "\(path):\(result.line): \(result.kind == .lint ? "" : test)\(message)"
+        let isKnown = library.folder(ofLab: result.lab)?.path(result.lab + ".md") == report.path
+        let lab = isKnown ? result.lab : path
+        reproduction = Self.command(result, lab: lab, labsPath: library.labsOption).map { "To reproduce: \($0)" }
+    }
+
+    /// The text, and how to reproduce it on a second line.
+    var details: String { [text, reproduction].compactMap(\.self).joined(separator: "\n") }
+
+    /// A report's findings without repetitions.
+    static func all(of report: LabReport, in library: LabSearchPath, paths: ReportPaths) -> [TestFinding] {
+        var texts: Set<String> = []
+        var tests: Set<[String]> = []
+        return report.results.compactMap { result in
+            // It may fail in several modes.
+            guard var finding = TestFinding(result, of: report, in: library, paths: paths),
+                texts.insert(finding.text).inserted
+            else { return nil }
+            // The same failure of other learners is played in the same way.
+            let isFirst = tests.insert([result.kind.rawValue, result.step ?? "", result.subject]).inserted
+            if !isFirst { finding.reproduction = nil }
+            return finding
+        }
+    }
+
+    private static func command(_ result: ProofResult, lab: String, labsPath: String?) -> String? {
+        guard let step = result.stepNumber, result.step != nil, let mode = Mode(rawValue: result.mode) else {
+            return nil
+        }
+        let call = RunCall(lab: lab, learner: result.learner, mode: mode, step: step, labsPath: labsPath).text
+        switch result.kind {
+        case .wrong: return "\(call), then :wrong \"\(result.subject)\""
+        case .untouched: return "\(call), then :check"
+        case .solution, .picture, .value: return "\(call), then :solution run"
+        case .blanks, .output, .leak, .scene: return call
+        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant: return nil
+        }
+    }
+}
