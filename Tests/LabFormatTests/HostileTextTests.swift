@@ -25,14 +25,30 @@ struct HostileTextTests {
         #expect(Self.lint(Self.example).isEmpty)
     }
 
-    @Test func everyByteMayBeAnother() {
-        let replacements: [UInt8] = [0, 0x0A, 0x22, 0x24, 0x3A, 0x5C, 0x60, 0x7B, 0x7D, 0x80, 0xFF]
-        for index in stride(from: 0, to: Self.example.count, by: 5) {
-            var bytes = Self.example
-            bytes[index] = replacements[index % replacements.count]
-            for diagnostic in Self.lint(bytes) {
-                #expect(diagnostic.line >= 1 && diagnostic.column >= 1)
-                #expect(!diagnostic.message.isEmpty)
+    /// Each example of the reference is cut short, and has bytes replaced, removed and repeated.
+    @Test(arguments: Specification.pages)
+    func mutatedExamplesAreRead(_ page: String) throws {
+        let replacements = Array("\0\n\"$:\\`{}[]()<>|!#*-".utf8) + [0x80, 0xFF]
+        var state: UInt64 = 1
+        func next(below limit: Int) -> Int {
+            state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
+            return Int(state >> 33) % limit
+        }
+        for example in try Specification(page).examples where !example.text.isEmpty {
+            for round in 0..<12 {
+                var bytes = example.bytes
+                let start = example.textOffset + next(below: example.text.utf8.count)
+                let range = start..<min(start + 1 + next(below: 12), bytes.count)
+                switch round {
+                case 0, 1: bytes.removeSubrange(start...)
+                case 2, 3: bytes.removeSubrange(range)
+                case 4, 5: bytes.insert(contentsOf: bytes[range], at: start)
+                default: bytes[start] = replacements[next(below: replacements.count)]
+                }
+                for diagnostic in example.lint(bytes) {
+                    let isSound = diagnostic.line >= 1 && diagnostic.column >= 1 && !diagnostic.message.isEmpty
+                    #expect(isSound, "\(example.testDescription), round \(round): \(diagnostic.rendered)")
+                }
             }
         }
     }

@@ -50,11 +50,14 @@ struct SpecificationExample: CustomTestStringConvertible {
 
     private static let step = "## Read\n\n```step\nminutes: 10\npoints: 0\n```\n"
 
-    /// Lints the example; lines count from the example's first.
-    func diagnostics() -> [String] {
-        let (before, after) = surroundings
-        let shift = before.split(separator: "\n", omittingEmptySubsequences: false).count - 1
-        let bytes = Array((before + text + after).utf8)
+    /// The whole file that is linted.
+    var bytes: [UInt8] { Array((surroundings.before + text + surroundings.after).utf8) }
+
+    /// Where `text` starts in `bytes`.
+    var textOffset: Int { surroundings.before.utf8.count }
+
+    /// Lints bytes as the kind of file that the example is.
+    func lint(_ bytes: [UInt8]) -> [Diagnostic] {
         let linter = Linter(
             vocabulary: .stub, index: .example, scenes: ["balancers", "replicas", "ring", "shards"],
             metrics: Self.metrics)
@@ -66,7 +69,13 @@ struct SpecificationExample: CustomTestStringConvertible {
             found = linter.diagnostics(of: parseEnhancements(bytes: bytes, path: "enhancements.md"))
         case .course: found = linter.diagnostics(of: parseCourse(bytes: bytes, path: "course.md"))
         }
-        return found.map { diagnostic in
+        return found
+    }
+
+    /// Lints the example; lines count from the example's first.
+    func diagnostics() -> [String] {
+        let shift = surroundings.before.split(separator: "\n", omittingEmptySubsequences: false).count - 1
+        return lint(bytes).map { diagnostic in
             Diagnostic(
                 path: diagnostic.path, line: max(1, diagnostic.line - shift), column: diagnostic.column,
                 message: Self.shifted(diagnostic.message, by: shift), remedy: diagnostic.remedy, rule: diagnostic.rule
