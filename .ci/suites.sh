@@ -4,7 +4,7 @@
 logs=.build/logs
 failed=()
 mkdir -p $logs
-PATH=$PWD/.build/tools/oxlint/bin:$PWD/.build/tools/mongod/bin:$PWD/.build/tools/python/bin:$PATH
+for tool in python mongod actionlint oxlint; do PATH=$PWD/.build/tools/$tool/bin:$PATH; done
 
 # suite NAME COMMAND...: the last line of the command's output is shown as its summary.
 suite() {

@@ -1,0 +1,106 @@
+"""Valid YAML of every kind, which together uses every key, and the files that hold it."""
+
+import yaml
+
+from project import Project
+
+LAB = "title: A lab\ndifficulty: beginner\nminutes: 5\nmodes: [lab, demo]\nsandbox: { shards: 2 }\n"
+STEP = "## Read\n\n```step\nminutes: 5\npoints: 0\n```\n"
+DATA = """{ file: items.csv, into: shop.items, types: { sent: date }, decimal: point, dates: day-first, missing: [NA],
+          separator: comma, header: 1 }"""
+
+SAMPLES = [
+    (
+        "lab",
+        """
+        title: A lab
+        description: Shows every key.
+        language: pt-BR
+        author: The database team
+        difficulty: beginner
+        minutes: 5
+        tags: [keys]
+        capability: SCALE-OUT
+        source: The manual
+        modes: [lab]
+        scene: shards
+        database: shop
+        data: [DATA]
+        prerequisites: [scale-out/overview]
+        concepts: [{ term: Chunk, means: A range. }]
+        variables: { home: { pick: [north, south] }, size: { int: [1, 9], step: 2, not: home } }
+        sandbox: { shards: 2, replicas: 3, tier: M40, region: EU_WEST_2, routers: 1, auth: false }
+        """,
+    ),
+    ("lab", LAB.replace("{ shards: 2 }", "{ shards: [{ name: north, region: EU_CENTRAL_1 }] }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ names: [north], regions: [EU_WEST_1, us-east-1] }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [cfg-1] }")),
+    (
+        "course",
+        """
+        title: A course
+        subtitle: With every key
+        description: Shows every key.
+        language: de
+        author: The database team
+        labs: [scale-out/overview, { lab: scale-out/setup, requires: [scale-out/overview] }]
+        modes: [lab]
+        audience: Developers
+        story: A cluster grows.
+        place: 1
+        resources: [{ title: The manual, url: "https://example.org", reason: It has the details. }]
+        questions: [{ ask: "What moves?", answer: Ranges. }]
+        """,
+    ),
+    ("enhancements", "{ title: A topic, capability: SCALE-OUT, source: The manual, language: de, author: The team }"),
+    ("enhancement", "{ capability: SCALE-OUT, source: The manual, section: Balancing }"),
+    (
+        "step",
+        """
+        { id: look, minutes: 5, points: 0, enhancement: scale-out.concepts, modes: [lab], needs: [read], help: words,
+          scene: shards, parts: [north], showGoal: true, data: [DATA] }
+        """,
+    ),
+    ("quiz", "{ ask: Which, predict: true, options: [{ text: A, right: true }, { text: B, why: Late, last: true }] }"),
+    ("quiz", "{ ask: How many, answer: cluster.shards().length, within: 0.5 }"),
+    ("quiz", "{ ask: Which command, text: [movePrimary] }"),
+    ("goal", "{ value: cluster.shards().length, better: lower }"),
+    ("quantity", "{ value: cluster.shards().length, unit: shards, label: serve, atLeast: 2, marks: share }"),
+    ("quantity", "{ value: cluster.shards().length, label: serve, atMost: 2 }"),
+    ("chart", "{ title: Chunks, series: chunk_counts, x: ts, y: value, type: bar, last: 1h }"),
+    ("table", "{ title: Chunks, series: 'chunk_counts{shard=\"north\"}', last: 1h }"),
+    ("table", "{ title: Shards, rows: cluster.shards(), columns: [name] }"),
+    ("timeline", "{ title: Events, namespace: shop.items, last: 1h }"),
+    ("topology", "{ title: Shards }"),
+    ("replication", "{ title: Members }"),
+]
+
+
+def samples() -> list[tuple[str, dict]]:
+    return [(kind, yaml.safe_load(text.replace("DATA", DATA))) for kind, text in SAMPLES]
+
+
+def save(project: Project, number: int, kind: str, value) -> str:
+    """Writes a file with this YAML in its place, and returns the path."""
+    text = yaml.safe_dump(value, sort_keys=False, width=1000)
+    path = f"labs/samples/{number}.md"
+    if kind == "lab":
+        content = f"---\n{text}---\n\n{STEP}"
+    elif kind == "course":
+        path, content = f"labs/courses/{number}.md", f"---\n{text}---\n"
+    elif kind == "enhancements":
+        path, content = f"labs/topic-{number}/enhancements.md", f"---\n{text}---\n"
+    elif kind == "enhancement":
+        path = f"labs/topic-{number}/enhancements.md"
+        content = f"---\ntitle: A topic\n---\n\n## topic-{number}.text\n\n```{kind}\n{text}```\n"
+    else:
+        before = {"step": "## Look\n\n", "quantity": '```check "Served"\nload.running\n```\n\n'}.get(kind, "")
+        title = ' "Few shards"' if kind == "goal" else ""
+        content = f"---\n{LAB}---\n\n{STEP}\n{before}```{kind}{title}\n{text}```\n"
+    project.write(path, content)
+    return path
+
+
+def save_attachments(project: Project):
+    """Writes the data files that the samples name."""
+    project.write("labs/samples/items.csv", "name,sent\nlamp,2026-01-02\n")

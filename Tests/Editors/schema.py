@@ -1,0 +1,130 @@
+"""Validates YAML with the output of `shardlab schema`, and compares the verdicts with those of lint."""
+
+import copy
+import json
+import re
+from collections.abc import Iterator
+
+import yaml
+from jsonschema import Draft7Validator
+
+import samples
+from project import SOURCES, Project, blocks, expect
+
+# The rules for mistakes that a schema can express.
+RULES = {"unknown-key", "missing-key", "value", "empty-text", "variable-value", "unknown-scene", "unknown-metric"}
+# Their messages that depend on other values or files.
+BEYOND_SCHEMA = re.compile("not declared above|the lower one first|has only one value")
+# Wrong kinds, and texts that YAML would give another type.
+REPLACEMENTS = [[], ["a"], {"a": "b"}, "", "word", "Two Words", "true", "3", True, 0]
+# Each side of the limits.
+NUMBERS = [1.5, -1, 4, 7, 8, 9, 20, 21, 1000, 1001, 10_000, 10_001, 1_000_000, 1_000_001]
+LANGUAGES = """
+    no DE-at zh-Hant-TW es-419 zh-yue de-CH-1996 sl-rozaj-biske en-u-ca-gregory en-x-a German de_DE d de- de--AT
+    de-AT-CH de-a de-u-x en-x de-123456789 dé 12
+""".split()
+
+
+def paths(value, path=()) -> Iterator[tuple]:
+    """The path to every value inside this one, and to itself."""
+    yield path, value
+    children = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else []
+    for key, child in children:
+        yield from paths(child, (*path, key))
+
+
+def changed(sample: dict, path: tuple, *replacement):
+    """A copy in which the value at a path is replaced, or removed if no replacement is given."""
+    root = {"": copy.deepcopy(sample)}
+    parent, (*above, last) = root, ("", *path)
+    for key in above:
+        parent = parent[key]
+    if replacement:
+        parent[last] = replacement[0]
+    else:
+        del parent[last]
+    return root[""]
+
+
+def mutations(sample: dict) -> Iterator[dict]:
+    for path, value in paths(sample):
+        if isinstance(value, dict):
+            yield changed(sample, path, value | {"unknown": "a"})
+        if not path:
+            continue
+        if remainder := changed(sample, path):
+            yield remainder
+        others = list(REPLACEMENTS)
+        others += NUMBERS if type(value) in (int, float) else []
+        others += {"language": LANGUAGES, "description": ["x" * 90, "x" * 91]}.get(path[-1], [])
+        yield from (changed(sample, path, other) for other in others)
+
+
+def combinations(found: list[tuple[str, dict]]) -> Iterator[tuple[str, dict]]:
+    """Each block with a key of another sample of its kind, for keys that exclude or need each other."""
+    for kind, sample in found:
+        for other in (other for other_kind, other in found if other_kind == kind):
+            yield from ((kind, sample | {key: other[key]}) for key in other if key not in sample)
+
+
+def check_samples_are_complete(schemas: dict, found: list[tuple[str, dict]]):
+    for kind, schema in schemas.items():
+        declared = {key for path, value in paths(schema) if path[-1:] == ("properties",) for key in value}
+        used = {path[-1] for name, sample in found if name == kind for path, _ in paths(sample) if path}
+        expect(declared <= used, f"no sample of {kind} has {sorted(declared - used)}. Add it to samples.py.")
+
+
+def check_agreement(project: Project, validators: dict, found: list[tuple[str, dict]]) -> int:
+    cases = found + list(combinations(found)) + [(kind, each) for kind, sample in found for each in mutations(sample)]
+    files = [samples.save(project, number, kind, value) for number, (kind, value) in enumerate(cases)]
+    samples.save_attachments(project)
+    messages = {}
+    for diagnostic in json.loads(project.run("shardlab", "lint", "--json", status=1)):
+        if diagnostic["rule"] in RULES:
+            messages.setdefault(diagnostic["path"], []).append(diagnostic["message"])
+    for file in files[: len(found)]:
+        expect(file not in messages, f"a sample has mistakes: {messages.get(file)}")
+    differences = []
+    for file, (kind, value) in zip(files, cases):
+        error = next(validators[kind].iter_errors(value), None)
+        expressible = [message for message in messages.get(file, []) if not BEYOND_SCHEMA.search(message)]
+        if error and file not in messages:
+            differences.append(f"{kind}: only the schema refuses {error.json_path}: {error.message[:150]}")
+        elif expressible and not error:
+            differences.append(f"{kind}: only lint says: {expressible[0]}")
+    expect(not differences, "the schema and lint disagree:\n" + "\n".join(dict.fromkeys(differences)))
+    return len(cases)
+
+
+def check_shipped_labs(validators: dict) -> int:
+    count = 0
+    for path in sorted(SOURCES.glob("labs/*/*.md")):
+        text = path.read_text()
+        kind = "enhancements" if path.stem == "enhancements" else "course" if path.parent.name == "courses" else "lab"
+        parts = [(kind, text[4 : text.index("\n---\n")])] + [block for block in blocks(text) if block[0] in validators]
+        for kind, content in parts:
+            # An expression may contain ": " without quotes, which is not valid YAML.
+            quoted = re.sub(r"(?m)^(answer|value|rows|atLeast|atMost): ([^'\"|>].*: .*)$", quote, content)
+            for error in validators[kind].iter_errors(yaml.safe_load(quoted)):
+                expect(False, f"{path}: the schema of {kind} refuses {error.json_path}: {error.message}")
+            count += 1
+    return count
+
+
+def quote(line: re.Match) -> str:
+    return f"{line[1]}: {json.dumps(line[2])}"
+
+
+def check(project: Project) -> str:
+    combined = json.loads(project.run("shardlab", "schema"))
+    schemas = {kind: json.loads(project.run("shardlab", "schema", kind)) for kind in combined["definitions"]}
+    for schema in [combined, *schemas.values()]:
+        expect(schema["$schema"] == Draft7Validator.META_SCHEMA["$id"], "the schema does not declare draft 7")
+        Draft7Validator.check_schema(schema)
+    found = samples.samples()
+    expect(all(Draft7Validator(combined).is_valid(sample) for _, sample in found), "the whole schema refuses a sample")
+    expect(not Draft7Validator(combined).is_valid({"unknown": "a"}), "the whole schema accepts anything")
+    check_samples_are_complete(schemas, found)
+    validators = {kind: Draft7Validator(schema) for kind, schema in schemas.items()}
+    shipped = check_shipped_labs(validators)
+    return f"the schema accepts {shipped} blocks, agrees with lint on {check_agreement(project, validators, found)}"
