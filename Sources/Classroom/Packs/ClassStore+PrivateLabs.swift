@@ -11,6 +11,13 @@ extension ClassStore {
         }
     }
 
+    /// Whether a lab was uploaded to a class, and the server does not have it itself.
+    package func isPrivate(lab: String) throws(ProgressError) -> Bool {
+        try progress.read { db in
+            try Int.fetchOne(db, sql: "SELECT 1 FROM private_lab WHERE lab = ?", arguments: [lab]) != nil
+        }
+    }
+
     static func uploadedLabs(in classID: Int64, _ db: Database) throws -> Set<String> {
         try String.fetchSet(
             db, sql: "SELECT item FROM pack JOIN pack_item ON pack = id WHERE class = ? AND kind = 'lab'",

@@ -1,3 +1,4 @@
+import Classroom
 package import LabEngine
 import LabFormat
 import LabLibrary
@@ -35,9 +36,12 @@ package struct PreparedSubmission {
             try? Submission.text(of: ReplayedAttempt(attempt, work.store, editions).session, name: name(attempt))
         }
         text = try GradingError.wrapping {
+            // The text of a lab has its solutions, which the learners of a class must not get for its own labs.
+            let isPrivate = try ClassStore(work.store).isPrivate(lab: attempts.best.header.lab)
             while true {
                 let text = try Submission.text(
-                    of: best.session, edition: best.texts, name: name(attempts.best), otherAttempts: others,
+                    of: best.session, edition: isPrivate ? nil : best.texts, name: name(attempts.best),
+                    otherAttempts: others,
                     otherHelp: attempts.otherHelp)
                 guard text.utf8.count > Submission.limitBytes, others.popLast() != nil else { return text }
             }

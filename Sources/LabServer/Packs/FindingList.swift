@@ -29,7 +29,7 @@ struct FindingList {
         let title: Markup = file.map { "<code translate=\"no\">\($0)</code>" } ?? "The pack"
         return """
             <section class="card listing findings">
-              <header><h2>\(title)</h2><span class="dim">\(Self.summary(of: findings))</span></header>
+              <header><h2>\(title)</h2>\(if: findings.count > 1, "<span class=\"dim\">\(Self.summary(of: findings))</span>")</header>
               <ul role="list">\(findings.map(row))</ul>
             </section>
             """

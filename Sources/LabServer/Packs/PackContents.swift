@@ -16,7 +16,7 @@ struct PackContents {
 
     var markup: Markup {
         let catalogue: Catalogue = request.catalogue
-        let labs: [Lab] = catalogue.orderedLabs.filter(report.labs.contains).compactMap { catalogue.labs[$0] }
+        let labs: [Lab] = report.allLabs(in: catalogue).compactMap { catalogue.labs[$0] }
         let courses: [Course] = report.courses.compactMap(catalogue.course)
         return "\(card("Labs", labs.map(row)))\(card("Courses", courses.map(row)))"
     }
@@ -29,9 +29,10 @@ struct PackContents {
 
     private func row(_ lab: Lab) -> Markup {
         let title = request.catalogue.title(ofLab: lab.id)
+        let origin: String = report.labs.contains(lab.id) ? "" : ", from this server"
         return """
             <li><b>\(title)</b>\(if: !schedule.contains(lab.id), "<span class=\"tag\">Not chosen</span>")
-              <span class="dim">\(lab.minutes) min, \(counted(lab.points, "point"))</span>
+              <span class="dim">\(lab.minutes) min, \(counted(lab.points, "point"))\(origin)</span>
               \(link("Try", title, to: LabAddress(lab, in: nil).path()))</li>
             """
     }

@@ -1,4 +1,6 @@
 import Classroom
+import LabFormat
+import LabHosting
 import LabLibrary
 import LabViews
 import Wording
@@ -7,11 +9,11 @@ import Wording
 enum PackForm {
     static let limit = UploadLimit(bytes: PackLimits.maxBytes)
 
-    static func upload(_ label: String, to address: ClassAddress, hint: Markup? = nil) -> Markup {
+    static func upload(_ label: String, to address: ClassAddress, style: String = "", hint: Markup? = nil) -> Markup {
         """
         <form class="file-form" method="post" action="\(address.path("packs"))" enctype="multipart/form-data">
           <label class="field"><span>\(label)</span><input type="file" name="pack" required\(limit.attributes)></label>
-          <button>Upload</button>
+          <button\(class: style)>Upload</button>
           \(hint.map { "<p class=\"dim\">\($0)</p>" })
         </form>
         """
@@ -55,5 +57,13 @@ extension UploadedPack {
         case .current: "<span class=\"tag good\">Available</span>"
         case .retired: "<span class=\"tag\">Replaced</span>"
         }
+    }
+}
+
+extension PackReport {
+    /// The pack's labs, and the server's labs that its courses include.
+    func allLabs(in catalogue: Catalogue) -> [String] {
+        let included = Set(courses.compactMap(catalogue.course).flatMap { $0.labs.map(\.lab.name) })
+        return catalogue.orderedLabs.filter { included.contains($0) || labs.contains($0) }
     }
 }

@@ -14,15 +14,15 @@ struct PackList {
 
     var markup: Markup {
         let hint: Markup = """
-            Make a pack of your labs with <code>shardlab pack</code>. It is linted and tested before this class sees
-            it.\(if: !packs.isEmpty, " A pack with the same name replaces the earlier version.")
+            Upload a file from <code>shardlab pack</code>, or a zip file of your labs folder. It is linted and tested
+            before this class sees it.
             """
         return """
             <section class="card listing packs" id="packs" aria-labelledby="packs-title">
               <header><h2 id="packs-title">Your own labs</h2>
                 <p class="dim">\(hint)</p></header>
               \(if: !packs.isEmpty, "<ul role=\"list\">\(packs.map(row))</ul>")
-              <footer>\(PackForm.upload("Pack", to: request.address))</footer>
+              <footer>\(PackForm.upload("Pack or zip file", to: request.address))</footer>
             </section>
             """
     }

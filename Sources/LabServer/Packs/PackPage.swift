@@ -70,7 +70,7 @@ struct PackPage {
         let errors = FindingList.summary(of: report.findings.filter(\.isError))
         let isCut: Bool = report.omitted > 0 && report.findings.allSatisfy(\.isError)
         let hint: Markup = "To find errors sooner, run <code>shardlab lint</code> and <code>shardlab test</code> first."
-        let form = PackForm.upload("Pack", to: address, hint: hint)
+        let form = PackForm.upload("Pack or zip file", to: address, style: "main", hint: hint)
         return """
             <p class="notice bad" role="alert"><b>\(pack.fileName) has \(isCut ? "at least " : "")\(errors).</b> \(kept)</p>
             <div class="columns">
@@ -85,30 +85,32 @@ struct PackPage {
     // MARK: Once it is accepted
 
     private var accepted: Markup {
-        """
-        <div class="columns">
-          <div class="stack">\(summary)\(PackContents(report, request, schedule: schedule).markup)\(FindingList(report: report).markup)</div>
-          <div class="stack">\(version)\(earlierVersions)</div>
-        </div>
-        """
+        let contents = PackContents(report, request, schedule: schedule)
+        return """
+            <div class="columns">
+              <div class="stack">\(summary)\(contents.markup)\(FindingList(report: report).markup)</div>
+              <div class="stack">\(version)\(earlierVersions)</div>
+            </div>
+            """
     }
 
     private var summary: Markup {
-        let isChosen: Bool = report.labs.allSatisfy(schedule.contains)
+        let isChosen: Bool = report.allLabs(in: request.catalogue).allSatisfy(schedule.contains)
         let deadlines: Markup =
-            "<a class=\"button\(if: isChosen, " main")\" href=\"\(address.path("labs"))#labs\">Set deadlines</a>"
-        let state: String =
-            isChosen
-            ? "The class's learners can start now."
-            : "Labs that you do not choose are open for practice, without grades."
-        let dropped: [String] = (others.first?.report?.labs ?? []).filter { !report.labs.contains($0) }
-        let note: Markup = "<p>No longer in the pack: \(listed(dropped)). The work and grades are kept.</p>"
+            "<a class=\"button\(if: isChosen, " main")\" href=\"\(address.path("labs"))\">Set deadlines</a>"
         let choose = PackForm.button(.choose, "Choose all for the class", style: "main", for: pack)
+        let warnings: String = report.findings.isEmpty ? "" : ", with \(FindingList.summary(of: report.findings))"
+        var facts: [String] = [
+            "It passed lint\(report.tests > 0 ? " and \(counted(report.tests, "test"))" : "")\(warnings).",
+            isChosen ? "Learners can start now." : "Until you choose its labs, they are open for practice only.",
+        ]
+        if !others.isEmpty { facts.append("Work on earlier versions is kept.") }
+        let dropped: [String] = (others.first?.report?.labs ?? []).filter { !report.labs.contains($0) }
         return .box(
-            "\(pack.contents) passed \(counted(report.tests, "test"))",
+            "\(pack.contents) for this class",
             """
-            <p>\(state)\(if: !others.isEmpty, " Those who began in an earlier version keep their points.")</p>
-            \(if: !dropped.isEmpty, note)
+            <p>\(facts.joined(separator: " "))</p>
+            \(if: !dropped.isEmpty, "<p class=\"notice\">No longer in the pack, and closed to learners: \(listed(dropped)).</p>")
             <div class="buttons">\(if: !isChosen, choose)\(deadlines)</div>
             """)
     }

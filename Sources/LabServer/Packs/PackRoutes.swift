@@ -114,7 +114,7 @@ struct PackRoutes: Sendable {
         let (pack, action) = (try pack(in: request), try request.staff.action(Action.self))
         switch (action, pack.state) {
         case (.choose, .current):
-            try request.classes.assign(pack.report?.labs ?? [], to: pack.classID)
+            try request.classes.assign(pack.report?.allLabs(in: request.catalogue) ?? [], to: pack.classID)
             return .seeOther(request.address.pack(pack.id), notice: Change.packChosen)
         case (.remove, .current) where !request.fields.isConfirmed:
             return request.frame(.labs).ask(PackForm.removal(of: pack, request))

@@ -21,7 +21,7 @@ extension ManagedSite {
         let inserts: String = (1...count).map { "db.items.insertOne({ _id: \($0) })" }.joined(separator: "\n")
         return Site.lab.replacing("The Shop", with: title).replacing("== 1", with: "== \(count)")
             .replacing("db.items.insertOne({ _id: {{1 | a number}} })", with: "db.items.countDocuments()")
-            + "\n\n```solution\n\(inserts)\n```\n"
+            + "\n\n```shell solution\n\(inserts)\n```\n"
     }
 
     /// Returns the upload's page once its check has ended, or else the refusal.

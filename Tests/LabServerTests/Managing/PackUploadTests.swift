@@ -24,7 +24,7 @@ struct PackUploadTests {
         let (learner, stranger) = (try managed.add("Learner 07"), try managed.add("Learner 08", to: other.id))
         let pack = try ManagedSite.pack()
         let page = try await managed.upload(pack: pack)
-        #expect(page.body.contains("1 lab and 1 course passed") && page.body.contains("Secret title"))
+        #expect(page.body.contains("1 lab and 1 course for this class") && page.body.contains("Secret title"))
         let home = try await managed.get("/", as: learner)
         #expect(home.link("Start") == "\(Self.first)?course=mine")
         for path in [Self.first, "\(Self.first)?course=mine", "\(Self.first)/thumbnail.svg", "/courses/mine"] {
@@ -86,10 +86,12 @@ struct PackUploadTests {
         #expect(try await managed.get(Self.first, as: late).status == 200)
         try await managed.confirm(question)
         #expect(try await managed.get(Self.first, as: late).status == 404)
+        #expect(try await managed.post(Self.first, ["do": "line", "line": "1", "n": "2"], as: early).status == 404)
         try await managed.post(managed.path("labs"), ["do": "save", "lab": "sample/shop"])
         #expect(try await managed.get(managed.path("grades.csv")).body.contains("Learner 07,4"))
         #expect(try await managed.get(managed.path(of: early) + Self.first).body.contains("Secret title"))
-        #expect(try await managed.get(Self.first + "/submission", as: early).status == 200)
+        let submission = try await managed.get(Self.first + "/submission", as: early)
+        #expect(submission.status == 200 && !submission.body.contains("shell solution"))
         let library = try managed.classes.library(.bundled, withPacksOf: managed.classID)
         let items = try ReplayItem.all(of: managed.labClass, in: managed.classes)
         let results = Grader.inProcess(GradingEditions(library: library)).grade(items, in: managed.classes)
@@ -121,9 +123,11 @@ struct PackUploadTests {
         try managed.classes.setAssignments(["sample/shop": 5], of: managed.classID, hasAllLabs: false)
         #expect(try await managed.upload(pack: ManagedSite.pack()).body.contains("Not chosen"))
         try await managed.post(managed.latestPack, ["do": "choose"])
-        #expect(try managed.schedule.labs == ["sample/shop", "mine/first"] && managed.schedule.deadlines.count == 1)
+        #expect(
+            try managed.schedule.labs == ["sample/shop", "mine/first", "sample/two"]
+                && managed.schedule.deadlines.count == 1)
         try await managed.post(managed.latestPack, ["do": "remove", "confirmed": "1"])
-        #expect(try managed.schedule.labs == ["sample/shop"])
+        #expect(try managed.schedule.labs == ["sample/shop", "sample/two"])
     }
 
     @Test(
