@@ -1,3 +1,4 @@
+import Archives
 import Classroom
 import Grading
 import HTTPTypes

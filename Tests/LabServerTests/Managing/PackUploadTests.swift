@@ -88,7 +88,7 @@ struct PackUploadTests {
         #expect(try await managed.get(Self.first, as: late).status == 404)
         #expect(try await managed.post(Self.first, ["do": "line", "line": "1", "n": "2"], as: early).status == 404)
         try await managed.post(managed.path("labs"), ["do": "save", "lab": "sample/shop"])
-        #expect(try await managed.get(managed.path("grades.csv")).body.contains("Learner 07,4"))
+        #expect(try await managed.get(managed.path("grades.csv")).body.contains("Learner 07,,4"))
         #expect(try await managed.get(managed.path(of: early) + Self.first).body.contains("Secret title"))
         let submission = try await managed.get(Self.first + "/submission", as: early)
         #expect(submission.status == 200 && !submission.body.contains("shell solution"))
