@@ -43,6 +43,8 @@ struct ImageLintTests {
         ("![A shard](large.png)", "has 5.1 MiB, and the limit is 5 MiB"),
         ("![ ](a.png)", "The image has no description"),
         ("![alt text](a.png)", "`alt text` does not describe the image"),
+        ("<img src=\"a.png\" width=\"80\">", "The image has no description"),
+        ("<IMG SRC='b.png' ALT='A shard'>", "The image `b.png` does not exist"),
         ("![[my a.png]]", "Write `![description](my%20a.png)`"),
         ("![A shard](a.png =250x)", #"Write `<img src="a.png" alt="A shard" width="250">`"#),
     ])
@@ -66,11 +68,19 @@ struct ImageLintTests {
               - { text: "![A shard](4.png)", right: true }
               - { text: b, why: "![A shard](5.png)" }
             ```
+
+            ![A shard][six]
+
+            ```text
+            a
+            ```
+
+            [six]: 6.png
             """
         let parsed = Self.lab(text, heading: "![A shard](0.png)")
         #expect(parsed.isPlayable)
-        #expect(parsed.lab?.imagePaths == (0...5).map { "\($0).png" })
-        #expect(Self.found(parsed).map(\.line) == [9, 16, 19, 23, 25, 26])
+        #expect(parsed.lab?.imagePaths == (0...6).map { "\($0).png" })
+        #expect(Self.found(parsed).map(\.line) == [9, 16, 19, 23, 25, 26, 29])
         #expect(Self.found(parsed).filter { $0.severity == .error }.map(\.line) == [16, 19])
 
         let course = "---\ntitle: x\nlabs: [t/lab]\nmodes: [lab]\nstory: '![](a.png)'\n---\n\n![A shard](1.png)\n"

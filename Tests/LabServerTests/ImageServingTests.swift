@@ -16,6 +16,7 @@ struct ImageServingTests {
         "points: 4\n```", with: "points: 4\nenhancement: other.a\n```\n\n\(prose)")
     private static let prose = """
         ![A "wide" shelf](a.svg) ![Gone](gone.png) ![Data](data.csv) ![Outside](../other/a.svg)
+        <img src="b.svg" alt="Half" width="100"> and
         [![An icon](dark.svg)](https://example.org)
         """
 
@@ -23,6 +24,7 @@ struct ImageServingTests {
     private static let files: [String: String] = [
         "sample/a.svg": svg(width: 300, "<script>a()</script>"),
         "sample/dark.svg": svg(width: 600, "<style>@media (prefers-color-scheme: dark) {}</style>"),
+        "sample/b.svg": svg(width: 200),
         "sample/data.csv": "a,b\n",
         "other/enhancements.md": "---\ntitle: More\n---\n\n## other.a\n\n![Another shelf](a.svg)\n",
         "other/a.svg": svg(width: 400),
@@ -45,6 +47,7 @@ struct ImageServingTests {
             #expect(page.contains("width=\"\(width)\" height=\"100\""))
             #expect(page.contains("<a class=\"image-link\" href=\"\(address)\""))
         }
+        #expect(page.contains("alt=\"Half\" width=\"100\" height=\"50\""))
         // Within a link, and without a backing.
         let icon = try Self.address(of: "An icon", in: page)
         #expect(page.contains("<img class=\"image\" src=\"\(icon)\"") && !page.contains("href=\"\(icon)\""))

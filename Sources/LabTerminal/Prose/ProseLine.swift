@@ -42,7 +42,7 @@ struct ProseLine {
     /// The path starts in the labs folder.
     private func image(_ description: [ProseText], at destination: String, _ paint: Paint?) -> String {
         let folder = links.file.split(separator: "/").dropLast().map { "\($0)/" }.joined()
-        let path = destination.contains(":") ? nil : LabFiles.normalized(folder + destination)
+        let path = LabImage.path(of: destination).map { folder + $0 }
         let name = description.isEmpty ? "" : text(description, paint) + " "
         return "[Image: \(name)\(painted("(\(path ?? destination))", paint))]"
     }
