@@ -10,7 +10,7 @@ extension CommandLineTests {
         /// The files in a folder of the project, with their topics, sorted.
         private func files(in folder: String) throws -> [String] {
             let found = FileManager.default.enumerator(atPath: Recording.project.appending(path: folder).path)
-            return (found?.allObjects ?? []).compactMap { $0 as? String }.filter { $0.contains(/\w\.\w+$/) }.sorted()
+            return (found?.allObjects ?? []).compactMap { $0 as? String }.filter { $0.contains(/\w\.[a-z]+$/) }.sorted()
         }
 
         private func source() throws -> String {
