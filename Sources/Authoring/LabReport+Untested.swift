@@ -10,7 +10,7 @@ extension LabReport {
     /// The report of a lab that cannot be read. Its failures are lint's errors if it is on disk, and else `error`.
     init(unreadable path: String, error: LibraryError, in library: LabSearchPath?) {
         var errors: [Diagnostic] = []
-        if let library, FileFacts(path)?.kind == .file {
+        if let library, FileFacts(path, isLink: true) != nil {
             errors = ((try? LintPaths.diagnostics(ofLab: path, in: library)) ?? []).filter { $0.severity == .error }
         }
         var problems: [(subject: String, line: Int, message: String)] = errors.map { error in

@@ -59,7 +59,9 @@ struct Lint: ParsableCommand {
             if let name {
                 let contents = try Self.standardInput()
                 unsaved[name] = contents
-                diagnostics = try LintPaths.diagnostics(ofFile: name, contents: contents, in: library)
+                diagnostics =
+                    try contents.map { try LintPaths.diagnostics(ofFile: name, contents: $0, in: library) }
+                    ?? [LabSource.tooLarge(name, bytes: nil)]
             } else {
                 Self.printSkippedFiles(paths, in: library, format: format)
                 diagnostics = try LintPaths.diagnostics(paths, in: library)
@@ -69,10 +71,11 @@ struct Lint: ParsableCommand {
         }
     }
 
-    /// At most one byte more than a lab may have, so that endless input is refused as too large.
-    private static func standardInput() throws -> [UInt8] {
+    /// Nil if it is larger than a lab may be. The rest is not read, because it may be endless.
+    private static func standardInput() throws -> [UInt8]? {
         do {
-            return Array(try FileHandle.standardInput.read(upToCount: LabSource.maximumBytes + 1) ?? Data())
+            let data = try FileHandle.standardInput.read(upToCount: LabSource.maximumBytes + 1) ?? Data()
+            return data.count > LabSource.maximumBytes ? nil : Array(data)
         } catch {
             throw Problem("Cannot read standard input. Pipe the text of a lab into the command.")
         }
