@@ -14,6 +14,10 @@ package enum LabPaths {
     package static func labs(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [Found] {
         guard !names.isEmpty else {
             let folder = library.ownOrBundled
+            // A folder with only courses has nothing else to test.
+            if folder.ids().isEmpty, !folder.courseNames().isEmpty {
+                return try labs(folder.courseNames().map { "\(LabsFolder.courses)/\($0)" }, in: library)
+            }
             return folder.ids().map { lab($0, of: folder, in: library) }
         }
         var found: [Found] = []

@@ -20,7 +20,7 @@ extension CommandLineTests {
                 let before = try shardlab.read("labs/web/first-steps.md")
                 #expect(try shardlab("new", "web/first-steps").status == 2)
                 #expect(try shardlab.read("labs/web/first-steps.md") == before)
-                for name in ["web", "Web/x", "courses/x", "../x", "web/enhancements", "web/x/y", ""] {
+                for name in ["web", "Web/x", "courses/X", "../x", "web/enhancements", "web/x/y", ""] {
                     #expect(try shardlab("new", name).status == 2, "\(name)")
                 }
             }

@@ -80,6 +80,7 @@ import Testing
             ([Entry("labs/t/\u{1B}[2J")], #""t/?[2J" is a hidden file, or has a backslash or control character"#),
             ([Entry("labs/t/" + String(repeating: "n", count: 239))], "is longer than 240 bytes"),
             ([Entry("labs/t/2/3/4/5/6/7/8/9")], "has more than 8 parts"),
+            ([Entry(String(repeating: "x/", count: 30) + "x")], "has more than 8 parts"),
             ([Entry("labs/t/big", statedSize: PackLimits.maxUnpackedBytes)], "more than 128 MiB in total"),
             ((1...200).map { Entry("labs/t/\($0).md", "") }, "more than 200 Markdown files"),
             ((1...2_000).map { Entry("labs/t/\($0)", "") }, "more than 2000 files"),

@@ -53,5 +53,6 @@ struct EnhancementChoice {
 }
 
 extension String {
-    fileprivate func mentions(_ id: String) -> Bool { strstr(self, id) != nil }
+    /// A search in bytes, which is much faster than `contains`.
+    func mentions(_ text: String) -> Bool { strstr(self, text) != nil }
 }

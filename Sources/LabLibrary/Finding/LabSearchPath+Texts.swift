@@ -52,7 +52,8 @@ extension LabsFolder {
         let own = topic + Self.enhancements
         if !choice.isComplete, bytes(own) != nil { choice.add(own: .init(path: path(own), text: try text(own))) }
         choice.search(after)
-        for linked in (parsed?.linkedFiles ?? []).map({ $0 + ".md" }) where linked.hasSuffix(Self.enhancements) {
+        let links: [String] = lab.mentions(Self.enhancements) ? parsed?.linkedFiles ?? [] : []
+        for linked in links.map({ $0 + ".md" }) where linked.hasSuffix(Self.enhancements) {
             let isBeside = LabPath.id(of: linked) == LabPath.id(of: path(own)) && bytes(own) != nil
             choice.add(linked: isBeside ? own : linked, from: isBeside ? [self] : before + after)
         }

@@ -16,9 +16,6 @@ package struct LabSearchPath: Sendable {
     /// Versions of uploaded packs that had a lab before they were replaced or removed. They are only used for grading.
     package var earlierVersions: @Sendable (_ lab: String) -> [LabsFolder] = { _ in [] }
 
-    /// The folder that is searched first.
-    package var nearest: LabsFolder { folders[0] }
-
     /// Only the labs that are part of the program.
     package static let bundled = LabSearchPath(own: nil)
 

@@ -15,6 +15,10 @@ enum PackEntries {
     /// In a zip file with 64-bit records, the usual record has this in place of the number of entries.
     private static let unknownCount = 0xFFFF
 
+    /// For any entry, also outside the labs folder. They bound the time that the names take.
+    private static let maxNameBytes = 2 * PackLimits.maxPathBytes
+    private static let maxNameParts = 3 * PackLimits.maxDepth
+
     /// Without folders and hidden files.
     static func read(_ bytes: [UInt8]) throws(PackProblem) -> [Entry] {
         guard bytes.count <= PackLimits.maxBytes else { throw .tooLarge }
@@ -25,8 +29,11 @@ enum PackEntries {
             let count = try checkHeaders(Archive(bytes: bytes, isZipOnly: true))
             guard count == stated || stated == unknownCount else { throw PackProblem.damaged("files are missing") }
             return try unpack(Archive(bytes: bytes, isZipOnly: true))
+        } catch let error as Archive.ReadError {
+            let isEncrypted = ["passphrase", "encrypt"].contains { error.reason.lowercased().mentions($0) }
+            throw isEncrypted ? .encrypted : .damaged(error.reason)
         } catch {
-            throw error as? PackProblem ?? .damaged((error as? Archive.ReadError)?.reason ?? "it is damaged")
+            throw error as? PackProblem ?? .damaged("\(error)")
         }
     }
 
@@ -64,8 +71,9 @@ enum PackEntries {
 
     /// Windows may separate the parts with backslashes, and macOS writes accents as separate characters.
     private static func parts(of name: String) throws(PackProblem) -> [String] {
-        guard name.utf8.count <= PATH_MAX else { throw .pathTooLong(name) }
+        guard name.utf8.count <= maxNameBytes else { throw .pathTooLong(name) }
         let isSeparator = { (byte: UInt8) in byte == UInt8(ascii: "/") || byte == UInt8(ascii: "\\") }
+        guard name.utf8.count(where: isSeparator) <= maxNameParts else { throw .pathTooDeep(name) }
         let composed = name.utf8.allSatisfy { $0 < 0x80 } ? name : name.precomposedStringWithCanonicalMapping
         let parts = composed.utf8.split(whereSeparator: isSeparator).map { String(decoding: $0, as: UTF8.self) }
         let hasDrive = name.utf8.dropFirst().first == UInt8(ascii: ":")

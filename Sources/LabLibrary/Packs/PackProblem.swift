@@ -2,7 +2,7 @@ import LabEngine
 
 /// Why a file is not a usable pack.
 enum PackProblem: Error, Equatable {
-    case notZip
+    case notZip, encrypted
     case damaged(String)
     case tooLarge, unpacksTooLarge, tooManyEntries, tooManyFiles, tooManyMarkdownFiles
     case outsideFolder(String)
@@ -21,6 +21,7 @@ enum PackProblem: Error, Equatable {
     var message: String {
         switch self {
         case .notZip: "It is not a zip file. Create a pack with shardlab pack."
+        case .encrypted: "It is protected by a password. Unzip it, and create a pack of the folder with shardlab pack."
         case .damaged(let reason): "It cannot be unpacked: \(Self.shown(reason)). Copy or download it again."
         case .tooLarge: "It is larger than \(PackLimits.maxBytes >> 20) MiB. Split it, or use smaller files."
         case .unpacksTooLarge:

@@ -12,7 +12,7 @@ struct Lint: ParsableCommand {
         abstract: "Check labs, enhancements and courses for mistakes.")
 
     @Argument(
-        help: "Files or folders to check, or - for standard input. Defaults to the nearest labs folder.",
+        help: "Labs, courses, files, folders or packs to check, or - for standard input. Defaults to your own labs.",
         completion: .file())
     var paths: [String] = []
 
@@ -63,7 +63,7 @@ struct Lint: ParsableCommand {
                     try contents.map { try LintPaths.diagnostics(ofFile: name, contents: $0, in: library) }
                     ?? [LabSource.tooLarge(name, bytes: nil)]
             } else {
-                Self.printSkippedFiles(paths, in: library, format: format)
+                Self.printScope(paths, in: library, format: format)
                 diagnostics = try LintPaths.diagnostics(paths, in: library)
             }
             try Self.print(diagnostics, as: format, arguments: name.map { [$0] } ?? paths, unsaved: unsaved)
@@ -98,7 +98,11 @@ struct Lint: ParsableCommand {
         for line in lines { try Console.print(line) }
     }
 
-    static func printSkippedFiles(_ arguments: [String], in library: LabSearchPath, format: ReportFormat = .text) {
+    /// Says what is checked or skipped where that may be a surprise.
+    static func printScope(_ arguments: [String], in library: LabSearchPath, format: ReportFormat = .text) {
+        if arguments.isEmpty, library.own == nil {
+            Console.printError("There is no labs folder here or above, so the bundled labs are checked.")
+        }
         let paths = format.paths(for: arguments)
         for path in LabPaths.skippedFiles(arguments, in: library) {
             let message = "Skipping \(paths.shown(path)). Labs must be named topic/name.md inside the labs folder."

@@ -12,7 +12,8 @@ struct Test: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Test labs: solutions must pass, and untouched steps and wrong answers must fail.")
 
-    @Argument(help: "Lab ids (topic/name), files or folders. Defaults to the nearest labs folder.", completion: .file())
+    @Argument(
+        help: "Labs (topic/name), courses, files, folders or packs. Defaults to your own labs.", completion: .file())
     var paths: [String] = []
 
     @Option(help: "The number of seeds to test each lab with.")
@@ -66,7 +67,7 @@ struct Test: ParsableCommand {
         let format = try chosenFormat
         try format.cleaningErrors {
             let library = try labs.searchPath()
-            Lint.printSkippedFiles(paths, in: library, format: format)
+            Lint.printScope(paths, in: library, format: format)
             if watch { try watchFiles(in: library) }
             let reports = try runTests(in: library)
             if !reports.isEmpty, reports.allSatisfy(\.isUntested) { throw ExitStatus.usageError }

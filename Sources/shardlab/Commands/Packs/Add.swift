@@ -45,7 +45,7 @@ struct Add: ParsableCommand {
             $0.severity == .error
         }
         guard errors.isEmpty else {
-            try PackText.print(errors)
+            try Lint.print(errors)
             throw Problem(
                 "\(file) was not added, because it has \(counted(errors.count, "error")). It may need a newer shardlab; otherwise, tell its author.",
                 kind: .failedCheck)

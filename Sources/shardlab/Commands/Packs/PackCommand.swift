@@ -41,9 +41,9 @@ struct PackCommand: ParsableCommand {
 
     func run() throws {
         let library = try labs.searchPath(data)
-        Lint.printSkippedFiles(source.map { [$0] } ?? [], in: library)
         let draft = try PackDraft(source, name: name, in: library)
-        try PackText.print(draft.diagnostics)
+        Lint.printScope(source.map { [$0] } ?? [], in: library)
+        try Lint.print(draft.diagnostics)
         guard let pack = draft.pack else {
             throw Problem("No pack was written. Fix the errors first.", kind: .failedCheck)
         }

@@ -1,4 +1,3 @@
-import LabFormat
 import LabLibrary
 import LabViews
 import SystemIO
@@ -16,12 +15,6 @@ enum PackText {
         let kiB = (bytes + 1023) / 1024
         let tenthsOfMiB = (kiB * 10 + 512) / 1024
         return kiB < 1024 ? "\(kiB) KiB" : "\(tenthsOfMiB / 10).\(tenthsOfMiB % 10) MiB"
-    }
-
-    static func print(_ diagnostics: [Diagnostic]) throws {
-        for diagnostic in diagnostics {
-            try Console.print(TerminalText.cleanLine(DisplayPath.relative(diagnostic.rendered)))
-        }
     }
 
     static func warn(_ text: String) {
