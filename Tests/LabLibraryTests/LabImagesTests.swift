@@ -32,7 +32,7 @@ struct LabImagesTests {
 
     @Test func anEnhancementsImageIsInItsOwnFolderOfTheSearchPath() throws {
         let enhancements = Array("---\ntitle: More\n---\n\n## t.more\n\n![A shard](a.svg)\n".utf8)
-        let library = LabSearchPath([
+        let library = LabSearchPath(folders: [
             LabsFolder(name: "own", files: ["t/lab.md": Array(Self.lab.utf8), "t/a.svg": Self.svg(width: 1)]),
             LabsFolder(name: "pack", files: ["t/enhancements.md": enhancements, "t/a.svg": Self.svg(width: 2)]),
         ])
