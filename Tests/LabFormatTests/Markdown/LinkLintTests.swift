@@ -95,8 +95,12 @@ struct LinkLintTests {
     }
 
     @Test func resourcesOfACourseAreChecked() {
-        let resource = "resources:\n  - { title: a, url: example.org, reason: b }\n"
+        let resource =
+            "resources:\n  - { title: a, url: example.org, reason: b }\n  - { title: a, url: ops.md, reason: b }\n"
         let found = lint(["courses/c.md": "---\ntitle: x\nlabs: [t/zones]\nmodes: [lab]\n\(resource)---\n"])
-        #expect(found.map { "\($0.line):\($0.column) \($0.remedy)" } == ["6:22 Did you mean `https://example.org`?"])
+        #expect(
+            found.map { "\($0.line):\($0.column) \($0.remedy)" } == [
+                "6:22 Did you mean `https://example.org`?", "7:22 Start it with https://",
+            ])
     }
 }

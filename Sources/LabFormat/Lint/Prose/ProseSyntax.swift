@@ -15,7 +15,9 @@ enum ProseSyntax: LabRule {
         var links = LinkLint(file: "courses/\(course.id)", anchors: FileAnchors(course), index: index)
         check(course.texts, nodes: course.nodes, links: links, findings)
         for url in course.resources.map(\.url) where !findings.isFull {
-            guard let mistake = links.mistake(in: url) else { continue }
+            let isWeb = url.hasPrefix("https://") || url.hasPrefix("http://")
+            let notWeb = (message: "A resource's `url` must be a web address", remedy: "Start it with https://")
+            guard let mistake = links.mistake(in: url) ?? (isWeb ? nil : notWeb) else { continue }
             let offset = TextPlaces(LabText(url, line: 1), in: findings.source)[0]
             findings.report(.link, at: offset, mistake.message, mistake.remedy)
         }
