@@ -1,6 +1,6 @@
 extension Schema {
     /// Tables for people and classes. Times are seconds since 1970.
-    static let classTables = [people, scratch, signIn, classes, grades, help, packs].joined(separator: "\n")
+    static let classTables = [people, scratch, signIn, classes, grades, help].joined(separator: "\n")
 
     /// `learner.id` is the name under which a person's journals are recorded, and never changes. An attempt's `learner` is
     /// its owner, and `recorded_as` the name in its journal if a merge has made them differ.

@@ -91,7 +91,7 @@ enum Schema {
             try hashLinks(db)
             try ProgressStore.addMissingStatuses(db)
         }
-        migrator.registerMigration("data files and scripts of labs") { db in
+        migrator.registerMigration("files and packs of labs") { db in
             try db.execute(
                 sql: """
                     CREATE TABLE lab_file (
@@ -105,6 +105,7 @@ enum Schema {
                         PRIMARY KEY (logic, file)
                     ) WITHOUT ROWID;
                     """)
+            try db.execute(sql: packs)
         }
         return migrator
     }
