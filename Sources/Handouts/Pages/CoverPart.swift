@@ -26,8 +26,10 @@ struct CoverPart {
               \(if: !course.story.isEmpty, "<p class=\"story\">\(prose.inline(course.story))</p>")
               \(if: !course.audience.isEmpty, audience)
               \(contents)
-              \(if: !about.isEmpty, "<section><h2>About this course</h2>\(about)</section>")
-              \(resources)
+              <div class="about">
+                \(if: !about.isEmpty, "<section><h2>About this course</h2>\(about)</section>")
+                \(resources)
+              </div>
             </article>
             """
     }

@@ -22,7 +22,7 @@ struct Question {
 
     init(_ quiz: QuizPlan, of step: PlayedStep) {
         let name = step.plan.quizzes.count > 1 ? "Question \(quiz.number)" : "Question"
-        label = quiz.predict ? "\(name): predict" : name
+        label = quiz.predict ? "\(name) \u{B7} Predict first" : name
         (markdown, points, isSingleChoice) = (quiz.text.markdown, quiz.points, quiz.isSingleChoice)
         answer = step.solution?.work.answers[quiz.number]
         switch quiz.response {

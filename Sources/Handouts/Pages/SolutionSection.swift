@@ -1,13 +1,16 @@
 import LabEngine
 import LabMarkup
+import LabScenes
 import LabShell
 import LabViews
+import Scenes
 import Wording
 
 /// What only a handout with answers has for a step: hints, solutions with their output, and the result.
 struct SolutionSection {
     private let step: StepPlan
     private let solution: PlayedStep.Solution
+    private let start: Stage?
     private let prose: ProseMarkup
     private let id: String
 
@@ -16,12 +19,13 @@ struct SolutionSection {
     /// Nil in a handout without answers.
     init?(_ step: PlayedStep, prose: ProseMarkup, id: String) {
         guard let solution = step.solution else { return nil }
+        start = step.start.scene
         (self.step, self.solution, self.prose, self.id) = (step.plan, solution, prose, id)
     }
 
     func markup() -> Markup? {
         let commands = solution.work.commands
-        let scene = commands.isEmpty ? nil : solution.end.scene
+        let scene = solution.end.scene.flatMap { $0.rendered().markup == start?.rendered().markup ? nil : $0 }
         let charts = solution.end.createdCharts.enumerated().map { ChartFigure.markup($1, id: "\(id)-chart-\($0)") }
         let content: Markup = """
             \(hints)

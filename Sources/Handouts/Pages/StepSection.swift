@@ -25,8 +25,8 @@ struct StepSection {
 
     func markup() -> Markup {
         let nodes = step.plan.shownNodes
-        // The scene follows the first text and the commands that this introduces.
-        let lead = nodes.dropFirst().firstIndex { !$0.isCode } ?? nodes.count
+        // Anywhere within the text, the scene could separate a sentence from its commands.
+        let lead = nodes.lastIndex(where: \.isText).map { $0 + 1 } ?? 0
         let scene = step.start.scene.map { Figures.scene($0, "At the start", id: "\(id)-start") }
         return """
             <section class="step" id="\(id)">
@@ -123,10 +123,10 @@ struct StepSection {
 }
 
 extension PlannedNode {
-    fileprivate var isCode: Bool {
+    fileprivate var isText: Bool {
         switch self {
-        case .code, .shell, .given, .fill: true
-        case .prose, .quiz, .check, .goal, .picture: false
+        case .prose, .code, .shell, .given, .fill: true
+        case .quiz, .check, .goal, .picture: false
         }
     }
 }
