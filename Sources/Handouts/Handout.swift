@@ -36,12 +36,13 @@ package struct Handout {
     /// Steps without a scene, because it would show how an earlier step is solved.
     package var omittedScenes: Int { labs.flatMap(\.steps).count { $0.start.scene == nil } }
 
-    package func pages() -> [Page] {
-        let site = Addresses(self, isOnePage: false)
-        let separate = site.parts.map { part in
-            PageFrame(site).page(of: part, markup(of: part, site))
-        }
-        let whole = Addresses(self, isOnePage: true)
+    package func pages() throws(HandoutError) -> [Page] { try pages(maxImageBytes: EmbeddedImages.maxBytes) }
+
+    func pages(maxImageBytes: Int) throws(HandoutError) -> [Page] {
+        let site = Addresses(self, isOnePage: false, maxImageBytes: maxImageBytes)
+        let separate = site.parts.map { PageFrame(site).page(of: $0, markup(of: $0, site)) }
+        try site.images.checkLimit()
+        let whole = Addresses(self, isOnePage: true, maxImageBytes: maxImageBytes)
         return separate + [PageFrame(whole).printPage(whole.parts.map { markup(of: $0, whole) })]
     }
 

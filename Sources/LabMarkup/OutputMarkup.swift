@@ -9,18 +9,19 @@ package struct OutputMarkup {
 
     /// Lines and characters of an output that are shown.
     private let maxLines: Int
-    private static let maxCharacters = 16_000
+    private static let maxPrintedRows = 8
+    private let maxCharacters: Int
     /// A value with more lines than the first number is folded after the second.
     private static let maxUnfoldedLines = 12
     private static let linesBeforeFold = 7
 
     package init(fullOutputPath: String) {
-        (self.fullOutputPath, maxLines) = (fullOutputPath, 200)
+        (self.fullOutputPath, maxLines, maxCharacters) = (fullOutputPath, 200, 16_000)
     }
 
     /// For printing the beginning of an output.
     package init(maxLines: Int) {
-        (fullOutputPath, self.maxLines) = (nil, maxLines)
+        (fullOutputPath, self.maxLines, maxCharacters) = (nil, maxLines, 80 * maxLines)
     }
 
     package func markup(_ text: String, briefs: [Brief]) -> Markup {
@@ -34,10 +35,11 @@ package struct OutputMarkup {
         return "\(parts)"
     }
 
-    private func text(_ whole: String, isCut: Bool) -> Markup {
+    private func text(_ output: String, isCut: Bool) -> Markup {
+        let whole = fullOutputPath == nil && Self.isValue(output) ? Self.joined(output) : output
         let isLong =
-            whole.utf8.count > Self.maxCharacters || whole.utf8.count { $0 == UInt8(ascii: "\n") } >= maxLines
-        let text = isLong ? whole.excerpt(maxLines: maxLines, maxCharacters: Self.maxCharacters) : whole
+            whole.utf8.count > maxCharacters || whole.utf8.count { $0 == UInt8(ascii: "\n") } >= maxLines
+        let text = isLong ? whole.excerpt(maxLines: maxLines, maxCharacters: maxCharacters) : whole
         let link: Markup = isLong || isCut ? "<p>\(fullOutputLink ?? "...")</p>" : ""
         guard Self.isValue(text) else { return "<pre class=\"output\" translate=\"no\">\(text)</pre>\(link)" }
         let breaks = text.utf8.indices.filter { text.utf8[$0] == UInt8(ascii: "\n") }
@@ -51,6 +53,16 @@ package struct OutputMarkup {
               \(link)
             </details>
             """
+    }
+
+    /// Saves paper: the fields of a document follow each other, and each document of a list starts a line.
+    private static func joined(_ text: String) -> String {
+        var result = ""
+        for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
+            let continues = line.first.map(" }]".contains) == true && !line.hasPrefix("  {")
+            result += continues ? " " + line.drop { $0 == " " } : (result.isEmpty ? "" : "\n") + line
+        }
+        return result
     }
 
     /// Whether a text is a printed value or contains one, as opposed to sentences.
@@ -69,7 +81,7 @@ package struct OutputMarkup {
 
     private func table(_ table: ListTable) -> Markup {
         let styles = table.columns.indices.map { table.numeric.contains($0) ? "number" : "" }
-        let shown = table.rows.prefix(maxLines)
+        let shown = table.rows.prefix(fullOutputPath == nil ? Self.maxPrintedRows : .max)
         let further = table.further + table.rows.count - shown.count
         let head: [Markup] = zip(styles, table.columns).map { "<th scope=\"col\"\(class: $0)>\($1)</th>" }
         let rows = shown.map { row -> Markup in

@@ -34,7 +34,7 @@ struct AnswerTests {
     func complete() throws {
         let page = try SampleCourse().pages(showsAnswers: true)["print.html"]
         let parts = [
-            "</sup>3</mark>", "FILLED</mark>", "EXERCISE</mark>", "<mark>33.333</mark>", "\u{B1}\u{A0}0.5",
+            "</b>3</mark>", "FILLED</mark>", "EXERCISE</mark>", "<mark>33.333</mark>", "\u{B1}\u{A0}0.5",
             "<mark>WORD</mark>", "or SPELLING", "WHY", "HINT", "PRINTED3", "ALTERNATIVE", "MISTAKE", "MODEL",
             "PASSED with 3 servers", "After the solution", "<td>web-3</td>",
         ]

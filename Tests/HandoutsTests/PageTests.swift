@@ -1,6 +1,7 @@
 import Foundation
-import Handouts
 import Testing
+
+@testable import Handouts
 
 @Suite("The pages of a handout")
 struct PageTests {
@@ -43,6 +44,12 @@ struct PageTests {
         }
         let sources = values(of: "src", in: pages["print.html"])
         #expect(sources.map { $0.prefix { $0 != "," } } == ["data:image/svg+xml;base64"])
+    }
+
+    @Test("Too many bytes of images are refused")
+    func imageLimit() throws {
+        let handout = try SampleCourse().handout(showsAnswers: false)
+        #expect(throws: HandoutError.self) { try handout.pages(maxImageBytes: 100) }
     }
 
     private func values(of attribute: String, in html: String) -> [String] {

@@ -9,6 +9,10 @@ struct SampleCourse {
     var title = "Web Services"
 
     func pages(showsAnswers: Bool, mode: Mode = .lab) throws -> [Handout.Page] {
+        try handout(showsAnswers: showsAnswers, mode: mode).pages()
+    }
+
+    func handout(showsAnswers: Bool, mode: Mode = .lab) throws -> Handout {
         let files = [
             "courses/web.md": course, "web/sizing.md": sizing, "web/end.md": Self.end,
             "web/enhancements.md": enhancements, "web/plan.svg": Self.image,
@@ -16,7 +20,7 @@ struct SampleCourse {
         let library = LabSearchPath(own: LabsFolder(name: "labs", files: files.mapValues { Array($0.utf8) }))
         let course = try library.course(named: "web").map { HandoutCourse($0, in: library) }
         let labs = try ["web/sizing", "web/end"].map { try HandoutLab(practising: $0, in: library, mode: mode) }
-        return try Handout(course: course, labs: labs, showsAnswers: showsAnswers).pages()
+        return try Handout(course: course, labs: labs, showsAnswers: showsAnswers)
     }
 
     private func secret(_ first: String, _ other: String) -> String { isOtherVariant ? other : first }

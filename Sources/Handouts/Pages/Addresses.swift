@@ -15,6 +15,7 @@ struct Addresses {
 
     let handout: Handout
     let parts: [Part]
+    let images: EmbeddedImages
     private let isOnePage: Bool
     private let labFiles: [String]
     /// Each part has its own prefix, so all pages can share them.
@@ -23,7 +24,8 @@ struct Addresses {
     /// File systems allow 255 bytes, and a letter can take four.
     private static let maxNameLength = 56
 
-    init(_ handout: Handout, isOnePage: Bool) {
+    init(_ handout: Handout, isOnePage: Bool, maxImageBytes: Int) {
+        images = EmbeddedImages(limit: maxImageBytes)
         self.handout = handout
         self.isOnePage = isOnePage
         let hasAppendix = !handout.readings.isEmpty || handout.course?.course.questions.isEmpty == false
@@ -97,16 +99,13 @@ struct Addresses {
         }
     }
 
-    /// An image becomes a data address, so that an author's SVG is never a document that a browser could open.
     private func completing(
         _ prose: ProseMarkup, in section: String, image: @escaping (String) -> ImageFile?
     ) -> ProseMarkup {
         var prose = prose
         (prose.ids, prose.idPrefix, prose.isStatic) = (ids, section + "-", true)
         prose.address = address
-        prose.image = { destination in
-            image(destination).flatMap { file in file.dataAddress().map { (address: $0, info: file.info) } }
-        }
+        prose.image = { [images] in image($0).flatMap(images.embed) }
         return prose
     }
 

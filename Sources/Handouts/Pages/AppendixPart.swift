@@ -79,7 +79,7 @@ struct AppendixPart {
         let rows = zip(1..., source.course.questions).map { number, question -> Markup in
             """
             <div class="question">
-              <p class="label">Question \(number)</p>
+              <p class="label"><span>Question \(number)</span></p>
               <p class="ask">\(prose.inline(question.ask))</p>
               \(handout.showsAnswers ? "<p>\(prose.inline(question.answer))</p>" : lines)
             </div>

@@ -62,13 +62,15 @@ struct BlankCode {
 
     /// All lines have the same length, which would otherwise be a clue.
     private func blank(_ number: Int) -> Markup {
-        if let answer = answers?[number] { return "<mark><sup>\(number)</sup>\(answer)</mark>" }
-        return "<span class=\"gap\" role=\"img\" aria-label=\"Blank \(number)\"><sup>\(number)</sup></span>"
+        if let answer = answers?[number] { return "<mark>\(Self.badge(number))\(answer)</mark>" }
+        return "<span class=\"gap\" role=\"img\" aria-label=\"Blank \(number)\">\(Self.badge(number))</span>"
     }
+
+    private static func badge(_ number: Int) -> Markup { "<b class=\"badge\">\(number)</b>" }
 
     private func hints(_ hints: [(number: Int, text: String)]) -> Markup? {
         let rows: [Markup] = hints.filter { !$0.text.isEmpty }.map {
-            "<li><b>\($0.number)</b> \(prose.inline($0.text))</li>"
+            "<li>\(Self.badge($0.number))\(prose.inline($0.text))</li>"
         }
         return rows.isEmpty ? nil : "<ul class=\"legend\" role=\"list\">\(rows)</ul>"
     }

@@ -65,7 +65,7 @@ struct StepSection {
     private func given(_ source: String, summary: String?) -> Markup {
         """
         <p class="lead-in"><b>Already defined in your shell\(summary == nil ? "." : ":")</b> \(summary.map(prose.inline))</p>
-        \(Markup.listing(source))
+        <div class="given">\(Markup.listing(source))</div>
         """
     }
 
@@ -103,7 +103,7 @@ struct StepSection {
 
     private func note(onCheck index: Int, _ check: CheckPlan) -> String? {
         if let reached = step.solution?.end.quantity(ofCheck: index), let figure = reached.figure {
-            return "Goal: \(reached.limitText). The solution reaches \(figure) \(reached.label)."
+            return "Goal: \(reached.limitText). After the solution: \(figure) \(reached.label)"
         }
         guard var quantity = step.start.quantity(ofCheck: index) else { return nil }
         // The value decides how many decimals the limit gets.

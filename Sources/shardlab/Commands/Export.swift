@@ -76,7 +76,7 @@ struct Export: ParsableCommand {
                 course: exported.map { HandoutCourse($0, in: library) }, labs: chosen, showsAnswers: answers,
                 learner: learner.map { LearnerName.normalized($0) ?? $0 })
         }
-        let pages = handout.pages()
+        let pages = try handout.pages()
         try folder.write(pages)
         for line in summary(of: handout, pages: pages.count) { try Console.print(TerminalText.cleanLine(line)) }
     }
