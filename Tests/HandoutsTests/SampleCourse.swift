@@ -68,7 +68,7 @@ struct SampleCourse {
         ![The plan](plan.svg)
 
         ```shell setup
-        traffic.service("web", { servers: 1, startup: "1s" })
+        traffic.service("web", { servers: 1, time: "20ms", startup: "1s" })
         traffic.balancer("front", { to: "web" })
         ```
 
@@ -160,7 +160,7 @@ struct SampleCourse {
         ```
 
         ```shell setup
-        traffic.service("api", { servers: 2 })
+        traffic.service("api", { servers: 2, time: "20ms" })
         traffic.balancer("door", { to: "api" })
         ```
 
