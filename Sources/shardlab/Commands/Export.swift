@@ -57,7 +57,9 @@ struct Export: ParsableCommand {
         // An unusable folder is refused before the labs are played.
         let folder = try HandoutFolder(output)
         let library = try labs.searchPath(data)
-        let exported = try library.course(named: name)
+        // Only a name without a topic can be a misspelt course.
+        let exported =
+            try name.contains("/") || name.hasSuffix(".md") ? library.course(named: name) : library.course(played: name)
         if exported != nil, !course.isEmpty { throw Problem("--course can only be used with a single lab.") }
         let context = try exported ?? library.course(played: course)
         if let mode, let context, !context.modes.contains(mode) {
