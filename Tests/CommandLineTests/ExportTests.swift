@@ -37,6 +37,7 @@ extension CommandLineTests {
                 first.output == "Wrote 2 pages with answers.\n  To read:  one/index.html\n  To print: one/print.html\n")
             _ = try shardlab("export", shardlab.folder.path + "/labs/sample/shop.md", "--answers", "-o", "two/")
             #expect(try shardlab.read("one/print.html") == shardlab.read("two/print.html"))
+            #expect(try !shardlab.read("one/print.html").contains(shardlab.folder.path))
             #expect(!FileManager.default.fileExists(atPath: shardlab.folder.path + "/data"))
         }
 
