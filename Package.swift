@@ -115,6 +115,7 @@ let package = Package(
         tests("ShellSyntaxTests", ["ShellSyntax"]),
         tests("LabFormatTests", ["LabFormat"]),
         tests("BSONTests", ["BSON"]),
+        tests("DataFilesTests", ["DataFiles", "SimKernel"]),
         tests("SimKernelTests", ["SimKernel"]),
         tests("HashingTests", ["Hashing"]),
         tests("QueryLanguageTests", ["QueryLanguage"], reading: ["Answers", "Facts"]),

@@ -31,9 +31,7 @@ struct DataSetBuilder {
 
     mutating func add(_ document: BSONDocument, line: Int) throws(DataProblem) {
         guard data.documents.count < DataSet.maxDocuments else { throw .tooManyDocuments(line: line) }
-        guard document.bytes.count <= BSONLimits.documentBytes else {
-            throw DataProblem(line: line, "This document is larger than MongoDB's limit of 16 MiB", "Split it")
-        }
+        guard document.bytes.count <= BSONLimits.documentBytes else { throw .documentTooLarge(line: line) }
         bytes += document.bytes.count
         guard bytes <= DataSet.maxBytes else {
             throw DataProblem(
@@ -47,6 +45,10 @@ struct DataSetBuilder {
 
 extension DataProblem {
     static let noDocuments = DataProblem(line: 1, "The file has no data", "Add some, or remove its entry from `data`")
+
+    static func documentTooLarge(line: Int) -> DataProblem {
+        DataProblem(line: line, "This document is larger than MongoDB's limit of 16 MiB", "Split it")
+    }
 
     static func tooManyDocuments(line: Int) -> DataProblem {
         DataProblem(

@@ -77,7 +77,9 @@ extension DataProblem {
         switch failure {
         case .workbook: self = .workbook
         case .markup: self.init("This is a web page or XML", "Export the data as CSV or JSON")
-        case .binary: self.init("This is not a text file", "Export the data as CSV or JSON, encoded as UTF-8")
+        case .binary:
+            self.init(
+                "This is not a text file: it contains NUL bytes", "Export the data as CSV or JSON, encoded as UTF-8")
         }
     }
 }

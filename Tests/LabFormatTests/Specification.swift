@@ -4,7 +4,7 @@ import Foundation
 
 /// A page of the reference with its examples, found by the same parser that reads labs.
 struct Specification {
-    static let pages = ["LabFormat.md", "Markdown.md", "Images.md", "Courses.md", rulesPage]
+    static let pages = ["LabFormat.md", "Markdown.md", "Images.md", "DataFiles.md", "Courses.md", rulesPage]
     /// Ends with the table of rules.
     static let rulesPage = "Lint.md"
 

@@ -61,7 +61,10 @@ struct CSVLayout {
             guard let widest = counts.last, row.cells.count < widest else {
                 return row.cells.count > 1 || row.width > 1
             }
-            if row.cells.count == 1 { return false }
+            // Of two columns, the first may lack its name; a title starts at the left.
+            if row.cells.count == 1 {
+                return widest == 2 && grid.extent(of: row) == 2 && grid.extent(of: grid.rows[index + 1]) == 2
+            }
             if row.cells.count >= counts[counts.count / 2] { return grid.valueCount(in: row) == 0 }
             let isSetApart = grid.rows[index + 1].line > row.line + 1
             return !isSetApart && grid.valueCount(in: row) == 0 && row.cells.count * 2 > widest

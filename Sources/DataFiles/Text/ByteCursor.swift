@@ -1,14 +1,17 @@
 /// The bytes that the readers look for.
 enum ASCII {
-    static let tab = UInt8(ascii: "\t")
-    static let lineFeed = UInt8(ascii: "\n")
-    static let carriageReturn = UInt8(ascii: "\r")
-    static let space = UInt8(ascii: " ")
-    static let quote = UInt8(ascii: "\"")
-    static let comma = UInt8(ascii: ",")
-    static let point = UInt8(ascii: ".")
-    static let semicolon = UInt8(ascii: ";")
-    static let zero = UInt8(ascii: "0")
+    static var tab: UInt8 { UInt8(ascii: "\t") }
+    static var lineFeed: UInt8 { UInt8(ascii: "\n") }
+    static var carriageReturn: UInt8 { UInt8(ascii: "\r") }
+    static var space: UInt8 { UInt8(ascii: " ") }
+    static var quote: UInt8 { UInt8(ascii: "\"") }
+    static var backslash: UInt8 { UInt8(ascii: "\\") }
+    static var comma: UInt8 { UInt8(ascii: ",") }
+    static var point: UInt8 { UInt8(ascii: ".") }
+    static var semicolon: UInt8 { UInt8(ascii: ";") }
+    static var zero: UInt8 { UInt8(ascii: "0") }
+
+    static func isSpace(_ byte: UInt8) -> Bool { byte == space || byte &- tab < 5 }
 
     static func isDigit(_ byte: UInt8) -> Bool { byte &- zero < 10 }
 
@@ -73,12 +76,12 @@ extension ValueBytes {
         var (start, end) = (0, count)
         while start < end {
             let isNoBreak = self[start] == 0xC2 && start + 1 < end && self[start + 1] == 0xA0
-            guard isNoBreak || self[start] <= ASCII.space else { break }
+            guard isNoBreak || ASCII.isSpace(self[start]) else { break }
             start += isNoBreak ? 2 : 1
         }
         while start < end {
             let isNoBreak = self[end - 1] == 0xA0 && end - 2 >= start && self[end - 2] == 0xC2
-            guard isNoBreak || self[end - 1] <= ASCII.space else { break }
+            guard isNoBreak || ASCII.isSpace(self[end - 1]) else { break }
             end -= isNoBreak ? 2 : 1
         }
         return ValueBytes(rebasing: self[start..<end])

@@ -1,3 +1,5 @@
+import Glibc
+
 /// Decodes a text file in any encoding that spreadsheets, editors and learning platforms write.
 package enum TextDecoding {
     package enum Failure: Error, Sendable, Hashable {
@@ -19,7 +21,9 @@ package enum TextDecoding {
         let unicode = utf16(bytes) ?? (String(validating: bytes, as: UTF8.self) == nil ? nil : bytes)
         var text = unicode ?? Windows1252.utf8(of: bytes)
         if text.starts(with: byteOrderMark) { text.removeFirst(byteOrderMark.count) }
-        guard !text.contains(0) else { throw .binary }
+        // DOS programs end a file with Ctrl-Z.
+        if text.last == 0x1A { text.removeLast() }
+        guard !text.hasByte(0) else { throw .binary }
         let head = text.prefix(200).drop { $0 <= ASCII.space }
         if head.first == UInt8(ascii: "<") {
             let lowercased = String(decoding: head, as: UTF8.self).lowercased()
@@ -45,7 +49,7 @@ package enum TextDecoding {
 
     /// With `\n` for CRLF and CR, so that a text is the same after git has converted its line endings.
     static func normalizingLineEndings(_ text: [UInt8]) -> [UInt8] {
-        guard text.contains(ASCII.carriageReturn) else { return text }
+        guard text.hasByte(ASCII.carriageReturn) else { return text }
         var result: [UInt8] = []
         result.reserveCapacity(text.count)
         var previous: UInt8 = 0
@@ -59,4 +63,9 @@ package enum TextDecoding {
         }
         return result
     }
+}
+
+extension [UInt8] {
+    /// Many times faster than `contains`.
+    fileprivate func hasByte(_ byte: UInt8) -> Bool { !isEmpty && memchr(self, Int32(byte), count) != nil }
 }

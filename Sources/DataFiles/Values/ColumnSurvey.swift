@@ -31,7 +31,7 @@ struct ColumnSurvey {
     private var marks = Convention<DataOptions.DecimalMark>()
     private var orders = Convention<DataOptions.DateOrder>()
     private var widths = (point: Width.int, comma: Width.int)
-    private var spacedIntegers = 0
+    private var numbersNeedingContext = 0
     private var shortYear: Example?
 
     init(name: String, _ options: DataOptions) {
@@ -54,7 +54,7 @@ struct ColumnSurvey {
             if number.hasPunctuation {
                 marks.add(bytes, line: line, proving: point == nil ? .comma : comma == nil ? .point : nil)
             }
-            if number.hasSpaces, number.isInteger { spacedIntegers += 1 }
+            if number.needsContext { numbersNeedingContext += 1 }
             widths = (max(widths.point, Width(point)), max(widths.comma, Width(comma)))
             return number.isCode ? .code : .number
         }
@@ -79,8 +79,8 @@ struct ColumnSurvey {
         case .date: return .date
         case .some: return .text
         case nil:
-            // Digits that all have spaces are more likely telephone or account numbers.
-            return spacedIntegers == total ? .text : Kind.allCases.first { counts[$0.rawValue] == total } ?? .text
+            return numbersNeedingContext == total
+                ? .text : Kind.allCases.first { counts[$0.rawValue] == total } ?? .text
         }
     }
 

@@ -10,8 +10,8 @@ struct NumberText {
     private(set) var isInteger = true
     /// Whether it has a point or comma, so that its value depends on the decimal mark.
     private(set) var hasPunctuation = false
-    /// Whether its digits are grouped by ordinary spaces, as those of telephone numbers are.
-    private(set) var hasSpaces = false
+    /// Whether it is only a number among other numbers: `555 123` may be a telephone number, and `(1)` a label.
+    private(set) var needsContext = false
     /// Whether it may be an identifier that a conversion would damage: `007`, `+4930123`, `12E3` or many digits.
     private(set) var isCode = false
 
@@ -27,7 +27,13 @@ struct NumberText {
     init?(_ bytes: ValueBytes, mark: UInt8) {
         guard bytes.count <= Self.maxBytes else { return nil }
         var cursor = ByteCursor(bytes)
-        isNegative = cursor.take(UInt8(ascii: "-")) || (cursor.next >= 0x80 && cursor.take("\u{2212}"))
+        // Accounting formats write (15) or 15-.
+        if bytes.last == UInt8(ascii: "-") || (bytes.last == UInt8(ascii: ")") && cursor.take(UInt8(ascii: "("))) {
+            cursor = ByteCursor(ValueBytes(rebasing: bytes[cursor.position..<bytes.count - 1]))
+            (isNegative, needsContext) = (true, true)
+        } else {
+            isNegative = cursor.take(UInt8(ascii: "-")) || (cursor.next >= 0x80 && cursor.take("\u{2212}"))
+        }
         let hasPlus = !isNegative && cursor.take(UInt8(ascii: "+"))
         let startsWithZero = cursor.next == ASCII.zero
         let leading = readDigits(&cursor)
@@ -70,7 +76,7 @@ struct NumberText {
             groups += 1
         }
         hasPunctuation = groups > 0 && separator == punctuation
-        hasSpaces = groups > 0 && separator == ASCII.space
+        needsContext = needsContext || (groups > 0 && separator == ASCII.space && cursor.isAtEnd)
         // An IP address such as 192.168.100.200.
         isCode = isCode || (groups == 3 && fitsAddress && cursor.isAtEnd)
         return size == 3
@@ -110,7 +116,9 @@ struct NumberText {
 
     /// With a decimal point and without groups.
     func plainText(of bytes: ValueBytes, mark: UInt8) -> String {
-        let unsigned = bytes.drop { !ASCII.isDigit($0) && $0 != mark }
+        let unsigned = bytes.dropLast(bytes.last.map(ASCII.isDigit) == true ? 0 : 1).drop {
+            !ASCII.isDigit($0) && $0 != mark
+        }
         let kept: [UInt8] = unsigned.filter { $0 == mark || ASCII.isDigit($0) || "eE+-".utf8.contains($0) }
         return (isNegative ? "-" : "") + String(decoding: kept.map { $0 == mark ? ASCII.point : $0 }, as: UTF8.self)
     }
