@@ -26,7 +26,7 @@ extension CommandLineTests {
         @Test("An attempt keeps its data, which is stored once, and is verified on another machine")
         func edition() throws {
             let (here, there) = (try shardlab(prices: "item\ntea\n"), try shardlab(prices: "item\r\ntea\r\n"))
-            defer { [here, there].forEach { $0.remove() } }
+            defer { for machine in [here, there] { machine.remove() } }
             func run(_ learner: String, _ input: String = "db.prices.findOne().item\n") throws -> String {
                 try here("run", "sample/shop", "--learner", learner, "--script", "-", input: input).output
             }

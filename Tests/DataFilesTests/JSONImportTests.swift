@@ -20,7 +20,7 @@ struct JSONImportTests {
         ("{}\n{\"a\": 1\n{}\n{}\n", "2: Invalid JSON: a comma or a closing brace is missing"),
         (#"{"a": {"$oid": "1"}}"#, "1: Invalid JSON at `{\"$oid\": \"1\"}}`: invalid value for $oid"),
         (#"{"_id": []}"#, "1: `_id` cannot be of type array"),
-        (String(repeating: #"{"a":"#, count: 102), "1: Invalid JSON: values are nested deeper"),
+        (String(repeating: #"{"a":"#, count: 102), #"1: Invalid JSON at `{"a":`: values are nested deeper"#),
     ]
 
     @Test(arguments: problems)

@@ -64,7 +64,7 @@ struct SpecificationExample: CustomTestStringConvertible {
         let found: [Diagnostic]
         switch scope {
         case .file, .step, .frontMatter:
-            found = linter.diagnostics(of: parseLab(bytes: bytes, path: "lab.md", files: .exampleImages))
+            found = linter.diagnostics(of: parseLab(bytes: bytes, path: "lab.md", files: .examples))
         case .enhancements:
             found = linter.diagnostics(of: parseEnhancements(bytes: bytes, path: "enhancements.md"))
         case .course: found = linter.diagnostics(of: parseCourse(bytes: bytes, path: "course.md"))
@@ -77,7 +77,9 @@ struct SpecificationExample: CustomTestStringConvertible {
         let shift = surroundings.before.split(separator: "\n", omittingEmptySubsequences: false).count - 1
         return lint(bytes).map { diagnostic in
             Diagnostic(
-                path: diagnostic.path, line: max(1, diagnostic.line - shift), column: diagnostic.column,
+                path: diagnostic.path,
+                line: diagnostic.path == diagnostic.origin ? max(1, diagnostic.line - shift) : diagnostic.line,
+                column: diagnostic.column,
                 message: Self.shifted(diagnostic.message, by: shift), remedy: diagnostic.remedy, rule: diagnostic.rule
             ).rendered
         }
@@ -95,4 +97,15 @@ extension LibraryIndex {
     static let example = LibraryIndex(
         labs: ["scale-out/overview", "scale-out/setup"],
         enhancements: ["scale-out.concepts", "scale-out.sustained-load"])
+}
+
+extension LabFiles {
+    private static let exampleData: [String: String] = [
+        "sent.csv": "parcel,sent\n1,01/02/2024\n", "weights.csv": "parcel,kg\n1,2.5\n2,n/a\n3,4\n",
+    ]
+
+    /// The files that the examples can name.
+    fileprivate static let examples = LabFiles(paths: exampleImages.listing()) { path in
+        exampleData[path].map { Array($0.utf8) } ?? (try? exampleImages.read(path, maxBytes: .max).get())
+    }
 }

@@ -36,6 +36,8 @@ final class ParsedFolder: Sendable {
     private let library: LabSearchPath
     private let store: ProgressStore
     private let parsed = Mutex<[String: ParsedLab]>([:])
+    /// The data files and scripts of each lab, also of one that is not listed because a file is missing.
+    private let filePaths = Mutex<[String: [String]]>([:])
     private let scan: Mutex<Scan>
 
     init(_ folder: LabsFolder, source: FolderListing.Source, in library: LabSearchPath, store: ProgressStore) {
@@ -50,7 +52,8 @@ final class ParsedFolder: Sendable {
                     return known
                 }
                 scan.time = .now
-                guard scan.files.hasChange(Self.paths(in: folder)) else { return known }
+                let attached: [String] = filePaths.withLock { $0.values.flatMap(\.self) }
+                guard scan.files.hasChange(Self.paths(in: folder) + attached) else { return known }
             }
             var listing = FolderListing(source: source, labIDs: folder.ids(), courseIDs: folder.courseNames())
             for id in listing.labIDs { listing.labs[id] = try? lab(id).edition.lab }
@@ -65,6 +68,7 @@ final class ParsedFolder: Sendable {
     func lab(_ id: String) throws(LibraryError) -> ParsedLab {
         if let lab = parsed.withLock({ $0[id] }), folder.diskPath == nil || lab.isUnchangedOnDisk { return lab }
         let texts = store.restoringFiles(of: try library.texts(ofLab: id, in: folder))
+        filePaths.withLock { $0[id] = texts.filePaths }
         let lab = ParsedLab(edition: try PlayableLab.edition(texts), texts: texts)
         parsed.withLock { $0[id] = lab }
         return lab

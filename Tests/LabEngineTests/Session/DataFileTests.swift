@@ -1,7 +1,9 @@
 import BSON
 import DataFiles
 import LabFormat
+import LabSandbox
 import LabShell
+import ShardCluster
 import Testing
 
 @testable import LabEngine
@@ -129,11 +131,16 @@ struct DataFileTests {
         #expect(completed?.lab.data.first?.file.content === lab.data[0].file.content)
     }
 
-    @Test("Learners share the parsed documents")
+    @Test("Sandboxes share the memory of the documents")
     func sharing() throws {
-        let entries: [DataEntry] = try (0..<2).map { _ in try #require(parsed().lab?.data.first) }
-        let sets: [DataSet] = try entries.map { try #require($0.file.content).dataSet($0.options).get() }
-        let addresses: [Int] = sets.map { $0.documents[0].bytes.withUnsafeBytes { Int(bitPattern: $0.baseAddress) } }
+        let csv = "_id,code\n1," + String(repeating: "x", count: 2_000)
+        let sessions: [Session] = try (0..<2).map { _ in try session(["data/parcels.csv": csv]) }
+        let addresses: [Int] = try sessions.map { session in
+            let shards = session.state.sandbox.cluster.shards
+            let parcels = try #require(shards.compactMap { $0.collections[Namespace("post", "parcels")] }.first)
+            let document = try #require(parcels.record(withID: .int32(1)).flatMap(parcels.document))
+            return document.bytes.withUnsafeBytes { Int(bitPattern: $0.baseAddress) }
+        }
         #expect(addresses[0] == addresses[1])
     }
 }
