@@ -18,7 +18,9 @@ struct Inline {
     }
 
     /// The byte, if it can be part of an extension's syntax.
-    var syntax: UInt8? { if case .byte(let byte) = content { byte } else { nil } }
+    ///
+    /// Swift 6.3's optimiser crashes if it inlines this.
+    @inline(never) var syntax: UInt8? { if case .byte(let byte) = content { byte } else { nil } }
 
     var byte: UInt8? {
         switch content {
