@@ -127,7 +127,9 @@ struct LabPageTests {
 
     @Test("Given source is folded behind its sentence")
     func given() async throws {
-        #expect(try await page().contains(/<details[^>]*><summary>stock\(\) adds items. <span.*?<\/summary><pre/))
+        #expect(
+            try await page().contains(
+                /<details[^>]*><summary>stock\(\) adds items. <span.*?<\/summary><div class="code-block"/))
     }
 
     @Test("The status line keeps a value apart from the count of tasks")

@@ -17,6 +17,9 @@ struct FurtherReading {
         return prose
     }
 
+    /// "range size" for `sharding.range-size`.
+    private var subject: String { String(enhancement.id.drop { $0 != "." }.dropFirst()).replacing("-", with: " ") }
+
     /// Links point into the folded part, so that browsers unfold it.
     static func contentID(of enhancement: Enhancement) -> String { "reading-\(enhancement.id)" }
 
@@ -41,7 +44,7 @@ struct FurtherReading {
         }
         return """
             <details id="\(id)"\(if: answers != nil, " open")>
-              <summary>\(isLinked ? "More on \(enhancement.id)" : "More on this")</summary>
+              <summary>\(isLinked ? "More on \(subject)" : "More on this")</summary>
               <div id="\(Self.contentID(of: enhancement))" tabindex="-1">\(form(parts))</div>
               \(if: !tips.isEmpty, "<h3>Tips</h3><ul>\(tips)</ul>")
               \(if: !problems.isEmpty, "<h3>Troubleshooting</h3><dl>\(problems)</dl>")

@@ -127,16 +127,15 @@ struct LabRoutes: Sendable {
     ) async -> Response {
         let (learner, address) = (visit.attempt.key.learner, visit.address)
         let markup = await host.pages.run(for: learner) {
-            let catalogue: Catalogue = labs(of: visit)?.catalogue() ?? Catalogue()
+            let labs = labs(of: visit)
+            let catalogue: Catalogue = labs?.catalogue() ?? Catalogue()
             let page = LabPage(live: live, address: address, visitor: visit.visitor)
             let course =
                 catalogue.course(address.course)
                 ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             page.course = course
             page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
-            if case .library(let labs) = host.source {
-                page.links.loadOverview = { try? CatalogueOverview(labs, visitor: visit.visitor) }
-            }
+            page.links.loadOverview = { labs.flatMap { try? CatalogueOverview($0, visitor: visit.visitor) } }
             page.images = PageImages(ofLab: address.lab, from: images, packs: visit.attempt.key.packs)
             configure(page)
             return page.markup()
