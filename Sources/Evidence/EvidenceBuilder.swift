@@ -70,9 +70,7 @@ struct EvidenceBuilder {
     /// The first paragraphs of the lab's introduction.
     private var lead: [Markup] {
         let (plan, prose) = (session.plan, ProseMarkup(session.plan))
-        let blocks = plan.lab.intro.flatMap { node -> [ProseBlock] in
-            if case .prose(let text) = node { plan.values.blocks(of: text.markdown) } else { [] }
-        }
+        let blocks = plan.lab.intro.proseTexts.flatMap { plan.values.blocks(of: $0.markdown) }
         let paragraphs = blocks.compactMap { if case .paragraph(let texts) = $0 { texts } else { nil } }
         return paragraphs.prefix(2).map { texts in
             prose.inline(texts.filter { if case .footnote = $0 { false } else { true } })

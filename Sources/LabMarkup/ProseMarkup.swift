@@ -26,6 +26,8 @@ package struct ProseMarkup {
 
     /// The ids of the footnotes of the text that is being rendered, by number.
     private(set) var footnoteIDs: [Int: String] = [:]
+    /// The texts whose footnotes are shown together, and those footnotes.
+    private var gathered: (texts: Set<String>, notes: [ProseFootnote]) = ([], [])
     /// False within a link, which cannot contain another.
     var allowsLinks = true
 
@@ -45,8 +47,19 @@ package struct ProseMarkup {
 
     package func blocks(_ markdown: String) -> Markup {
         let blocks = values.blocks(of: markdown)
-        return numberingFootnotes(in: blocks).container(blocks)
+        guard gathered.texts.contains(markdown) else { return numberingFootnotes(in: blocks).container(blocks) }
+        return container(blocks.withoutFootnotes)
     }
+
+    /// For texts that are read as one, with code between them: `blocks` leaves their notes to `footnotes`.
+    package func gatheringFootnotes(of texts: [Prose]) -> ProseMarkup {
+        let notes = values.footnotes(of: texts)
+        var prose = numberingFootnotes(in: [.footnotes(notes)])
+        prose.gathered = (Set(texts.map(\.markdown)), notes)
+        return prose
+    }
+
+    package var footnotes: Markup { gathered.notes.isEmpty ? "" : container([.footnotes(gathered.notes)]) }
 
     /// A short text, such as an option.
     package func inline(_ markdown: String) -> Markup { inline(values.texts(of: markdown)) }

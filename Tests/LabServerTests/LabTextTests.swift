@@ -44,10 +44,14 @@ struct LabTextTests {
         points: 2
         ```
 
-        [shelf](#regal) [here](#ende) Text.[^a] Noch einmal.[^a]
+        [shelf](#regal) [here](#ende) Text.[^a]
+
+        ```js
+        f()
+        ```
 
         > [!TIP]
-        > Ja.
+        > Ja.[^a]
 
         ```check points=1 "**Titel** ${glob}"
         db.items.countDocuments() == 1   // **Rat** ${glob}

@@ -24,6 +24,7 @@ package enum PlannedNode: Sendable {
 /// The nodes of one kind, in file order.
 extension StepPlan {
     var shells: [ShellPlan] { nodes.compactMap { if case .shell(let plan) = $0 { plan } else { nil } } }
+    package var proseTexts: [Prose] { nodes.compactMap { if case .prose(let text) = $0 { text } else { nil } } }
     package var fills: [FillPlan] { nodes.compactMap { if case .fill(let plan) = $0 { plan } else { nil } } }
     package var quizzes: [QuizPlan] { nodes.compactMap { if case .quiz(let plan) = $0 { plan } else { nil } } }
     package var checks: [CheckPlan] { nodes.compactMap { if case .check(let plan) = $0 { plan } else { nil } } }

@@ -9,6 +9,16 @@ extension Substitution {
         return Self.needsReplacing(source) ? blocks.map(replaced) : blocks
     }
 
+    /// The footnotes that several texts of a file refer to, each once.
+    package func footnotes(of texts: [Prose]) -> [ProseFootnote] {
+        var notes: [Int: ProseFootnote] = [:]
+        for text in texts where text.markdown.containsBytes(of: "[^") {
+            guard case .footnotes(let own)? = blocks(of: text.markdown).last else { continue }
+            for note in own { notes[note.number] = note }
+        }
+        return notes.values.sorted { $0.number < $1.number }
+    }
+
     /// A short text, such as an option or the title of a check. Its variables may have been replaced already.
     package func texts(of markdown: String) -> [ProseText] {
         guard ProseLiteral.mayHaveMarkup(markdown) else { return markdown.isEmpty ? [] : [.text(shown(markdown))] }
@@ -116,6 +126,14 @@ extension Substitution {
         case .softBreak, .lineBreak, .checkbox, .footnote: text
         }
     }
+}
+
+extension [ProseBlock] {
+    package var withoutFootnotes: [ProseBlock] { if case .footnotes? = last { dropLast() } else { self } }
+}
+
+extension [LabNode] {
+    package var proseTexts: [Prose] { compactMap { if case .prose(let text) = $0 { text } else { nil } } }
 }
 
 extension [ProseText] {

@@ -36,7 +36,7 @@ struct CoursePage {
               <div>
                 <p class="kicker\(if: section.isDone, " complete")">\(section.isDone ? "\u{2713} Course complete" : facts)</p>
                 <h1\(Markup.language(course.language))>\(course.title)</h1>
-                \(course.author.map { "<p class=\"note\">By <bdi>\($0)</bdi></p>" })
+                \(course.author.map { "<p class=\"dim byline\">By <bdi>\($0)</bdi></p>" })
                 \(course.description.map { "<p class=\"lead\">\(prose.inline($0))</p>" })
                 \(if: !course.story.isEmpty, "<p class=\"lead\">\(prose.inline(course.story))</p>")
                 <p class="buttons">\(nextLab)\(if: section.hasWork, download)</p>
@@ -70,7 +70,7 @@ struct CoursePage {
     }
 
     private var about: Markup? {
-        let prose = prose
+        let prose = prose.gatheringFootnotes(of: course.nodes.proseTexts)
         let parts = course.nodes.flatMap { node -> [Markup] in
             switch node {
             case .prose(let text): [prose.blocks(text.markdown)]
@@ -79,7 +79,7 @@ struct CoursePage {
             }
         }
         let audience: Markup = "\(if: !course.audience.isEmpty, "<p><b>For:</b> \(prose.inline(course.audience))</p>")"
-        return SiteFrame.panel("About this course", "\(audience)\(parts)")
+        return SiteFrame.panel("About this course", "\(audience)\(parts)\(prose.footnotes)")
     }
 
     /// Only after the labs, because the answers would give some of their solutions away.

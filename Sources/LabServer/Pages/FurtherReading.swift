@@ -24,6 +24,7 @@ struct FurtherReading {
     static func contentID(of enhancement: Enhancement) -> String { "reading-\(enhancement.id)" }
 
     func markup(id: String) -> Markup {
+        let prose = prose.gatheringFootnotes(of: enhancement.nodes.proseTexts + enhancement.tips)
         let answers = page.exerciseAnswers?["reading"] == enhancement.id ? page.exerciseAnswers : nil
         let parts = enhancement.nodes.enumerated().map { index, node -> Markup in
             let exercise = ExerciseBox(
@@ -48,6 +49,7 @@ struct FurtherReading {
               <div id="\(Self.contentID(of: enhancement))" tabindex="-1">\(form(parts))</div>
               \(if: !tips.isEmpty, "<h3>Tips</h3><ul>\(tips)</ul>")
               \(if: !problems.isEmpty, "<h3>Troubleshooting</h3><dl>\(problems)</dl>")
+              \(prose.footnotes)
             </details>
             """
     }

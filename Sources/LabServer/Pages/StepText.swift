@@ -19,6 +19,7 @@ struct StepText {
 
     func markup() -> Markup {
         let step = step
+        let prose = page.prose.gatheringFootnotes(of: (number == 1 ? plan.lab.intro.proseTexts : []) + step.proseTexts)
         let help = isCurrent && !page.address.isSandbox ? StepHelp(page: page) : nil
         let notices: [Markup] = page.live.notices.map { "<p>\($0)</p>" }
         let minutes: Markup = step.minutes > 0 ? " · about \(step.minutes) min" : ""
@@ -31,19 +32,20 @@ struct StepText {
               <h2 id="step" tabindex="-1">
                 <span class="dim">\(position)</span> \(page.prose.inline(step.heading))
               </h2>
-              \(if: number == 1, introduction)
-              \(step.shownNodes.map(node))
+              \(if: number == 1, introduction(prose))
+              \(step.shownNodes.map { node($0, prose) })
               \(if: !step.words.isEmpty, methods)
+              \(prose.footnotes)
               \(help?.markup())
               <div class="extras" id="extras">\(extras(help))</div>
             </article>
             """
     }
 
-    private var introduction: Markup {
+    private func introduction(_ prose: ProseMarkup) -> Markup {
         let parts = plan.lab.intro.map { node -> Markup in
             switch node {
-            case .prose(let text): page.prose.blocks(text.markdown)
+            case .prose(let text): prose.blocks(text.markdown)
             case .code(let block): ProseMarkup.code(block.text, language: block.language)
             case .view(let block): picture(block)
             default: ""
@@ -52,9 +54,9 @@ struct StepText {
         return "\(plan.lab.author.map { "<p class=\"dim\" id=\"author\">By <bdi>\($0)</bdi></p>" })\(parts)"
     }
 
-    private func node(_ node: PlannedNode) -> Markup {
+    private func node(_ node: PlannedNode, _ prose: ProseMarkup) -> Markup {
         switch node {
-        case .prose(let text): page.prose.blocks(text.markdown)
+        case .prose(let text): prose.blocks(text.markdown)
         case .code(let block): ProseMarkup.code(block.text, language: block.language)
         case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
         case .given(let source, let summary): given(source, summary: summary)

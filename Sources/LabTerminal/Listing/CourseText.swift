@@ -52,13 +52,14 @@ package struct CourseText {
     private var view: ProseView { ProseView(surface: .plain, links: LinkHints(file: "courses/\(course.id)")) }
 
     private var prose: [String] {
-        course.nodes.flatMap { node -> [String] in
+        let sections = course.nodes.map { node -> [String] in
             switch node {
-            case .prose(let prose): [""] + view.lines(prose.markdown)
-            case .code(let block): [""] + view.code(block.text)
+            case .prose(let prose): view.lines(prose)
+            case .code(let block): view.code(block.text)
             default: []
             }
         }
+        return (sections + [view.footnotes(of: course.nodes.proseTexts)]).flatMap { $0.isEmpty ? [] : [""] + $0 }
     }
 }
 

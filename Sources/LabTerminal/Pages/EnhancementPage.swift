@@ -18,7 +18,7 @@ struct EnhancementPage {
         var answers: [String] = []
         for node in enhancement.nodes {
             switch node {
-            case .prose(let text): sections.append(prose.lines(text.markdown))
+            case .prose(let text): sections.append(prose.lines(text))
             case .code(let block): sections.append(prose.code(block.text, language: block.language))
             case .fill(let block): sections.append(file(block, &answers))
             case .quiz(let quiz): sections.append(question(quiz, &answers))
@@ -29,7 +29,7 @@ struct EnhancementPage {
         }
         if showsAnswers, !answers.isEmpty { return [surface.paint("Answers", .bold)] + answers }
         if !enhancement.tips.isEmpty {
-            let items = enhancement.tips.map { prose.values.blocks(of: $0.markdown) }
+            let items = enhancement.tips.map { prose.values.blocks(of: $0.markdown).withoutFootnotes }
             sections.append(
                 [surface.paint("Tips", .bold)] + prose.lines([.list(start: nil, isTight: true, items: items)]))
         }
@@ -37,6 +37,7 @@ struct EnhancementPage {
             let troubles = enhancement.troubleshooting.flatMap { TroubleshootingText.lines($0, prose: prose) }
             sections.append([surface.paint("Troubleshooting", .bold)] + troubles)
         }
+        sections.append(prose.footnotes(of: enhancement.nodes.proseTexts + enhancement.tips))
         if !answers.isEmpty {
             sections.append([surface.paint("Answers: :text \(TerminalText.cleanLine(enhancement.id)) answers", .dim)])
         }

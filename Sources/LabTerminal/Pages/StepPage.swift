@@ -25,7 +25,8 @@ struct StepPage {
 
     func lines() -> [String] {
         var lines = heading
-        for section in sections() + [words(), blanks(), more(), goals()] where !section.isEmpty {
+        let notes = prose.footnotes(of: step.proseTexts)
+        for section in sections() + [notes, words(), blanks(), more(), goals()] where !section.isEmpty {
             lines += [""] + section
         }
         return lines
@@ -44,7 +45,7 @@ struct StepPage {
     private func sections() -> [[String]] {
         step.nodes.map { node in
             switch node {
-            case .prose(let text): prose.lines(text.markdown)
+            case .prose(let text): prose.lines(text)
             case .shell(let shell): commands(shell.commands)
             case .given(let source, let summary): given(source, summary)
             case .code(let block): prose.code(block.text, language: block.language)

@@ -24,6 +24,11 @@ struct ProseView {
 
     func lines(_ markdown: String) -> [String] { lines(values.blocks(of: markdown)) }
 
+    /// A text between the blocks of a file. Its notes are left to `footnotes(of:)`.
+    func lines(_ text: Prose) -> [String] { lines(values.blocks(of: text.markdown).withoutFootnotes) }
+
+    func footnotes(of texts: [Prose]) -> [String] { lines([.footnotes(values.footnotes(of: texts))]) }
+
     func lines(_ blocks: [ProseBlock]) -> [String] { self.blocks(blocks, width: width, isTight: false) }
 
     /// A short text as one line, still to be wrapped.
@@ -40,7 +45,7 @@ struct ProseView {
     func question(_ markdown: String, first: String, rest: String = "") -> [String] {
         let (lead, body) = values.question(markdown)
         let head = TextWrapping.wrap(line.text(lead), width: width, first: first, rest: rest)
-        return head + (body.isEmpty ? [] : [""] + lines(body))
+        return head + (body.isEmpty ? [] : [""] + lines(body) + [""])
     }
 
     /// A term and what it means.
