@@ -130,7 +130,8 @@ struct LabTextTests {
     func texts() async throws {
         let site = try site()
         defer { site.remove() }
-        let page = try await site.type(":next", ":next", ":answer 1,2", ":hint", ":check", at: Self.path).body
+        try await site.type(":next", ":next", ":answer 1,2", ":hint", ":check", at: Self.path)
+        let page = try await site.get(Self.path).body
         for word in ["Titel", "Rat", "Option"] {
             #expect(page.contains("<span lang=\"de\"><strong>\(word)</strong> *a*</span>"), "\(word)")
         }

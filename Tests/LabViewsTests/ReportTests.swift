@@ -24,7 +24,8 @@ import Testing
         step.help = ["hint 1 (1 point)"]
         step.parts = [
             .init(kind: "check", title: "All arrived \(word)", holds: true, points: 7, of: 7, reasons: []),
-            .init(kind: "goal", title: "Cheap", holds: false, points: 0, of: 3, reasons: ["cost() < 3; 4 \(word)"]),
+            .init(
+                kind: "goal", title: "Cheap", holds: false, points: 0, of: 3, reasons: [.code("cost() < 3; 4 \(word)")]),
         ]
         step.quizzes = [.init(ask: "How many? \(word)", isPrediction: true)]
         step.quizzes[0].answers = [.init(text: "3 \(word)", isRight: false), .init(text: "4", isRight: nil)]
@@ -113,7 +114,7 @@ import Testing
 
     @Test func backticksEncloseCode() {
         var report = report("")
-        report.lead = ["Call `sh.status()` now.", "A single ` stays."]
+        report.lead = ["Call `sh.status()` now.", "A single ` stays."].map(Markup.prose)
         let page = document(report)
         #expect(page.contains("Call <code>sh.status()</code> now."))
         #expect(page.contains("A single ` stays."))
