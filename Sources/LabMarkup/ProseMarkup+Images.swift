@@ -18,7 +18,7 @@ extension ProseMarkup {
             <img class="image\(if: !info.hasDarkStyles, " light")" src="\(address)" alt="\(text)" \
             width="\(shownWidth)" height="\(shownHeight)"\(if: !isStatic, " loading=\"lazy\"")>
             """
-        // Browsers refuse to open a data address.
+        // Browsers refuse to open a data URL.
         guard allowsLinks, info.width > Self.maxIconWidth, !address.hasPrefix("data:") else { return element }
         return """
             <a class="image-link" href="\(address)" target="_blank" title="Open at full size" \

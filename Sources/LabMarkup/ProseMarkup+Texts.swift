@@ -48,7 +48,7 @@ extension ProseMarkup {
     }
 
     private func attributes(of target: LinkTarget, text: String) -> Markup? {
-        // On paper, the address is printed after a link unless it is bare.
+        // On paper, the URL is printed after a link unless it is bare.
         func external(_ url: String) -> Markup {
             let isBare = ["", "http://", "https://", "mailto:"].contains { $0 + text == url }
             return "href=\"\(url)\"\(class: isBare ? "bare" : "")"

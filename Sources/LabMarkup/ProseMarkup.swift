@@ -11,9 +11,9 @@ package struct ProseMarkup {
     /// A BCP 47 tag.
     package var language: String?
     package var names = PartNames()
-    /// The address of a lab, an enhancement or a course. A link without one stays text.
+    /// The URL of a lab, an enhancement or a course. A link without one stays text.
     package var address: (LinkTarget) -> String? = { _ in nil }
-    /// The address and size of an image. Without them its description is shown.
+    /// The URL and size of an image. Without them its description is shown.
     package var image: (_ destination: String) -> (address: String, info: ImageInfo)? = { _ in nil }
     /// The level of the element for `###`.
     package var headingLevel = 3
@@ -104,7 +104,7 @@ package struct ProseMarkup {
     /// The id of the first heading with this text, without `idPrefix`.
     package static func id(ofHeading text: String) -> String { "heading-" + LinkTarget.anchor(ofHeading: text) }
 
-    /// The attributes for the program's own words amid the text.
+    /// The attributes for UI strings within the lab's text.
     var english: Markup { language == nil ? "" : " lang=\"en\"" }
 
     private func container(_ blocks: [ProseBlock]) -> Markup {

@@ -30,6 +30,6 @@ def handout(world: World):
     # The text of an A4 page is 650 pixels wide.
     page.set_viewport_size({"width": 650, "height": 900})
     page.emulate_media(media="print", color_scheme="dark")
-    expect(page.evaluate("getComputedStyle(document.body).color") == "rgb(21, 26, 35)", "The print is not dark on light.")
+    expect(page.evaluate("getComputedStyle(document.body).color") == "rgb(21, 26, 35)", "Print is not dark on light.")
     cut = page.evaluate(OVERFLOWING)
-    expect(not cut, f"The paper cuts this off: {cut}")
+    expect(not cut, f"This is clipped in print: {cut}")

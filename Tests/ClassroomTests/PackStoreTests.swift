@@ -28,7 +28,7 @@ struct PackStoreTests {
         #expect(try classes.classPacks(of: labClass.id)?.current.count == ClassStore.maxPacks)
     }
 
-    @Test("Room is made by deleting versions that no learner has worked on")
+    @Test("Space is freed by deleting versions that no learner has worked on")
     func storage() throws {
         let used = try add("t")
         try filled.begin("t/lab", by: #require(try classes.addMember(named: "Learner 07", to: labClass.id, clock: 1)))
@@ -49,7 +49,7 @@ struct PackStoreTests {
         #expect(try classes.schedule(of: other).contains("t/lab"))
     }
 
-    @Test("A data folder from somebody else adds no editions to a shipped lab")
+    @Test("A data folder from somebody else adds no editions to a bundled lab")
     func trust() throws {
         let lab = "scale-out/overview"
         _ = (try add("t", lab: lab), try add("t", lab: lab, clock: 2))

@@ -15,7 +15,7 @@ extension CommandLineTests {
             return shardlab
         }
 
-        @Test("Lint of the lab reports the mistakes of its file")
+        @Test("Linting the lab reports errors in its data file")
         func lint() throws {
             let shardlab = try shardlab(prices: "item,price\ntea,1.234\n")
             defer { shardlab.remove() }

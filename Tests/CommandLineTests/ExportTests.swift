@@ -41,7 +41,7 @@ extension CommandLineTests {
             #expect(!FileManager.default.fileExists(atPath: shardlab.folder.path + "/data"))
         }
 
-        @Test("The values are those of practice, or of the named learner with the salt of the class")
+        @Test("Uses practice values, or the named learner's values with the class's salt")
         func values() throws {
             #expect(try exported() == played("--seed", "1"))
             #expect(try exported() != played("--learner", "me"))

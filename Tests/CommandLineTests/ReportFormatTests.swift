@@ -45,7 +45,7 @@ extension CommandLineTests {
             #expect(sarif.output.contains("\"startColumn\" : 13"))
         }
 
-        @Test("Text from labs and their names starts no workflow command")
+        @Test("Lab text and file names cannot inject workflow commands")
         func annotations() throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
@@ -67,7 +67,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("Options that do not fit together are refused")
+        @Test("Conflicting options are rejected")
         func options() throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }

@@ -45,7 +45,7 @@ struct AnswerTests {
     }
 
     @Test(
-        "Handouts of shipped labs show no solved scene, help or explanation",
+        "Handouts of bundled labs show no solved scene, help or explanation",
         arguments: ["scale-out/overview", "patterns/statelessness", "elastic/resource-scaling"])
     func shipped(id: String) throws {
         let lab = try HandoutLab(practising: id, in: .bundled)

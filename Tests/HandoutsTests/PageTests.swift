@@ -46,7 +46,7 @@ struct PageTests {
         #expect(sources.map { $0.prefix { $0 != "," } } == ["data:image/svg+xml;base64"])
     }
 
-    @Test("Too many bytes of images are refused")
+    @Test("Images over the total size limit are rejected")
     func imageLimit() throws {
         let handout = try SampleCourse().handout(showsAnswers: false)
         #expect(throws: HandoutError.self) { try handout.pages(maxImageBytes: 100) }

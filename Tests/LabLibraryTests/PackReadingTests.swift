@@ -81,11 +81,11 @@ import Testing
             ([Entry("labs/t/" + String(repeating: "n", count: 239))], "is longer than 240 bytes"),
             ([Entry("labs/t/2/3/4/5/6/7/8/9")], "has more than 8 parts"),
             ([Entry(String(repeating: "x/", count: 30) + "x")], "has more than 8 parts"),
-            ([Entry("labs/t/big", statedSize: PackLimits.maxUnpackedBytes)], "more than 128 MiB in total"),
+            ([Entry("labs/t/big", statedSize: PackLimits.maxUnpackedBytes)], "exceed 128 MiB in total"),
             ((1...200).map { Entry("labs/t/\($0).md", "") }, "more than 200 Markdown files"),
             ((1...2_000).map { Entry("labs/t/\($0)", "") }, "more than 2000 files"),
             ([manifest("{")], "Its shardlab-pack.json is missing or damaged"),
-            ([manifest(#"{"format": 2, "name": {}}"#)], "It has pack format 2"),
+            ([manifest(#"{"format": 2, "name": {}}"#)], "It uses pack format 2"),
             ([manifest(#"{"format": 1, "name": "../x"}"#)], #""../x" is not a valid pack name"#),
         ]
         for (entries, reason) in cases {

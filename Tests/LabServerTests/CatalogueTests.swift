@@ -26,7 +26,7 @@ struct CatalogueTests {
         #expect(page.body.contains("Finish \u{201C}The Shop\u{201D} first."))
     }
 
-    @Test("Own labs come first, then a pack that is installed while the server runs, then the shipped labs")
+    @Test("Own labs come first, then a pack that is installed while the server runs, then the bundled labs")
     func folders() async throws {
         let site = try Site(files: ["scale-out/overview.md": Site.lab], listsShippedLabs: true)
         defer { site.remove() }

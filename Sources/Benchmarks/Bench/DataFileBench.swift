@@ -22,7 +22,7 @@ private enum ParcelFile: String, CaseIterable {
     func result(in folder: URL) throws -> BenchResult {
         let file = folder.appending(path: "parcels.\(rawValue)")
         var times: [Double] = []
-        // Each round has other contents, because a process parses a file only once.
+        // Each round uses different contents, because a process parses a file only once.
         for seed: UInt64 in 1...3 {
             try Data(text(seed: seed).utf8).write(to: file)
             times.append(try Stopwatch.seconds { try load(from: folder) })

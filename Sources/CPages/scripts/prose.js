@@ -1,4 +1,4 @@
-// Copies shown code, and unfolds the part that a link points into.
+// Copies code blocks, and expands the section that contains a link's target.
 
 const confirmationMs = 2000
 

@@ -4,7 +4,7 @@ package import Progress
 
 /// The queue of checks is in the store, so that it continues after a restart.
 extension ClassStore {
-    /// The pack of any class that has waited longest.
+    /// The oldest pending pack across all classes.
     package func nextPendingPack() throws(ProgressError) -> UploadedPack? {
         try progress.read { db in try Self.packs(where: "state = 'pending'", [], db).first }
     }
@@ -56,7 +56,7 @@ extension ClassStore {
     }
 
     /// Work on a lab counts for every class that has its id, and their staff can read it. So an id that classes have used
-    /// is only for their instructors, and for those who have the same file.
+    /// is reserved for their instructors, and for uploads of the same file.
     private static func conflict(of item: PackItem, in pack: UploadedPack, _ db: Database) throws -> PackReport.Finding?
     {
         let holders = try Row.fetchAll(
@@ -74,7 +74,7 @@ extension ClassStore {
             isAllowed = isAllowed || pack.uploaderClasses.contains(classID) || digest == pack.digest
         }
         if isAllowed { return nil }
-        return item.finding("has the same id as one of a class that you do not teach. Rename the file or its folder.")
+        return item.finding("has an id that is used in a class that you do not teach. Rename the file or its folder.")
     }
 }
 

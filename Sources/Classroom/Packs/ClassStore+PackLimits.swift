@@ -1,9 +1,9 @@
 import GRDB
 import Progress
 
-/// What a class may store, and what becomes of the versions that it no longer uses.
+/// Storage limits for a class's packs, and cleanup of unused versions.
 extension ClassStore {
-    /// Only a pack that is accepted makes room, so this counts what could be deleted then.
+    /// Space is freed only when a pack is accepted, so this accounts for what could be deleted then.
     ///
     /// - Parameter known: All versions that the class has.
     static func checkLimits(adding bytes: Int, named name: String, to known: [UploadedPack], _ db: Database) throws {
@@ -11,12 +11,12 @@ extension ClassStore {
             throw ProgressError.rejected("\(pending.fileName) is still being checked. Wait for it, or cancel it.")
         }
         guard known.count(where: { $0.state == .current && $0.name != name }) < maxPacks else {
-            throw ProgressError.rejected("A class can have \(maxPacks) packs. Remove one first.")
+            throw ProgressError.rejected("A class can have at most \(maxPacks) packs. Remove one first.")
         }
         let kept = try known.filter { try !isUnused($0, db) }
         guard kept.reduce(bytes, { $0 + $1.sizeBytes }) <= maxPackStorageBytes else {
             throw ProgressError.rejected(
-                "The packs of a class can take \(maxPackStorageBytes >> 20) MiB unpacked, including earlier versions that "
+                "A class's packs are limited to \(maxPackStorageBytes >> 20) MiB unpacked, including old versions that "
                     + "learners have worked on. Remove a pack, or make this one smaller.")
         }
     }

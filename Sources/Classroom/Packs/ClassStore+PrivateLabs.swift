@@ -1,7 +1,7 @@
 import GRDB
 package import Progress
 
-/// A class that has all labs does not have those that other classes have uploaded.
+/// Uploaded labs are private: a class that includes all labs does not get other classes' uploads.
 extension ClassStore {
     /// Makes labs available to all classes again, because the server itself now has labs with these ids.
     package func publish(_ labs: some Sequence<String>) throws(ProgressError) {

@@ -1,4 +1,4 @@
-/// How far the check of a pack has come.
+/// The progress of a pack's check.
 package struct PackProgress: Sendable, Hashable, Codable {
     /// Of the labs.
     package var done: Int
@@ -11,7 +11,7 @@ package struct PackProgress: Sendable, Hashable, Codable {
     }
 }
 
-/// What the check of a pack has found.
+/// The results of a pack's check.
 package struct PackReport: Sendable, Hashable, Codable {
     /// A diagnostic, a failed test, or an id that is taken.
     package struct Finding: Sendable, Hashable, Codable {

@@ -6,7 +6,7 @@ package struct UploadedPack: Sendable, Hashable {
     package enum State: String, Sendable {
         /// Not all of its bytes are stored yet.
         case receiving
-        /// It waits for its check, or is being checked.
+        /// Queued or being checked.
         case pending
         /// Only its report is kept.
         case rejected
@@ -51,7 +51,7 @@ package struct UploadedPack: Sendable, Hashable {
     }
 }
 
-/// The packs of a class at one time. Equal values stand for equal contents, so it is a key for caches.
+/// The packs of a class at one time. Equal values imply equal contents, so it can be a cache key.
 package struct ClassPacks: Sendable, Hashable, Codable {
     package struct Version: Sendable, Hashable, Codable {
         package let id: Int64

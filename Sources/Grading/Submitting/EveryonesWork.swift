@@ -20,7 +20,7 @@ package enum EveryonesWork {
             let summaries = try store.summaries(lab: id)
             if let id, summaries.isEmpty, library.folder(ofLab: id) == nil { throw library.unknownLab(id) }
             let started = Set(summaries.map(\.attempt.header.lab)).sorted()
-            // Work without a name is part of its claimant's.
+            // Anonymous work belongs to the learner who claimed it.
             let isClaimed = try store.claimant() != nil
             var found: [(work: LearnerWork, labs: [String])] = []
             for learner in try store.learners() where learner.name != SessionIdentity.unnamed || !isClaimed {

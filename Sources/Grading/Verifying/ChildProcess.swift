@@ -12,7 +12,7 @@ package final class ChildProcess: Sendable {
         case other
     }
 
-    /// Held while a process is started, so that none inherits another's pipes: their ends would not be noticed.
+    /// Held while a process is started, so that none inherits another's pipes, which would prevent EOF.
     private static let starting = Mutex(())
     private static let newline = UInt8(ascii: "\n")
 

@@ -44,7 +44,7 @@ package struct WorkerCommand: Sendable {
     /// - Parameters:
     ///   - executable: The `shardlab` program.
     ///   - labs: The folder of `verify --labs`.
-    ///   - library: The worker finds the same own labs and installed packs.
+    ///   - library: The worker uses the same local labs and installed packs.
     ///   - isBackground: Whether to use half of the cores, at the lowest priority, as a server does.
     package init(
         executable: String = "/proc/self/exe", labs: String? = nil, library: LabSearchPath = .bundled,

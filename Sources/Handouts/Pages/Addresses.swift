@@ -4,7 +4,7 @@ import LabLibrary
 import LabMarkup
 import SystemIO
 
-/// Where the parts of a handout are: each on a page of its own, or all on one. Addresses are relative.
+/// Where the parts of a handout are: each on a page of its own, or all on one. URLs are relative.
 struct Addresses {
     enum Part: Hashable {
         case cover

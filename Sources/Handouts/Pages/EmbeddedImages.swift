@@ -1,7 +1,7 @@
 import LabFormat
 import LabLibrary
 
-/// Turns images into data addresses, so that an author's SVG is never a document that a browser could open.
+/// Turns images into data URLs, so that an author's SVG is never a document that a browser could open.
 final class EmbeddedImages {
     /// Every use of an image is a copy, so the limits of a lab's images do not bound a page.
     static let maxBytes = 256 << 20
@@ -25,6 +25,6 @@ final class EmbeddedImages {
     func checkLimit() throws(HandoutError) {
         guard usedBytes > limit else { return }
         throw HandoutError(
-            "The images of this handout take more than \(limit >> 20) MiB. Make them smaller, or export single labs.")
+            "The images in this handout exceed \(limit >> 20) MiB. Make them smaller, or export single labs.")
     }
 }

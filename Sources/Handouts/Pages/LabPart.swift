@@ -92,7 +92,7 @@ struct LabPart {
         let sentence =
             identity.isPractice
             ? "Names and figures can differ in your own attempt. To practise with those shown here, run"
-            : "This handout has the values of your own attempt. To start it in a terminal, run"
+            : "This handout uses the values from your own attempt. To start it in a terminal, run"
         return "<p class=\"start\">\(sentence) <code translate=\"no\">\(call.text)</code></p>"
     }
 }

@@ -36,7 +36,7 @@ struct Question {
     /// - Parameter index: That of the question's node.
     init(_ quiz: QuizBlock, index: Int, of reading: Reading, values: Substitution, showsAnswers: Bool) {
         (label, markdown, points) = ("Exercise", quiz.ask, 0)
-        // The page tells as much, and these questions earn no points.
+        // The web page reveals this too, and these questions earn no points.
         isSingleChoice = quiz.rightOptions.count == 1
         answer = reading.answers[.question(quiz)]
         options = (reading.options[index] ?? []).map {

@@ -15,7 +15,7 @@ struct TitleBlock {
         return parts.isEmpty ? "0 min" : parts.map { "\($0)\u{A0}\($1)" }.joined(separator: " ")
     }
 
-    /// - Parameter isFirst: Whether it begins the handout, and so says whose it is.
+    /// - Parameter isFirst: Whether it begins the handout, and therefore names the learner.
     func markup(in handout: Handout, isFirst: Bool) -> Markup {
         var rows: [Markup] = facts.map { "<div><dt>\($0.name)</dt><dd>\($0.value)</dd></div>" }
         if isFirst, let learner = handout.learner {

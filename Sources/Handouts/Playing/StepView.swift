@@ -8,7 +8,7 @@ import LabViews
 import Scenes
 import SimKernel
 
-/// What a step's scene, tasks and pictures show at one moment.
+/// What a step's scene, tasks and pictures show at one point in time.
 struct StepView {
     enum Picture {
         case data(StepPicture)

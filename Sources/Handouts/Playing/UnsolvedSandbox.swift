@@ -10,7 +10,7 @@ import Scenes
 /// whether a picture is close enough to what learners will see.
 struct UnsolvedSandbox {
     private var session: Session
-    /// True until a step has something to find out. Up to there, both sandboxes are the same.
+    /// True until a step has a hidden solution or answer. Until then, both sandboxes are the same.
     private var isExact = true
 
     init(_ first: Session) {

@@ -11,7 +11,7 @@ package struct Catalogue: Sendable {
         package let labs: [String]
     }
 
-    /// In the recommended order: uploaded packs, the server's own labs, and the shipped ones.
+    /// In the recommended order: uploaded packs, the server's own labs, and the bundled ones.
     package private(set) var groups: [Group] = []
     package private(set) var courses: [Course] = []
     /// By id.
@@ -38,7 +38,7 @@ package struct Catalogue: Sendable {
             if case .upload(let name) = listing.source { add([listing], title: name, inCourses: inCourses) }
         }
         add(visible.filter { $0.source == .own }, title: nil, inCourses: inCourses)
-        add(visible.filter { $0.source == .shipped }, title: "Other shipped labs", inCourses: inCourses)
+        add(visible.filter { $0.source == .shipped }, title: "Other bundled labs", inCourses: inCourses)
         courses = groups.compactMap(\.course)
         var seen: Set<String> = []
         orderedLabs = groups.flatMap(\.labs).filter { seen.insert($0).inserted }

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A cache that drops what has not been used for a while whenever something is added.
+/// A cache that evicts idle entries on each insertion.
 final class RecentValues<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private static var lifetime: Duration { .seconds(600) }
 

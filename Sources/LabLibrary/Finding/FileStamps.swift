@@ -21,7 +21,7 @@ struct FileStamps: Sendable, Equatable {
         for path in paths { add(path) }
     }
 
-    /// Call it before the file is read, so that a change during the reading is not missed.
+    /// Call it before the file is read, so that a change during the read is not missed.
     mutating func add(_ path: String) {
         if facts.index(forKey: path) == nil { facts.updateValue(FileFacts(path), forKey: path) }
     }

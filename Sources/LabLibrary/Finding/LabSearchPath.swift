@@ -57,7 +57,7 @@ package struct LabSearchPath: Sendable {
         return path
     }
 
-    /// With another folder in the place of the own labs.
+    /// With another folder instead of the user's own labs.
     package func replacingOwn(with folder: LabsFolder) -> LabSearchPath {
         var path = self
         path.folders = [folder] + folders.filter { $0.origin != .own }

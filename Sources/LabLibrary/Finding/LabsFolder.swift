@@ -17,7 +17,7 @@ package struct LabsFolder: Sendable {
 
     /// Files that are not in a folder on disk.
     private struct Contents: Sendable {
-        /// What messages put before a file's path.
+        /// The prefix for file paths in messages.
         let prefix: String
         /// The paths in each topic's folder.
         var paths: [String: [String]] = [:]

@@ -25,7 +25,7 @@ extension LabSearchPath {
         return LabImages([LabImages.Source(path: course.path, keys: keys)], files: files)
     }
 
-    /// The files next to a Markdown file, by the path that messages call it.
+    /// The files next to a Markdown file, given its path as shown in messages.
     private func files(beside path: String) -> LabFiles {
         let file = LabPath.id(of: path) + ".md"
         let folder = folders.first { $0.path(file) == path && $0.bytes(file) != nil }

@@ -34,7 +34,7 @@ extension InstalledPacks {
         try? FileManager.default.removeItem(atPath: "\(replacedPath)/\(name)")
     }
 
-    /// Where the holder of the lock prepares a pack, or puts one that it deletes.
+    /// The staging folder in which the lock holder prepares or deletes a pack.
     private var scratchPath: String { path + "/.scratch" }
 
     private func publish(_ name: String) throws {

@@ -37,7 +37,7 @@ enum PackEntries {
         }
     }
 
-    /// Refuses what the headers give away, before anything is unpacked. Returns the number of entries.
+    /// Validates the headers before anything is unpacked. Returns the number of entries.
     private static func checkHeaders(_ archive: Archive) throws -> Int {
         var (count, size) = (0, 0)
         while let entry = try archive.next() {
@@ -60,7 +60,7 @@ enum PackEntries {
             guard !entry.isFolder, !entry.name.hasSuffix("\\"), !parts.isEmpty,
                 !EntryName.isHidden(parts.joined(separator: "/"))
             else { continue }
-            // The stated size may be false.
+            // The declared size may be wrong.
             let bytes = entry.isFile ? try archive.read(remainingBytes + 1) : nil
             remainingBytes -= bytes?.count ?? 0
             guard remainingBytes >= 0 else { throw PackProblem.unpacksTooLarge }

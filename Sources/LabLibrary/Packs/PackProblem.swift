@@ -21,11 +21,11 @@ enum PackProblem: Error, Equatable {
     var message: String {
         switch self {
         case .notZip: "It is not a zip file. Create a pack with shardlab pack."
-        case .encrypted: "It is protected by a password. Unzip it, and create a pack of the folder with shardlab pack."
+        case .encrypted: "It is protected by a password. Unzip it, then run shardlab pack on the folder."
         case .damaged(let reason): "It cannot be unpacked: \(Self.shown(reason)). Copy or download it again."
         case .tooLarge: "It is larger than \(PackLimits.maxBytes >> 20) MiB. Split it, or use smaller files."
         case .unpacksTooLarge:
-            "Its files have more than \(PackLimits.maxUnpackedBytes >> 20) MiB in total. Split it, or use smaller files."
+            "Its files exceed \(PackLimits.maxUnpackedBytes >> 20) MiB in total. Split it, or use smaller files."
         case .tooManyEntries: "It has more than \(PackLimits.maxEntries) entries. Create it with shardlab pack."
         case .tooManyFiles: "It has more than \(PackLimits.maxFiles) files. Split it into several packs."
         case .tooManyMarkdownFiles:
@@ -43,10 +43,10 @@ enum PackProblem: Error, Equatable {
             "The path \(Self.quoted(path)) has more than \(PackLimits.maxDepth) parts. Move the file up."
         case .noLabs: "It has no labs. Labs are named labs/topic/name.md."
         case .severalFolders(let first, let second):
-            "It has labs in both \(Self.quoted(first)) and \(Self.quoted(second)). Make a pack of each."
+            "It has labs in both \(Self.quoted(first)) and \(Self.quoted(second)). Create a separate pack for each."
         case .invalidManifest: "Its \(PackManifest.fileName) is missing or damaged. Create it with shardlab pack."
         case .newerFormat(let format):
-            "It has pack format \(format), and shardlab \(Release.version) reads format \(Pack.formatVersion). Update shardlab."
+            "It uses pack format \(format), and shardlab \(Release.version) reads format \(Pack.formatVersion). Update shardlab."
         case .invalidName(let name):
             "\(Self.quoted(name)) is not a valid pack name. Use up to \(PackLimits.maxNameBytes) lowercase letters, digits and hyphens."
         }

@@ -4,7 +4,7 @@ import LabHosting
 import LabLibrary
 import Progress
 
-/// The images of labs and courses. An address has the hash of an image that a text names, and never a path.
+/// The images of labs and courses. A URL contains the hash of a referenced image, never a path.
 struct ImageRoutes: Sendable {
     let host: LabHost
     let source: ImageSource

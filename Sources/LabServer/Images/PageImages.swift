@@ -3,7 +3,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 
-/// Gives the images of a lab or course their addresses. Most pages have none, so it looks them up on first use.
+/// Provides the URLs of a lab's or course's images. Most pages have none, so it looks them up on first use.
 final class PageImages {
     private let folder: String
     private let load: () -> LabImages

@@ -61,7 +61,7 @@ struct PackCheck {
     private func conflicts() -> [Finding] {
         func conflict(_ subject: String, in holder: LabsFolder?, file: String, remedy: String) -> Finding? {
             guard let holder else { return nil }
-            let owner = holder.isBundled ? "ShardLab ships" : "This server has"
+            let owner = holder.isBundled ? "ShardLab bundles" : "This server has"
             return Finding("\(owner) \(subject), and an upload cannot replace it. \(remedy)", file: file)
         }
         var found: [Finding?] = folder.ids().map { id in

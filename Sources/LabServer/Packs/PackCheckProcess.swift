@@ -21,7 +21,7 @@ package enum PackCheckProcess {
         ResourceLimits.applyForNextFile()
         // If the machine runs out of memory, the kernel then kills this process before the learners' workers.
         try? "1000".write(toFile: "/proc/self/oom_score_adj", atomically: false, encoding: .utf8)
-        // The server's call may come after threads have started, which it would not affect.
+        // The server's call may come too late: it does not affect threads that have already started.
         setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 19)
         let request = try JSONLine.decode(PackCheck.Request.self, from: readLine() ?? "")
         // A lab that loops must not outlive the server, which holds the other end.

@@ -127,8 +127,8 @@ final class PackCheckQueue: Sendable {
         let advice = "Run `shardlab \(progress.file == nil ? "lint" : "test")` on your own machine to find the cause."
         switch ending {
         case .outOfTime:
-            return "The check was stopped here, because a pack may take \(ResourceLimits.maxMinutes) minutes of CPU "
-                + "time in all. Make its slowest labs do less, or split it into several packs."
+            return "The check was stopped here because it exceeded \(ResourceLimits.maxMinutes) minutes of CPU "
+                + "time. Speed up the slowest labs, or split the pack into several."
         case .killed: return "The check was stopped twice, probably because the server ran out of memory. \(advice)"
         case .other:
             return "The check crashed: it needed more than \(ResourceLimits.maxGiB) GiB of memory, or hit a bug in "

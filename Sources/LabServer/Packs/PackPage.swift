@@ -51,7 +51,7 @@ struct PackPage {
     /// Lint counts as one step.
     static func meter(of pack: UploadedPack) -> Markup {
         let progress = pack.progress ?? PackProgress()
-        var status: Markup = pack.progress == nil ? "Waiting for its turn" : "Linting"
+        var status: Markup = pack.progress == nil ? "Queued" : "Linting"
         if let file = progress.file {
             status = "Testing lab \(progress.done + 1) of \(progress.total): <code translate=\"no\">\(file)</code>"
         }
@@ -65,7 +65,7 @@ struct PackPage {
     private var rejected: Markup {
         let kept: String =
             others.first { $0.state == .current }
-            .map { "The class still has the version of \(request.dates.text($0.uploaded))." }
+            .map { "The class still has the version uploaded on \(request.dates.text($0.uploaded))." }
             ?? "Nothing has changed for the class."
         let errors = FindingList.summary(of: report.findings.filter(\.isError))
         let isCut: Bool = report.omitted > 0 && report.findings.allSatisfy(\.isError)

@@ -106,7 +106,7 @@ struct PackRoutes: Sendable {
 
     private func download(_ request: ClassRequest) throws -> Response {
         let pack = try pack(in: request)
-        guard pack.state != .rejected else { throw SiteError(.notFound, "A pack that was rejected is not kept.") }
+        guard pack.state != .rejected else { throw SiteError(.notFound, "Rejected packs are not stored.") }
         return .download(try request.classes.content(ofPack: pack.id), named: pack.fileName, type: "application/zip")
     }
 

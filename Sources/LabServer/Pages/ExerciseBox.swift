@@ -10,7 +10,7 @@ import LabViews
 struct ExerciseBox {
     let page: LabPage
     let prose: ProseMarkup
-    /// Tells it from the exercises of other enhancements on the page.
+    /// Distinguishes it from the exercises of other enhancements on the page.
     let idPrefix: String
     /// Among the enhancement's nodes.
     let index: Int

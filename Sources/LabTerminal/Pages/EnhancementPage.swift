@@ -83,7 +83,7 @@ struct EnhancementPage {
     /// An answer is not Markdown.
     private func literal(_ text: String) -> String { ProseLiteral.quoted(prose.values.text(text)) }
 
-    /// A short text behind a mark, wrapped and indented.
+    /// A short text after a marker, wrapped and indented.
     private func line(_ mark: String, _ markdown: String) -> [String] {
         prose.wrapped(markdown, first: mark, rest: String(repeating: " ", count: mark.count))
     }

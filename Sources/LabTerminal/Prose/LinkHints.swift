@@ -9,7 +9,7 @@ struct LinkHints {
     var plan: LabPlan?
     var currentStep = 1
 
-    /// Nil if the link cannot be followed, or if its text says it all.
+    /// Nil if the link cannot be followed, or if its text already names the target.
     func hint(for destination: String, text: String) -> String? {
         switch LinkTarget(destination, in: file) {
         case .web(let url):

@@ -1,5 +1,5 @@
 extension Markup {
-    /// A message of the program, in which backticks enclose code.
+    /// A program message in which backticks enclose code.
     package static func prose(_ text: String) -> Markup {
         let parts = text.utf8.split(separator: UInt8(ascii: "`"), omittingEmptySubsequences: false)
         // An odd number of backticks encloses nothing.

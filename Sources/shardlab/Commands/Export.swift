@@ -28,16 +28,16 @@ struct Export: ParsableCommand {
     @Flag(help: "Include answers, hints, solutions and their results.")
     var answers = false
 
-    @Option(help: "Use the values and the order of options of this learner's graded attempt.")
+    @Option(help: "Use the values and option order from this learner's graded attempt.")
     var learner: String?
 
     @Option(help: "With --learner and a single lab: the course in which the learner plays it.")
     var course = ""
 
-    @Option(help: "Use the values of practice with this seed. Defaults to \(Self.defaultSeed).")
+    @Option(help: "Use the practice values for this seed. Defaults to \(Self.defaultSeed).")
     var seed: UInt64?
 
-    @Option(help: "Show the labs as in this mode. Defaults to lab, or to a lab's first graded mode.")
+    @Option(help: "The mode to show the labs in. Defaults to lab, or to a lab's first graded mode.")
     var mode: Mode?
 
     @OptionGroup var labs: LabsOptions
@@ -83,7 +83,7 @@ struct Export: ParsableCommand {
         for line in summary(of: handout, pages: pages.count) { try Console.print(TerminalText.cleanLine(line)) }
     }
 
-    /// Without a store, there is no learner, and the values are those of practice.
+    /// Without a store, there is no learner, and practice values are used.
     private func identity(for lab: Lab, course: String, mode: Mode, _ store: ProgressStore?) throws -> SessionIdentity {
         guard let store else {
             return SessionIdentity(

@@ -82,7 +82,8 @@ struct Submit: ParsableCommand {
         guard !everyone.isEmpty else {
             let choice = lab == nil && course.isEmpty && mode == nil ? "" : " that matches these options"
             throw Problem(
-                "There is no graded work\(choice) in \(data.url.relativePath). Use --data-dir for another data folder.")
+                "There is no graded work\(choice) in \(data.url.relativePath). Use --data-dir to choose another folder."
+            )
         }
         var (count, failures) = (0, 0)
         for (work, labs) in everyone {
@@ -91,7 +92,7 @@ struct Submit: ParsableCommand {
                     let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
                     let written = try target.write(submission, force: force)
                     count += 1
-                    // A closed pipe is no reason to leave out somebody's work.
+                    // A closed pipe must not stop the remaining submissions from being written.
                     try? print(written, of: submission)
                 } catch {
                     failures += 1

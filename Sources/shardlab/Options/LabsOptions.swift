@@ -33,7 +33,7 @@ struct LabsOptions: ParsableArguments {
 }
 
 extension LabSearchPath {
-    /// The search path of a command: the own labs, the packs in `dataPath`, the user's packs, and the bundled labs.
+    /// A command's search path: the user's own labs, the packs in `dataPath`, the user's packs, and the bundled labs.
     init(labs: String? = nil, dataPath: String? = nil) throws {
         self.init(own: try Self.own(labs), packStores: DataFolder.packStores(dataPath), labsOption: labs)
     }

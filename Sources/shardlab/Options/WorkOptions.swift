@@ -55,7 +55,7 @@ struct WorkOptions: ParsableArguments {
     func source(in library: LabSearchPath) throws -> any WorkSource {
         // A wrong folder of labs is reported once, and not by every worker.
         _ = try GradingEditions(folder: labs, library: library)
-        // Whoever hands in a data folder decides which packs are in it, so they are only used on request.
+        // The submitter controls the packs in a data folder, so they are only used on request.
         for folder in files where labs == nil {
             let packs = InstalledPacks(dataFolder: URL(filePath: folder, directoryHint: .isDirectory))
             guard !packs.folders().isEmpty, !library.packStores.contains(where: { $0.path == packs.path }) else {

@@ -98,7 +98,7 @@ struct PackUploadTests {
         #expect(results.map(\.points) == [4])
     }
 
-    @Test("An id that a class has used is for its instructors, and each class has its own version")
+    @Test("An id used by a class is reserved for its instructors, and each class has its own version")
     func ids() async throws {
         let (second, third) = (
             try managed.classes.addClass(named: "B", clock: 0), try managed.classes.addClass(named: "C", clock: 0)
@@ -131,7 +131,7 @@ struct PackUploadTests {
     }
 
     @Test(
-        "A waiting check starts with the server, and a process that dies rejects its pack",
+        "A pending check starts with the server, and its pack is rejected if the process dies",
         arguments: [("SEGV", "crashed"), ("XCPU", "minutes of CPU"), ("KILL", "stopped twice")])
     func death(signal: String, message: String) async throws {
         _ = try managed.classes.addPack(ManagedSite.pack(), fileName: "a", to: managed.classID, taught: [], clock: 0)
