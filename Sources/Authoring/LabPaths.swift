@@ -3,7 +3,7 @@ import LabFormat
 package import LabLibrary
 import SystemIO
 
-/// Resolves command arguments to labs: `topic/name`, a course, a file, a folder or a pack. No arguments mean the own labs.
+/// Resolves command arguments to labs: `topic/name`, a course, a file, a folder or a pack. Defaults to the user's labs.
 package enum LabPaths {
     /// A lab with its texts, or with the reason why they cannot be read.
     package typealias Found = (path: String, texts: Result<LogicTexts, LibraryError>)
@@ -73,7 +73,7 @@ package enum LabPaths {
         }
     }
 
-    /// Nil unless the path is that of a file named like a pack.
+    /// Nil unless the path has the file name of a pack.
     static func pack(at path: String) throws(AuthoringError) -> Pack? {
         let isNamed = [".\(Pack.fileExtension)", ".zip"].contains { path.lowercased().hasSuffix($0) }
         return isNamed && FileFacts(path)?.kind == .file ? try fromLibrary(Pack(path: path)) : nil

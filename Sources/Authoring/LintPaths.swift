@@ -7,7 +7,7 @@ import LabShell
 import Scenes
 import SystemIO
 
-/// Lints files and folders; by default the own labs. References are resolved through the whole search path.
+/// Lints files and folders; by default the user's labs. References are resolved through the whole search path.
 package enum LintPaths {
     /// The diagnostics of all named files, sorted by file and line, without duplicates.
     package static func diagnostics(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [Diagnostic]
@@ -64,7 +64,7 @@ package enum LintPaths {
         return files.topic == nil ? lint(folder, in: library) : lint(folder, within: [name], in: library)
     }
 
-    /// The folder above a file's topic, if it is named `labs` or holds the own labs.
+    /// The folder above a file's topic, if it is named `labs` or holds the user's labs.
     private static func labsFolder(around path: String, in library: LabSearchPath) -> String? {
         let root = LabFolderFiles.parent(LabFolderFiles.parent(path))
         if URL(filePath: root).standardizedFileURL.lastPathComponent == "labs" { return root }

@@ -1,4 +1,4 @@
-/// How a data file is read. What is not set is detected.
+/// How a data file is read. Options that are not set are detected.
 package struct DataOptions: Sendable, Hashable {
     package enum Format: String, Sendable {
         case csv
@@ -29,7 +29,7 @@ package struct DataOptions: Sendable, Hashable {
     package var decimal: DecimalMark?
     package var dates: DateOrder?
     package var separator: Separator?
-    /// The line with the column names, from 1.
+    /// The 1-based line number of the column names.
     package var header: Int?
     /// Values that count as an empty cell.
     package var missing: [String] = []

@@ -1,6 +1,6 @@
-/// A mistake in a data file or script, and how to correct it. Both texts are without their last full stop.
+/// A mistake in a data file or script, and how to correct it. Neither text ends with a full stop.
 package struct DataProblem: Error, Sendable, Hashable {
-    /// From 1; nil if the file as a whole is the problem.
+    /// 1-based; nil if the file as a whole is the problem.
     package let line: Int?
     package let message: String
     package let remedy: String

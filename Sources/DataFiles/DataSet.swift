@@ -10,7 +10,7 @@ package struct DataSet: Sendable {
     package internal(set) var documents: [BSONDocument] = []
     /// The line on which each document starts.
     package internal(set) var lines: [Int] = []
-    /// What was read, but perhaps not as the author intends.
+    /// Warnings about data that may not be read as the author intends.
     package internal(set) var warnings: [DataProblem] = []
 
     /// `text` is UTF-8 with `\n` line endings. Linear in its size.

@@ -35,7 +35,7 @@ struct DataSetBuilder {
         bytes += document.bytes.count
         guard bytes <= DataSet.maxBytes else {
             throw DataProblem(
-                line: line, "The documents take more than the limit of \(DataSet.maxBytes >> 20) MiB",
+                line: line, "The documents exceed the limit of \(DataSet.maxBytes >> 20) MiB",
                 "Use fewer documents or shorter field names")
         }
         data.documents.append(document)
@@ -52,7 +52,7 @@ extension DataProblem {
 
     static func tooManyDocuments(line: Int) -> DataProblem {
         DataProblem(
-            line: line, "The file has more than the limit of \(DataSet.maxDocuments) documents",
+            line: line, "The file exceeds the limit of \(DataSet.maxDocuments) documents",
             "Use a sample of the data")
     }
 }

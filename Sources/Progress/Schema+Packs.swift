@@ -1,5 +1,5 @@
 extension Schema {
-    /// A row of `pack` is one uploaded version. Its bytes are in parts, so that no transaction keeps inputs waiting.
+    /// A row of `pack` is one uploaded version. Its bytes are stored in chunks, so that no transaction blocks inputs.
     ///
     /// `private_lab` has the ids of uploaded labs. It outlives a class, whose learners' attempts may stay.
     static let packs = """

@@ -69,7 +69,7 @@ struct CSVLayoutTests {
         ("PK\u{3}\u{4}", "Save the sheet as CSV"), ("<html>", "This is a web page"), ("abcd\0", "not a text file"),
         (
             "sep=,\na" + String(repeating: ",", count: 2_000) + "b\n",
-            "2: This row has more than the limit of 2000 columns"
+            "2: This row exceeds the limit of 2000 columns"
         ),
         ("a,b\n1,2\n3,4\n5,\u{1B}[2J\n", "because of ` [2J`"),
     ]
@@ -79,7 +79,7 @@ struct CSVLayoutTests {
         #expect(read(text).contains(message))
     }
 
-    @Test("Text in another legacy encoding is refused instead of garbled")
+    @Test("Text in another legacy encoding is rejected instead of garbled")
     func otherEncodings() {
         let words: [[UInt8]] = [[0xCC, 0xEE, 0xF1, 0xEA, 0xE2, 0xE0], [0x4D, 0x61, 0x8A], [0xC3, 0xA4, 0x20, 0xE4]]
         for word in words { #expect(read(Array("city\r\n".utf8) + word).hasPrefix("2: The encoding of the file")) }

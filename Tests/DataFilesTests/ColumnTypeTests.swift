@@ -51,7 +51,7 @@ struct ColumnTypeTests {
         #expect(result == values || result.hasPrefix(values + ". Write"))
     }
 
-    @Test("An ambiguous value is refused until a key settles it")
+    @Test("An ambiguous value is rejected unless a key resolves it")
     func ambiguity() {
         #expect(
             column("7|1.234")
@@ -64,11 +64,11 @@ struct ColumnTypeTests {
         #expect(column("25/02/24").hasPrefix("3: `25/02/24` in `v` is ambiguous: its year"))
         #expect(column("25/02/24") { $0.dates = .dayFirst } == "2024-02-25T00:00:00Z")
         #expect(column("25/02/2024") { $0.dates = .monthFirst }.contains("is not a month-first date"))
-        #expect(column("1,5|2.5").hasPrefix("4: `2.5` in `v` has another decimal mark than `1,5` on line 3"))
-        #expect(column("13/1/2024|1/13/2024").hasPrefix("4: `1/13/2024` in `v` has another order"))
+        #expect(column("1,5|2.5").hasPrefix("4: `2.5` in `v` has a different decimal mark than `1,5` on line 3"))
+        #expect(column("13/1/2024|1/13/2024").hasPrefix("4: `1/13/2024` in `v` has a different order"))
     }
 
-    @Test("Other columns settle a convention, unless they may mislead")
+    @Test("Other columns determine a convention, unless they could be misleading")
     func otherColumns() {
         #expect(read("a;b\n1.234;2,5") == "a=1234 b=2.5")
         #expect(read("a,b\n1.234,2.5") == "a=1.234 b=2.5")

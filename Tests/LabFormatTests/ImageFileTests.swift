@@ -51,9 +51,9 @@ struct ImageFileTests {
             (Sample.jpeg(frame: 0xC9), "is a JPEG variant that browsers cannot show"),
             (Sample.png().filter { $0 != 0x0D }, "is damaged"),
             (Sample.png(width: 0), "is damaged"),
-            (Sample.png(width: 5_001, height: 5_000), "has 5001 x 5000 pixels"),
-            (Sample.png(width: 0xFFFF_FFFF, height: 0xFFFF_FFFF), "has 4294967295 x 4294967295 pixels"),
-            (Sample.svg(size: "width='1e300' height='1'"), "has 1000000000 x 1 pixels"),
+            (Sample.png(width: 5_001, height: 5_000), "is 5001 x 5000 pixels"),
+            (Sample.png(width: 0xFFFF_FFFF, height: 0xFFFF_FFFF), "is 4294967295 x 4294967295 pixels"),
+            (Sample.svg(size: "width='1e300' height='1'"), "is 1000000000 x 1 pixels"),
             (Sample.svg(size: "width='100%'"), "has no size"),
             (Array("<svg viewBox='0 0 1 1'/>".utf8), "has no namespace, so browsers do not show it"),
             (

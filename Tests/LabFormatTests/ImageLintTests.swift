@@ -37,10 +37,10 @@ struct ImageLintTests {
         ("![A shard](zones.png) ![Again](zones.png)", "does not exist. Write its path relative to this file."),
         ("![A shard](/etc/a.png)", "`/etc/a.png` is outside the folder"),
         ("![A shard](%2E%2E/a.png)", "`../a.png` is outside the folder"),
-        ("![A shard](//example.org/a.png)", "pages load nothing from other sites"),
+        ("![A shard](//example.org/a.png)", "external images are not loaded"),
         ("![A shard](data:image/png;base64,AAAA)", "cannot be embedded"),
         ("![A shard]()", "The image has no path"),
-        ("![A shard](large.png)", "has 5.1 MiB, and the limit is 5 MiB"),
+        ("![A shard](large.png)", "is 5.1 MiB, and the limit is 5 MiB"),
         ("![ ](a.png)", "The image has no description"),
         ("![alt text](a.png)", "`alt text` does not describe the image"),
         ("<img src=\"a.png\" width=\"80\">", "The image has no description"),
@@ -92,7 +92,7 @@ struct ImageLintTests {
         #expect(inTip.map { "\($0.line) \($0.severity)" } == ["11 error"])
     }
 
-    @Test(arguments: [(101, 0, "more than 100 different images"), (6, LabImage.maxBytes - 100, "more than 25 MiB")])
+    @Test(arguments: [(101, 0, "more than 100 different images"), (6, LabImage.maxBytes - 100, "exceed 25 MiB")])
     func limitsTheImagesOfAFile(count: Int, padding: Int, words: String) {
         let image = SampleImages.png() + [UInt8](repeating: 0, count: padding)
         let text = (0..<count).map { "![A shard](\($0).png)" }.joined(separator: "\n")
@@ -114,7 +114,7 @@ struct ImageLintTests {
         let found = Self.found(Self.lab(text, files: LabFiles(folder: root.path + "/t")))
         #expect(
             found.map(\.message) == [
-                "`out.png` leads out of the folder of this file through a symbolic link", "Cannot read `images`",
+                "`out.png` points outside the folder of this file through a symbolic link", "Cannot read `images`",
                 "The image `own.png` does not exist",
             ])
         #expect(found.last?.remedy == "Did you mean `images/own.png`?")

@@ -6,12 +6,12 @@ package import LabLibrary
 package struct PackDraft {
     /// Nil if lint found errors.
     package private(set) var pack: Pack?
-    /// Of the files that the pack uses. Other files of the folder may be unfinished.
+    /// Only for the files that the pack uses. Other files in the folder may be unfinished.
     package private(set) var diagnostics: [Diagnostic]
     /// The bundled labs that it refers to, sorted.
     package let bundledLabs: [String]
 
-    /// - Parameter name: By default that of the course.
+    /// - Parameter name: Defaults to the course's name.
     package init(_ argument: String?, name: String? = nil, in library: LabSearchPath) throws(AuthoringError) {
         let source = try PackSource(argument, in: library)
         let name = name ?? source.defaultName

@@ -5,7 +5,7 @@ import LabLibrary
 ///
 /// What another folder of the search path provides is referred to and not copied. What is missing is left to lint.
 struct PackSelection {
-    /// By their path in the folder.
+    /// Keyed by their path in the folder.
     private(set) var files: [String: [UInt8]] = [:]
     /// Markdown files of the folder that are used, including those that cannot be read.
     private(set) var documents: Set<String> = []
@@ -61,7 +61,7 @@ struct PackSelection {
         case .failure(.tooLarge):
             let limit = PackLimits.maxUnpackedBytes >> 20
             throw .library(
-                LibraryError("With \(key), the files have more than \(limit) MiB. Split them into several packs."))
+                LibraryError("With \(key), the files exceed \(limit) MiB. Split them into several packs."))
         case .failure: break
         }
     }

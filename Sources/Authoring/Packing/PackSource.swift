@@ -7,10 +7,10 @@ struct PackSource {
     let folder: LabsFolder
     /// The Markdown files to start from.
     let roots: [String]
-    /// The search path, with `folder` as the own labs.
+    /// The search path, with `folder` as the user's labs folder.
     let library: LabSearchPath
 
-    /// Without an argument, all own labs and courses.
+    /// Without an argument, all of the user's labs and courses.
     init(_ argument: String?, in library: LabSearchPath) throws(AuthoringError) {
         guard let argument else {
             guard let own = library.own else { throw .noOwnLabs }

@@ -8,7 +8,7 @@ package struct GitHubAnnotation {
     let line: Int
     var column: Int?
     let title: String
-    /// It should start with the place, because the log of a job shows only the message.
+    /// It should start with the location, because the log of a job shows only the message.
     let message: String
 
     package var text: String {

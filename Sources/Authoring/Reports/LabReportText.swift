@@ -3,7 +3,7 @@ import LabFormat
 package import LabLibrary
 import Wording
 
-/// A lab test's report as text: a line per failure or warning with its place, how to play it, and a summary.
+/// A lab test's report as text: a line per failure or warning with its location, how to reproduce it, and a summary.
 package enum LabReportText {
     package static func lines(
         _ report: LabReport, in library: LabSearchPath, paths: ReportPaths = .unchanged

@@ -2,7 +2,7 @@ import LabEngine
 import LabFormat
 import LabLibrary
 
-/// A failure or a warning of a lab's test, as every report words it.
+/// A failure or a warning of a lab's test, in the wording that all reports share.
 struct TestFinding {
     let result: ProofResult
     /// The lab's file, as reports name it.
@@ -28,7 +28,7 @@ struct TestFinding {
     /// The text, and how to reproduce it on a second line.
     var details: String { [text, reproduction].compactMap(\.self).joined(separator: "\n") }
 
-    /// A report's findings without repetitions.
+    /// A report's findings without duplicates.
     static func all(of report: LabReport, in library: LabSearchPath, paths: ReportPaths) -> [TestFinding] {
         var texts: Set<String> = []
         var tests: Set<[String]> = []
@@ -37,7 +37,7 @@ struct TestFinding {
             guard var finding = TestFinding(result, of: report, in: library, paths: paths),
                 texts.insert(finding.text).inserted
             else { return nil }
-            // The same failure of other learners is played in the same way.
+            // The same failure is reproduced in the same way for other learners.
             let isFirst = tests.insert([result.kind.rawValue, result.step ?? "", result.subject]).inserted
             if !isFirst { finding.reproduction = nil }
             return finding

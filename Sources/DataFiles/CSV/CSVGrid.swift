@@ -23,7 +23,7 @@ struct CSVGrid {
     /// The first quoted cell that spans lines and continues after its closing quote, which suggests a missing quote.
     var strayQuoteLine: Int?
 
-    /// Adds the cell that reaches from `start` to the end of `bytes`.
+    /// Adds the cell that extends from `start` to the end of `bytes`.
     mutating func addCell(from start: Int, column: Int, line: Int) {
         let end = bytes.count
         let isText =

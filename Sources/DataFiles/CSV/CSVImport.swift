@@ -47,7 +47,7 @@ struct CSVImport {
             let columns = Int(grid.cells[grid.rows[0].cells.upperBound - 1].column) + 1
             guard max((grid.rows.count - 1) * columns, grid.cells.count - columns) <= maxCells else {
                 throw DataProblem(
-                    line: line, "The file has more than the limit of \(maxCells) cells", "Use fewer rows or columns")
+                    line: line, "The file exceeds the limit of \(maxCells) cells", "Use fewer rows or columns")
             }
         }
         if let line = grid.strayQuoteLine { throw openQuote(line: line) }
@@ -62,7 +62,7 @@ struct CSVImport {
             case .openQuote(let line): throw openQuote(line: grid.strayQuoteLine ?? line)
             case .tooManyColumns(let line):
                 throw DataProblem(
-                    line: line, "This row has more than the limit of \(CSVTable.maxColumns) columns", "Use fewer")
+                    line: line, "This row exceeds the limit of \(CSVTable.maxColumns) columns", "Use fewer")
             }
         }
     }

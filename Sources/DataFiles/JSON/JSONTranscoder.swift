@@ -2,7 +2,7 @@ import BSON
 
 /// Writes the BSON of a JSON document without building its values first, which is several times faster.
 ///
-/// It gives the same bytes as `ExtendedJSON.parse`, and leaves rare values and the wording of errors to that.
+/// It gives the same bytes as `ExtendedJSON.parse`, and leaves rare values and error messages to that parser.
 struct JSONTranscoder {
     private var cursor: ByteCursor
     private var output: [UInt8] = []
@@ -10,7 +10,7 @@ struct JSONTranscoder {
     /// `text` must be valid UTF-8 without NUL.
     init(_ text: ValueBytes) { cursor = ByteCursor(text) }
 
-    /// Whether the last document was given up because of its size.
+    /// Whether the last document was abandoned because of its size.
     var isTooLarge: Bool { output.count > BSONLimits.documentBytes }
 
     /// The document that starts at an offset, and the offset after it; nil if it is invalid.

@@ -39,7 +39,7 @@ struct ByteCursor {
         return true
     }
 
-    /// Takes a text in either case; `text` must be in lower case.
+    /// Consumes a text, ignoring case; `text` must be in lower case.
     mutating func take(_ text: StaticString) -> Bool {
         let count = text.utf8CodeUnitCount
         guard position + count <= bytes.count else { return false }
@@ -51,12 +51,12 @@ struct ByteCursor {
         return true
     }
 
-    /// Takes a space, which may be a no-break, narrow no-break or thin one.
+    /// Consumes a space, which may be a no-break, narrow no-break or thin one.
     mutating func takeSpace() -> Bool {
         take(ASCII.space) || (next >= 0x80 && (take("\u{A0}") || take("\u{202F}") || take("\u{2009}")))
     }
 
-    /// Takes up to nine digits; nil if there is none.
+    /// Consumes up to nine digits; nil if there are none.
     mutating func takeDigits() -> (value: Int64, count: Int)? {
         let start = position
         var value: Int64 = 0
@@ -87,7 +87,7 @@ extension ValueBytes {
         return ValueBytes(rebasing: self[start..<end])
     }
 
-    /// Whether it is this text in either case; `text` must be in lower case.
+    /// Whether it equals this text, ignoring case; `text` must be in lower case.
     func matches(_ text: StaticString) -> Bool {
         var cursor = ByteCursor(self)
         return count == text.utf8CodeUnitCount && cursor.take(text)

@@ -10,7 +10,7 @@ package enum TextDecoding {
         case binary
     }
 
-    /// The text as UTF-8 without a byte order mark. What is neither UTF-8 nor UTF-16 is read as Windows-1252.
+    /// The text as UTF-8 without a byte order mark. Anything but UTF-8 and UTF-16 is read as Windows-1252.
     package static func utf8(of bytes: [UInt8]) throws(Failure) -> [UInt8] {
         try decoded(bytes).text
     }

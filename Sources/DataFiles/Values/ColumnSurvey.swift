@@ -145,7 +145,7 @@ struct ColumnSurvey {
                 line: value.line, "\(value.text.quoted) in \(name.quoted) is ambiguous: \(reason)",
                 DataProblem.adding("dates: day-first` or `dates: month-first"))
         }
-        // Another column must not turn 01.02.2024 around.
+        // Another column must not swap the day and month of 01.02.2024.
         let isOpen = orders.ambiguous != nil || !orders.proven.isEmpty
         return ValueConverter(name: name, type: .date, order: isOpen ? order : nil)
     }

@@ -6,7 +6,7 @@ struct Example {
 
 /// What the values of a column reveal about a choice of two conventions, such as the decimal mark.
 struct Convention<Choice: Hashable & CaseIterable & RawRepresentable<String>> {
-    /// For each choice, the first value that allows no other.
+    /// For each choice, the first value that rules out the other.
     private var proofs: [Choice: Example] = [:]
     /// The first value whose meaning depends on the choice.
     private(set) var ambiguous: Example?
@@ -26,13 +26,13 @@ struct Convention<Choice: Hashable & CaseIterable & RawRepresentable<String>> {
 
     /// The choice that the column proves, or else the only one in `others`; nil if neither does.
     ///
-    /// - Parameter subject: What the choice is about, for the message if the column proves both.
+    /// - Parameter subject: The name of the convention, for the message if the column proves both.
     func choice(in column: String, others: Set<Choice>, subject: String) throws(DataProblem) -> Choice? {
         let examples = proofs.values.sorted { $0.line < $1.line }
         guard examples.count < 2 else {
             throw DataProblem(
                 line: examples[1].line,
-                "\(examples[1].text.quoted) in \(column.quoted) has another \(subject) than \(examples[0].text.quoted) on line \(examples[0].line)",
+                "\(examples[1].text.quoted) in \(column.quoted) has a different \(subject) than \(examples[0].text.quoted) on line \(examples[0].line)",
                 "Write all values the same way, or keep them as text with `\(DataProblem.types(column, .string))`")
         }
         return proofs.keys.first ?? (others.count == 1 ? others.first : nil)

@@ -10,7 +10,7 @@ struct NumberText {
     private(set) var isInteger = true
     /// Whether it has a point or comma, so that its value depends on the decimal mark.
     private(set) var hasPunctuation = false
-    /// Whether it is only a number among other numbers: `555 123` may be a telephone number, and `(1)` a label.
+    /// Whether it counts as a number only among other numbers: `555 123` may be a telephone number, and `(1)` a label.
     private(set) var needsContext = false
     /// Whether it may be an identifier that a conversion would damage: `007`, `+4930123`, `12E3` or many digits.
     private(set) var isCode = false

@@ -6,7 +6,7 @@ package struct LabPlan: Sendable {
     package let lab: Lab
     /// The enhancements that the played steps name; in expert mode without their code.
     package let enhancements: [Enhancement]
-    /// The others of the same files, which a text may link to.
+    /// The other enhancements in the same files, which a text may link to.
     private let otherEnhancements: [Enhancement]
     package let mode: Mode
     package let variables: [DrawnVariable]

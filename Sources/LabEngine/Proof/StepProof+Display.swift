@@ -38,7 +38,7 @@ extension ProofResult {
 }
 
 extension Lab {
-    /// A lab without these keys may have passed `test` in an earlier release, so tests that were added since only warn.
+    /// A lab without these keys may have passed `test` in an earlier release, so newer tests only produce warnings.
     package var usesNewerKeys: Bool {
         description != nil || scene != nil || language != nil || author != nil || !attachedFiles.isEmpty
             || steps.contains { step in

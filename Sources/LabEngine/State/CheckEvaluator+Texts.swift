@@ -41,7 +41,7 @@ extension CheckEvaluator {
     }
 
     private func text(of source: String, constants: String) -> Result<String, EvaluationError> {
-        // One failing constant must not take the value from an expression that does not use it.
+        // One failing constant must not break an expression that does not use it.
         let scoped = constants.isEmpty ? nil : value("(() => {\n\(constants)\nreturn (\(source))\n})()")
         return (scoped.map(Result.success) ?? result(source)).flatMap { value in
             let text = if case .double(let number) = value { numberStyle.text(number) } else { value.answerText }

@@ -62,11 +62,11 @@ extension LabFiles {
         case .missing:
             DataProblem(
                 "There is no such file",
-                suggestion(for: path).map { "Did you mean `\($0)`?" } ?? "Paths start at the lab's folder")
+                suggestion(for: path).map { "Did you mean `\($0)`?" } ?? "Paths are relative to the lab's folder")
         case .unreadable: DataProblem("It is not a readable file", "Check its name and permissions")
         case .tooLarge(let bytes):
             DataProblem(
-                "It has \((bytes + (1 << 20) - 1) >> 20) MiB, and the limit is \(AttachedFile.maxBytes >> 20) MiB",
+                "It is \((bytes + (1 << 20) - 1) >> 20) MiB, and the limit is \(AttachedFile.maxBytes >> 20) MiB",
                 "Use a sample of the data")
         }
     }

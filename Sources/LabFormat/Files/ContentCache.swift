@@ -22,16 +22,16 @@ struct FileStamp: Hashable {
     }
 }
 
-/// Spares everything that parses a lab from decoding and hashing its files again.
+/// Avoids decoding and hashing a lab's files each time the lab is parsed.
 final class ContentCache: Sendable {
     private struct Weak {
         weak var content: FileContent?
     }
 
     private struct State {
-        /// Answers for as long as any lab holds the content.
+        /// Entries stay valid as long as any lab holds the content.
         var byStamp: [FileStamp: Weak] = [:]
-        /// The latest first. They are compared with files that have no stamp.
+        /// Most recent first. They are compared with files that have no stamp.
         var recent: [(bytes: [UInt8], content: FileContent)] = []
     }
 

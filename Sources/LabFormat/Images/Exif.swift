@@ -1,9 +1,9 @@
-/// The metadata in which a camera notes how it was held.
+/// The metadata in which a camera records its orientation.
 enum Exif {
     private static let orientationTag = 0x0112
     private static let entryBytes = 12
 
-    /// Whether browsers turn the image by a quarter, which swaps its width and height.
+    /// Whether browsers rotate the image by 90 degrees, which swaps its width and height.
     static func isSideways(_ tiff: ArraySlice<UInt8>) -> Bool {
         let isLittleEndian = tiff.starts(with: "II".utf8)
         func integer(_ offset: Int, _ count: Int) -> Int? {

@@ -9,17 +9,17 @@ extension ImageProblem {
         switch self {
         case .address where path.lowercased().hasPrefix("data:"):
             return ("Images cannot be embedded in the text", Self.copyHere)
-        case .address: return ("\(name) is an address, and pages load nothing from other sites", Self.copyHere)
+        case .address: return ("\(name) is a URL, and external images are not loaded", Self.copyHere)
         case .file where path.isEmpty: return ("The image has no path", Self.copyHere)
         case .file(.outsideFolder) where LabFiles.normalized(path) != nil:
-            return ("\(name) leads out of the folder of this file through a symbolic link", Self.copyHere)
+            return ("\(name) points outside the folder of this file through a symbolic link", Self.copyHere)
         case .file(.outsideFolder): return ("\(name) is outside the folder of this file", Self.copyHere)
         case .file(.missing): return ("The image \(name) does not exist", Self.remedy(forMissing: path, suggestion))
-        case .file(.unreadable): return ("Cannot read \(name)", "Check that it is a file, and that you may read it")
+        case .file(.unreadable): return ("Cannot read \(name)", "Check that it is a file, and that it is readable")
         case .file(.tooLarge(let bytes)):
             let tenths = (bytes * 10 + (1 << 20) - 1) >> 20
             return (
-                "\(name) has \(tenths / 10).\(tenths % 10) MiB, and the limit is \(LabImage.maxBytes >> 20) MiB",
+                "\(name) is \(tenths / 10).\(tenths % 10) MiB, and the limit is \(LabImage.maxBytes >> 20) MiB",
                 "Scale it down, or save a photo as JPEG"
             )
         case .empty: return ("\(name) is empty", Self.exportAgain)
@@ -30,14 +30,14 @@ extension ImageProblem {
         case .damaged: return ("\(name) is damaged", Self.exportAgain)
         case .tooManyPixels(let width, let height):
             return (
-                "\(name) has \(width) x \(height) pixels",
+                "\(name) is \(width) x \(height) pixels",
                 "Scale it down to at most \(LabImage.maxPixels / 1_000_000) megapixels and \(LabImage.maxSidePixels) "
                     + "pixels per side"
             )
         case .tooMany: return ("This file has more than \(LabImage.maxCount) different images", "Split it")
         case .tooLargeTogether:
             return (
-                "The images of this file have more than \(LabImage.maxTotalBytes >> 20) MiB in total",
+                "The images of this file exceed \(LabImage.maxTotalBytes >> 20) MiB in total",
                 "Scale the largest ones down"
             )
         case .invalidSVG(let reason, let remedy): return ("\(name) \(reason)", remedy)

@@ -1,6 +1,6 @@
 /// Why an image cannot be shown.
 package enum ImageProblem: Error, Sendable, Hashable {
-    /// A web or data address instead of a path.
+    /// A web or data URL instead of a path.
     case address
     case file(LabFiles.Problem)
     case empty

@@ -28,7 +28,7 @@ package struct ImageInfo: Sendable, Hashable {
 package struct LabImage: Sendable {
     package static let maxBytes = 5 << 20
     static let maxSidePixels = 16_000
-    /// A browser needs four bytes of memory for each.
+    /// A browser needs four bytes of memory per pixel.
     static let maxPixels = 25_000_000
     /// The limits for all images of one Markdown file.
     static let maxCount = 100
@@ -73,7 +73,7 @@ package struct LabImage: Sendable {
         return .success(image)
     }
 
-    /// The file's normalised path; nil for an address, and for a path that leaves the folder.
+    /// The file's normalised path; nil for a URL, and for a path that leaves the folder.
     ///
     /// Drops a query or fragment, such as GitHub's `?raw=true`.
     package static func path(of destination: String) -> String? {

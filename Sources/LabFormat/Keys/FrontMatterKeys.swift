@@ -9,7 +9,7 @@ extension KeySet {
             YAMLKey(
                 "minutes", .count(1...10_000), "How long a learner needs: the sum of the steps' minutes.",
                 required: "Add the total of the steps' minutes"),
-            YAMLKey("tags", .list(.text), "Search words."),
+            YAMLKey("tags", .list(.text), "Search keywords."),
             .capability,
             .source,
             .modes("The modes in which the lab can be played."),
@@ -40,7 +40,7 @@ extension KeySet {
         "a variable",
         [
             YAMLKey("pick", .list(.pattern(#"^[^"'`\\\n{}$]+$"#)), "The values to choose from."),
-            YAMLKey("int", .list(.integer(atLeast: nil), count: 2...2), "The lowest and the highest whole number."),
+            YAMLKey("int", .list(.integer(atLeast: nil), count: 2...2), "The lowest and the highest integer."),
             YAMLKey("step", .integer(atLeast: 1), "The distance between the numbers; by default 1.", appliesTo: "int"),
             YAMLKey("not", .text, "An earlier variable from which this one must differ."),
         ], exactlyOne: ["pick", "int"])
@@ -80,7 +80,7 @@ extension KeySet {
         "a resource",
         [
             YAMLKey("title", .prose, "The name of the resource.", required: "Add the name of the resource"),
-            YAMLKey("url", .text, "Its address.", required: "Add the URL of the resource"),
+            YAMLKey("url", .text, "Its URL.", required: "Add the URL of the resource"),
             YAMLKey("reason", .prose, "Why it is worth reading.", required: "Say why it is worth reading"),
         ])
 

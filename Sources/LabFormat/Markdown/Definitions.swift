@@ -1,11 +1,11 @@
-/// The link and footnote definitions of a file, which hold in all of its texts.
+/// The link and footnote definitions of a file, which apply to all of its texts.
 final class Definitions {
     /// Each text gets a copy of what it uses, so without a limit a small file could fill the memory.
     static let maxCopiedBytes = 1 << 20
 
     /// The Markdown of each definition by its label; that of a footnote starts with `^`.
     private var sources: [String: String] = [:]
-    /// Footnotes count through the file, in the order of their first reference.
+    /// Footnotes are numbered across the file, in the order of their first reference.
     private var numbers: [String: Int] = [:]
     private var copiedBytes = 0
 

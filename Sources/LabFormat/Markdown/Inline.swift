@@ -45,7 +45,7 @@ extension Collection<Inline> {
         starts(with: text.utf8) { $0.syntax == $1 }
     }
 
-    /// Joins the bytes into texts; a tag that no extension took is shown as typed.
+    /// Joins the bytes into texts; a tag that no extension handled is shown as typed.
     var texts: [ProseText] {
         var texts: [ProseText] = []
         var run: [UInt8] = []

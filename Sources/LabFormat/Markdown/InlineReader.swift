@@ -46,7 +46,7 @@ struct InlineReader {
         return inlines
     }
 
-    /// Applies the extensions. Addresses come before strikethrough, because they may contain tildes.
+    /// Applies the extensions. URLs come before strikethrough, because they may contain tildes.
     func texts(of inlines: [Inline], isInLink: Bool = false) -> [ProseText] {
         guard inlines.contains(where: { if case .node = $0.content { false } else { true } }) else {
             return inlines.texts

@@ -2,9 +2,9 @@ import Foundation
 
 /// What a link points to. Relative links are written as on GitHub: as paths between the files of a labs folder.
 package enum LinkTarget: Sendable, Hashable {
-    /// An http or https address.
+    /// An http or https URL.
     case web(String)
-    /// A whole `mailto:` address.
+    /// A whole `mailto:` URL.
     case mail(String)
     /// `#second-step`, `zones.md` or `../topic/zones.md#second-step`.
     case lab(id: String, anchor: String?)

@@ -10,7 +10,7 @@ struct MarkdownParser {
     private var listStart: Int?
     /// The lines of the `<details>` that are not closed yet.
     private var openDetails: [Int] = []
-    /// That of the current paragraph; inline nodes do not know theirs.
+    /// The line of the current paragraph; inline nodes do not have their own.
     private var line = 0
 
     /// Parses the lines from `firstLine` to the end of the file.

@@ -23,7 +23,7 @@ struct Numbering {
         }
     }
 
-    /// A label with `>` could end its comment, and is left to count within its text.
+    /// A label with `>` could end its comment, so it is numbered within its text.
     var comments: [String] {
         let list: [String] = listStart.map { ["list \($0)"] } ?? []
         let notes = footnotes.filter { !$0.key.utf8.contains(Byte.greaterThan) }.sorted { $0.value < $1.value }

@@ -17,7 +17,7 @@ final class ProseNotes {
     var cursor: SourceCursor
     var references: [ProseReference] = []
     var problems: [ProseProblem] = []
-    /// The tags that no extension took.
+    /// The tags that no extension handled.
     var tags: [(tag: HTMLTag, offset: Int)] = []
     /// Where comments start.
     var comments: [Int] = []
@@ -26,7 +26,7 @@ final class ProseNotes {
     /// The labels of `[text][label]` that have no definition.
     var undefinedLinks: [Label] = []
 
-    /// What is found in the text's borrowed definitions is left to the text that has them.
+    /// Problems in copied definitions are reported for the text that defines them.
     init(_ text: LabText) {
         let end = text.markdown.utf8.count
         let bytes = Array((text.definitions.isEmpty ? text.markdown : text.markdown + "\n\n" + text.definitions).utf8)

@@ -1,4 +1,4 @@
-/// Decides from a text's bytes whether it needs a closer look; most texts do not.
+/// Decides from a text's bytes whether it needs further parsing; most texts do not.
 enum ProseTriggers {
     /// Whether an extension may apply to a run of plain text.
     static func mayHaveExtension(_ bytes: [UInt8]) -> Bool {

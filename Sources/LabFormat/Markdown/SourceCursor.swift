@@ -2,7 +2,7 @@
 ///
 /// A node's bytes occur in the source in order, with markup between them.
 struct SourceCursor {
-    /// How much markup may lie between two bytes; it keeps a byte that is not in the source cheap.
+    /// How much markup may lie between two bytes; it bounds the search for a byte that is not in the source.
     private static let maxGap = 256
 
     let lines: MarkdownLines
@@ -38,7 +38,7 @@ struct SourceCursor {
         return start
     }
 
-    /// Moves past `[` or `![`, or the `<` of an address; returns whether it was a bracket.
+    /// Moves past `[` or `![`, or the `<` of an autolink; returns whether it was a bracket.
     mutating func passLinkStart() -> (offset: Int, isBracket: Bool) {
         let start = pass { $0 == Byte.openBracket || $0 == Byte.lessThan }
         return (start, start < lines.bytes.count && lines.bytes[start] == Byte.openBracket)

@@ -18,7 +18,7 @@ package struct Enhancement: Sendable, Hashable {
     /// The texts of the deeper headings.
     var subheadings: [String] = []
 
-    /// `topic/enhancements`, from which its links start.
+    /// `topic/enhancements`, the base for its relative links.
     package var file: String { LabPath.id(of: path) }
 
     /// Blanks and questions have letters, since numbers belong to the step: A, B ... Z, A1, B1 ...

@@ -67,7 +67,7 @@ struct FileAttacher {
         if count > Self.maxFiles || bytes > Self.maxTotalBytes {
             let limit = count > Self.maxFiles ? "\(Self.maxFiles)" : "\(Self.maxTotalBytes >> 20) MiB of"
             findings.report(
-                .dataFile, at: position, "The lab has more than the limit of \(limit) data files and scripts",
+                .dataFile, at: position, "The lab exceeds the limit of \(limit) data files and scripts",
                 "Use fewer or smaller files")
         } else if file.hash.isEmpty {
             let problem = file.problem ?? DataProblem("Cannot read `\(file.path)`", "Put it into the lab's folder")

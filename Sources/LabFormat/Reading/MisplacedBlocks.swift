@@ -58,7 +58,7 @@ extension Document {
         }
     }
 
-    /// HTML at the start of a line reaches to the next blank line, on GitHub too.
+    /// HTML at the start of a line extends to the next blank line, on GitHub too.
     private func reportSwallowedLine(of block: MarkdownBlock) {
         for number in (block.firstLine...max(block.firstLine, block.lastLine)).dropFirst() {
             let start = source.skippingWhitespace(source.line(number))

@@ -18,7 +18,7 @@ struct LabText {
     /// What the text needs from the rest of its file.
     private(set) var definitions = ""
 
-    /// Whether the definitions of its file hold in it.
+    /// Whether the definitions of its file apply to it.
     var takesDefinitions: Bool { kind != .value && !isInline }
 
     init(_ prose: Prose, _ kind: Kind) {

@@ -33,7 +33,7 @@ struct TextPlaces {
         }
     }
 
-    /// The lines of a list item have lost only their beginning.
+    /// The lines of a list item have lost only a prefix.
     private static func offsets(ofLines bytes: [UInt8], from first: Int, in source: LabSource) -> [Int] {
         bytes.split(separator: Byte.newline, omittingEmptySubsequences: false).enumerated().flatMap { index, text in
             let line = source.line(first + index)
@@ -42,7 +42,7 @@ struct TextPlaces {
         }
     }
 
-    /// Where the longest beginning of a value is in the file.
+    /// Where the longest prefix of a value is in the file.
     private static func start(of bytes: [UInt8], in source: LabSource, from first: Int) -> Int {
         var start = first
         for length in 1...64 where length <= bytes.count {

@@ -151,7 +151,7 @@ extension Fields {
     }
 
     private func misdeclared<Value>(_ key: String) -> Value? {
-        assertionFailure("`\(key)` of \(declared.what) is read as another kind than it is declared")
+        assertionFailure("`\(key)` of \(declared.what) is not read as its declared kind")
         return nil
     }
 }

@@ -37,7 +37,7 @@ struct GitHubComparisonTests {
         return differences
     }
 
-    /// Definitions hold for a whole input, so each text is a file of its own.
+    /// Definitions apply to a whole input, so each text is a file of its own.
     private static func github(_ texts: [String]) throws -> [String] {
         let folder = FileManager.default.temporaryDirectory.appending(path: "markdown-\(UUID())")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

@@ -1,7 +1,7 @@
 import LabFormat
 import Testing
 
-/// Links are checked in every text, at their place.
+/// Links are checked in every text, and reported at their position.
 struct LinkLintTests {
     private static let keys = "difficulty: beginner\nminutes: 1\nmodes: [lab]\nsandbox: { shards: 2 }\n"
     private static let step = "## First step\n```step\nminutes: 1\npoints: 0\n```\n"

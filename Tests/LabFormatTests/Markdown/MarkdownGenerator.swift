@@ -74,7 +74,7 @@ struct MarkdownGenerator {
         case 5: return "[\(pick(["see", "~~a~~", "www.a.org", "*b*"]))](https://example.org/a_b_ \"t\")"
         default:
             let mark = pick(depth == 0 ? ["~~", "~", "**"] : ["*", "_"])
-            // cmark-gfm takes a closing `_` for a part of the host name.
+            // cmark-gfm treats a closing `_` as part of the host name.
             let end = mark == "_" ? " b" : pick([" b", " b", "."])
             return "\(mark)a \(inline(depth: depth + 1))\(end)\(mark)"
         }

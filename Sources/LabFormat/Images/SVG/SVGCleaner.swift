@@ -13,7 +13,7 @@ struct SVGRemoval: Sendable, Hashable {
     let line: Int
 }
 
-/// Rewrites an SVG with only what draws: known elements, no event attributes, and references only to its own parts and
+/// Rewrites an SVG to keep only known elements, no event attributes, and references only to its own parts and
 /// to embedded data.
 struct SVGCleaner {
     private var scanner: XMLScanner
@@ -117,7 +117,7 @@ struct SVGCleaner {
         let (name, value) = (local.lowercased(), attribute.value)
         try checkDeclared(prefix)
         if prefix == "xmlns" { return value }
-        // Editors keep their own data in these: draw.io the whole diagram.
+        // Editors keep their own data in these; draw.io stores the whole diagram.
         if name == "content" || (prefix != nil && prefix != "xml" && name != "href") { return nil }
         if name.hasPrefix("on") {
             note(.eventAttribute, attribute.name)

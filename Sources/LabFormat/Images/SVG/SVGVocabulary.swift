@@ -22,7 +22,7 @@ enum SVGVocabulary {
 
     static let imageElements = words("image img feImage")
 
-    /// Attributes whose value is an address.
+    /// Attributes whose value is a URL.
     static let references = words("href src srcset background base ping attributionsrc")
 
     private static func words(_ text: String) -> Set<String> {

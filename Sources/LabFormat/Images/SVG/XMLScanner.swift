@@ -72,7 +72,7 @@ struct XMLScanner {
     private mutating func startTag() throws(ImageProblem) -> Token {
         position += 1
         let element = try name()
-        // An HTML page is seldom well-formed, so this comes before any other complaint.
+        // An HTML page is seldom well-formed, so this comes before any other error.
         if elementCount == 0, element != "svg", !element.hasSuffix(":svg") {
             let kinds = ["html": "an HTML page", "mxfile": "a draw.io diagram"]
             throw .otherFormat(kinds[element.lowercased()])

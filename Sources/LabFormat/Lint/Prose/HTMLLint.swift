@@ -3,17 +3,17 @@ enum HTMLLint {
     private static let markdown: [(tags: [String], remedy: String)] = [
         (["b", "strong"], "Write `**bold**`"), (["i", "em"], "Write `*emphasis*`"),
         (["s", "del", "strike"], "Write `~~old~~`"), (["code", "tt", "samp"], "Put the text in backticks"),
-        (["pre"], "Use a fenced block"), (["a"], "Write `[text](address)`; headings have anchors already"),
+        (["pre"], "Use a fenced block"), (["a"], "Write `[text](URL)`; headings have anchors already"),
         (["img", "picture", "source", "figure"], "Write `![description](file)`"),
         (["ul", "ol", "li"], "Start each item with `- ` or `1. `"), (["hr"], "Write `---` after a blank line"),
         (["table", "tr", "td", "th"], "Write a table with pipes: `| a | b |`"),
         (["h1", "h2", "h3", "h4", "h5", "h6"], "Write `### Heading`"), (["blockquote"], "Start each line with `> `"),
         (["sub", "sup"], "Use characters such as ² and ₂, or a footnote"),
-        (["video", "audio", "iframe"], "Link to it: `[text](address)`"),
+        (["video", "audio", "iframe"], "Link to it: `[text](URL)`"),
         (["p", "div", "span", "center", "font", "u", "small", "mark", "script", "style"], "Remove the tag"),
     ]
 
-    /// In prose this is an error, as it always was. Elsewhere it is a warning, and a placeholder such as `<host>` is fine.
+    /// In prose this is an error. Elsewhere it is a warning, and a placeholder such as `<host>` is fine.
     static func problems(of tags: [(tag: HTMLTag, offset: Int)], in text: LabText) -> [ProseProblem] {
         var opened: Set<String> = []
         return tags.compactMap { tag, offset in
@@ -29,12 +29,12 @@ enum HTMLLint {
         }
     }
 
-    /// A supported tag without its partner.
+    /// A supported tag without its matching tag.
     private static func misplaced(_ tag: HTMLTag, in text: LabText) -> (message: String, remedy: String)? {
         guard ["kbd", "details", "summary"].contains(tag.name) else { return nil }
         let (opening, closing) = ("`<\(tag.name)>`", "`</\(tag.name)>`")
         if tag.name != "kbd", text.isInline { return ("\(opening) does not work in a short text", "Remove it") }
-        if tag.isClosing { return ("\(closing) has no \(opening)", "Remove it, or indent both alike") }
+        if tag.isClosing { return ("\(closing) has no \(opening)", "Remove it, or indent both tags equally") }
         switch tag.name {
         case "kbd": return ("\(opening) is not closed", "Add \(closing) after the key")
         case "summary": return ("\(opening) is misplaced or not closed", "Write `<details><summary>Title</summary>`")

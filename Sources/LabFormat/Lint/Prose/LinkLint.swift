@@ -7,7 +7,7 @@ struct LinkLint {
     /// How many names are compared for a "Did you mean".
     static let maxSuggestions = 300
 
-    /// The file under lint, as `topic/name`.
+    /// The file being linted, as `topic/name`.
     private let file: String
     private let own: FileAnchors
     /// Nil leaves links to other files unchecked.
@@ -22,7 +22,7 @@ struct LinkLint {
     }
 
     mutating func mistake(in destination: String) -> Mistake? {
-        if destination.isEmpty { return ("This link has no target", "Put an address between the parentheses") }
+        if destination.isEmpty { return ("This link has no target", "Put a URL between the parentheses") }
         let target = LinkTarget(destination, in: file)
         // The target depends on the learner's values.
         if destination.containsBytes(of: "${"), Self.scheme(of: destination) == nil { return nil }
@@ -30,9 +30,10 @@ struct LinkLint {
         case .web(let address):
             let host = address.drop { $0 != "/" }.dropFirst(2).prefix { !"/?#".contains($0) }
             return host.isEmpty
-                ? ("The address `\(address)` has no host", "Write it as `https://example.org/page`") : nil
+                ? ("The URL `\(address)` has no host", "Write it as `https://example.org/page`") : nil
         case .mail(let address):
-            return address.contains("@") ? nil : ("`\(address)` has no mail address", "Write `mailto:name@example.org`")
+            return address.contains("@")
+                ? nil : ("`\(address)` has no email address", "Write `mailto:name@example.org`")
         case .lab(let id, let anchor): return mistake(in: id, "lab `\(id)`", anchor: anchor)
         case .course(let id, let anchor): return mistake(in: "courses/\(id)", "course `\(id)`", anchor: anchor)
         case .enhancements(let topic, let anchor):
@@ -48,7 +49,7 @@ struct LinkLint {
         guard let known = places[id] ?? nil else {
             return (
                 "This link points to the \(what), which does not exist",
-                suggestion(for: id) ?? "Write the path from this file, such as `name.md` or `../topic/name.md`"
+                suggestion(for: id) ?? "Use a path relative to this file, such as `name.md` or `../topic/name.md`"
             )
         }
         guard let anchor, FileAnchors.place(of: anchor, in: known) == nil else { return nil }
@@ -67,12 +68,12 @@ struct LinkLint {
         if let scheme = Self.scheme(of: destination) {
             return (
                 "Links to `\(scheme):` are not allowed, so learners see only the text",
-                "Use an address that starts with https://, http:// or mailto:, or put it in backticks"
+                "Use a URL that starts with https://, http:// or mailto:, or put it in backticks"
             )
         }
         let path = String(destination.prefix { $0 != "#" })
         let host = path.prefix { $0 != "/" }
-        var remedy = "Link to a step (`#id`), a lab (`name.md`), `enhancements.md`, a course or a web address"
+        var remedy = "Link to a step (`#id`), a lab (`name.md`), `enhancements.md`, a course or a URL"
         if host.contains("@") {
             remedy = "Did you mean `mailto:\(destination)`?"
         } else if host.hasPrefix("www.") || [".com", ".org", ".net", ".io"].contains(where: host.hasSuffix) {

@@ -16,7 +16,7 @@ enum ProseSyntax: LabRule {
         check(course.texts, nodes: course.nodes, links: links, findings)
         for url in course.resources.map(\.url) where !findings.isFull {
             let isWeb = url.hasPrefix("https://") || url.hasPrefix("http://")
-            let notWeb = (message: "A resource's `url` must be a web address", remedy: "Start it with https://")
+            let notWeb = (message: "A resource's `url` must be an http or https URL", remedy: "Start it with https://")
             guard let mistake = links.mistake(in: url) ?? (isWeb ? nil : notWeb) else { continue }
             let offset = TextPlaces(LabText(url, line: 1), in: findings.source)[0]
             findings.report(.link, at: offset, mistake.message, mistake.remedy)
@@ -54,7 +54,7 @@ enum ProseSyntax: LabRule {
                 rule: .link, offset: label.offset, message: "The link `[\(label.name)]` is not defined",
                 remedy: text.takesDefinitions
                     ? "Add a line `[\(label.name)]: https://...` after a blank line"
-                    : "Write `[text](address)`: definitions only hold in prose, hints and `passed` blocks")
+                    : "Write `[text](URL)`: definitions only apply in prose, hints and `passed` blocks")
         }
         for link in notes.references where !link.isImage && problems.count < Findings.maximum {
             guard let mistake = links.mistake(in: link.destination) else { continue }

@@ -23,7 +23,7 @@ enum BrokenImages {
         return found
     }
 
-    /// `text` follows a `![`. `typed` is a start of it that has no path, and so seldom an escape.
+    /// `text` follows a `![`. `typed` is a prefix of it without the path, so it rarely has an escape.
     private static func mistake(in text: Substring) -> (typed: Substring, remedy: String)? {
         let description = text.prefix { $0 != "]" }
         let rest = text[description.endIndex...]

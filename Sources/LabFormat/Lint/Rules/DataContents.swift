@@ -19,7 +19,7 @@ enum DataContents: LabRule {
             guard documents <= DataSet.maxDocuments else {
                 return linted.findings.report(
                     .dataFile, at: entry.position,
-                    "The lab's files have more than the limit of \(DataSet.maxDocuments) documents together",
+                    "The lab's files exceed the limit of \(DataSet.maxDocuments) documents in total",
                     "Use a sample of the data")
             }
         }

@@ -34,7 +34,7 @@ struct Images: LabRule {
                 rule.check(image, at: offset, isWarning: !wasChecked || rule.wasAccepted(image, in: text, at: offset))
             }
             for image in broken {
-                let message = "This is shown as text, because it is not the syntax of an image"
+                let message = "This is shown as text, because it is not valid image syntax"
                 findings.report(Rule.imageFile.asWarning, at: places[image.offset], message, image.remedy)
             }
         }

@@ -57,7 +57,7 @@ enum PictureSettings: LabRule {
                 "`\(setting.key): \(setting.value)` has no effect: a chart shows a metric's value over time",
                 "Remove `\(setting.key)`"
             )
-        case "rows" where hasSeries: return ("`rows` has no effect beside `series`", "Remove one of them")
+        case "rows" where hasSeries: return ("`rows` has no effect when `series` is set", "Remove one of them")
         case "columns" where hasSeries: return ("`columns` only applies to `rows`", "Remove it")
         case "last" where block.kind == .table && !hasSeries: return ("`last` only applies to `series`", "Remove it")
         default: return nil

@@ -2,11 +2,11 @@
 enum BareAddresses {
     /// The longest host name, and the longest part before an `@`.
     private static let maxNameBytes = 255
-    /// What ends a sentence or emphasis rather than an address.
+    /// Characters that end a sentence or emphasis and are not part of a URL.
     private static let trailing = Array("?!.,:*_~'\"".utf8)
 
     static func apply(to inlines: [Inline]) -> [Inline] {
-        // What is not text ends an address, as `<` does.
+        // Anything other than text ends a URL, as `<` does.
         let bytes = inlines.map { $0.byte ?? ($0.isBreak ? Byte.space : Byte.lessThan) }
         var result: [Inline] = []
         var done = 0
@@ -38,7 +38,7 @@ enum BareAddresses {
         return done == 0 ? inlines : result + inlines[done...]
     }
 
-    /// Where the address ends whose `://` or `www.` is at an offset of the source. Its `_` and `*` are not emphasis.
+    /// The end of the URL whose `://` or `www.` is at an offset in the source. Its `_` and `*` are not emphasis.
     static func end(ofAddressAround at: Int, in source: [UInt8]) -> Int? {
         let before = source[..<at]
         let isAddress =
@@ -91,7 +91,7 @@ enum BareAddresses {
         Byte.isAlphanumeric(byte) || byte == Byte.dash || byte == Byte.underscore
     }
 
-    /// An address reaches to the next space, without the punctuation and the unmatched `)` before it.
+    /// A URL extends to the next space, without the punctuation and the unmatched `)` before it.
     private static func end(of text: ArraySlice<UInt8>) -> Int {
         var address = text.prefix { $0 > Byte.space && $0 != Byte.lessThan }
         var unmatched = address.count { $0 == Byte.closeParenthesis } - address.count { $0 == Byte.openParenthesis }

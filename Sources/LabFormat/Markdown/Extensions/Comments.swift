@@ -25,7 +25,7 @@ enum Comments {
         return (closed, nil)
     }
 
-    /// Overwrites what comments say, so that no search or output finds it. Offsets and block quotes stay as they are.
+    /// Overwrites the content of comments, so that no search or output finds it. Offsets and block quotes are kept.
     static func emptying(_ comments: [Range<Int>], in text: String) -> String {
         guard !comments.isEmpty else { return text }
         var bytes = Array(text.utf8)

@@ -43,7 +43,7 @@ struct Details {
         flush(to: inlines.count)
     }
 
-    /// What is still open ends here.
+    /// Closes any sections that are still open.
     mutating func finish() -> [ProseBlock] {
         while let section = sections.last {
             notes?.tags.append((section.tag, section.offset))
@@ -81,7 +81,7 @@ struct Details {
         }
     }
 
-    /// The summary is one line; other blocks than text stay in the section.
+    /// The summary is one line; non-text blocks stay in the section.
     private mutating func closeSummary() {
         var section = sections.removeLast()
         let start = section.openSummary?.start ?? 0

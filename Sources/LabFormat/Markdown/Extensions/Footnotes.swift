@@ -15,7 +15,7 @@ final class Footnotes {
         nextNumber = 1
     }
 
-    /// `numbers` are those that footnotes have in their file; others count on from them.
+    /// `numbers` are those that footnotes have in their file; others are numbered after them.
     init(in document: CommonMarkNode, masked: MaskedMarkdown, numbers: [String: Int] = [:]) {
         self.numbers = numbers
         nextNumber = (numbers.values.max() ?? 0) + 1

@@ -1,6 +1,6 @@
 /// `~~old~~` and `~old~`, with the rules for emphasis: a tilde opens before a word and closes after one.
 enum Strikethrough {
-    /// Older openers are forgotten, which limits both nesting and time.
+    /// Older openers are discarded, which limits both nesting and time.
     private static let maxOpeners = 4
 
     private struct Run {
