@@ -21,6 +21,7 @@ struct StepSection {
         id = addresses.id(ofStep: step.plan.number, inLab: lab)
         prose = addresses.prose(ofLab: lab, step: step.plan.number)
         prose.names = PartNames(step.start.scene?.rendered().parts ?? [])
+        prose = prose.gatheringFootnotes(of: step.plan.proseTexts)
     }
 
     func markup() -> Markup {
@@ -40,6 +41,7 @@ struct StepSection {
               \(nodes[..<lead].map(node))
               \(scene)
               \(nodes[lead...].map(node))
+              \(prose.footnotes)
               \(methods)
               \(tasks)
               \(furtherReading)
