@@ -37,10 +37,13 @@ final class PreviewFollower: Sendable {
 
     private func follow(_ watch: LabWatch) {
         var watch = watch
-        while true {
-            Thread.sleep(forTimeInterval: Self.interval)
-            if watch.hasChange([path, enhancements]) { read(&watch) }
-        }
+        while true { poll(&watch) }
+    }
+
+    /// Swift 6.3's optimiser hangs if it inlines this into the loop.
+    @inline(never) private func poll(_ watch: inout LabWatch) {
+        Thread.sleep(forTimeInterval: Self.interval)
+        if watch.hasChange([path, enhancements]) { read(&watch) }
     }
 
     private var enhancements: String { LabFolderFiles.parent(path) + "/enhancements.md" }
