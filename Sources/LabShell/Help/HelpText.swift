@@ -3,7 +3,7 @@ import ShellSyntax
 /// The shell's help, made of the tables.
 enum HelpText {
     /// Names that `help(...)` knows.
-    static let topics: [String] = Tables.all.map(\.name) + Array(aliases.keys)
+    static let topics: [String] = Tables.all.map(\.name) + Array(aliases.keys) + CommandHelp.examples.keys.sorted()
 
     private static let aliases = [
         "db": "database", "db.collection": "collection", "wait": "global", "functions": "global",
@@ -29,7 +29,7 @@ enum HelpText {
     /// The methods of a namespace or a kind of value; nil for an unknown name.
     static func topic(_ name: String) -> String? {
         guard let table = Tables.byName[aliases[name] ?? name] else {
-            return method(name)
+            return method(name) ?? CommandHelp.text(name)
         }
         var lines = ["\(table.name): \(table.summary)", ""]
         lines += columns(table.methods.map { ($0.signature, $0.summary) })

@@ -29,10 +29,12 @@ extension Machine {
         do {
             let name = try Namespace(parsing: string(call[0]))
             return try world.cluster.chunkFacts(name).map { facts in
-                [
+                var chunk: BSONDocument = [
                     "min": .document(facts.min), "max": .document(facts.max), "shard": .string(facts.shard),
                     "documents": .int64(Int64(facts.documents)), "bytes": .int64(facts.bytes),
                 ]
+                if facts.jumbo { chunk.append("jumbo", true) }
+                return chunk
             }
         } catch {
             throw .error(ShellError(error, at: call.span))
@@ -124,7 +126,8 @@ let clusterTable = platformTable(
             return machine.value(of: .document(machine.document(of: facts)), plain: true)
         },
         Method(
-            "chunks", [.string("namespace")], .reads, "The chunks in key order, with their documents and bytes.",
+            "chunks", [.string("namespace")], .reads,
+            "The chunks in key order, with their documents, bytes and jumbo flag.",
             example: "cluster.chunks(\"shop.orders\")"
         ) {
             (machine, call) throws(Interruption) in try machine.plain(try machine.chunkDocuments(call))
