@@ -32,6 +32,21 @@ import Testing
 
     private func texts(_ scene: ShardsScene) -> [String] { RenderedScene(scene).texts.map(\.text) }
 
+    @Test func aDrainStallsAtAJumboRange() throws {
+        var playground = try shop(shards: 2)
+        try playground.run(
+            """
+            const chunks = db.getSiblingDB("config").chunks
+            chunks.updateOne({ min: { n: MinKey } }, { $set: { jumbo: true } })
+            db.adminCommand({ removeShard: "shard-01" })
+            wait("1m")
+            if (!cluster.chunks("shop.orders")[0].jumbo) throw new Error("The flag is missing.")
+            """)
+        let scene = playground.scene(ShardsScene.self)
+        #expect(scene.caption.hasPrefix("Draining shard-01 has stalled"))
+        #expect(texts(scene).contains("stalled"))
+    }
+
     @Test func aRisingKeyLandsAtOneEnd() throws {
         var playground = try shop()
         try playground.run(

@@ -92,6 +92,7 @@ struct ShardRequestsDrawing {
             case .off: ("off", .warning)
             case .offForCollection: ("disabled here", .warning)
             case .idle: ("idle", .dim)
+            case .working where scene.stalledShard != nil: ("stalled", .warning)
             case .working:
                 (scene.data.moves.isEmpty && !scene.data.hasJustMoved ? "has work" : "moving ranges", .accent)
             }

@@ -52,7 +52,17 @@ extension ShardsScene {
             return "A range has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
         }
         if let name = atlas?.pending.first { return "Atlas is starting the servers of \(name)." }
+        if let shard = stalledShard {
+            return "Draining \(shard.name) has stalled: only jumbo ranges are left, and the balancer skips them."
+        }
         return data.balancer == .working ? "The balancer has ranges to move, and starts in its next round." : nil
+    }
+
+    /// A draining shard that has only jumbo ranges left, while the balancer moves nothing else.
+    var stalledShard: ShardingSnapshot.Holder? {
+        guard data.balancer == .working, data.moves.isEmpty, let segments = data.axis?.segments else { return nil }
+        let draining = segments.filter { data.shards[$0.shard].isDraining }
+        return draining.allSatisfy(\.isJumbo) ? draining.first.map { data.shards[$0.shard] } : nil
     }
 
     private var rest: String {
