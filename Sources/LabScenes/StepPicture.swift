@@ -49,6 +49,11 @@ package enum StepPicture: Sendable {
         switch value {
         case .int64(let number): return String(number)
         case .array(let values): return values.prefix(maxCellLength).map(text).joined(separator: ", ")
+        case .document(let document):
+            let fields: [String] = document.prefix(maxCellLength).map { "\($0.key): \(text($0.value))" }
+            return "{ " + fields.joined(separator: ", ") + " }"
+        case .minKey: return "MinKey"
+        case .maxKey: return "MaxKey"
         case .date, .objectID:
             // Only the value of Extended JSON's {"$date": "…"}.
             let parts = ExtendedJSON.relaxed(value).split(separator: "\"")

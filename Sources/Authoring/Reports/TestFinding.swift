@@ -8,7 +8,7 @@ struct TestFinding {
     /// The lab's file, as reports name it.
     let path: String
     /// One line that starts with the file and the line.
-    let text: String
+    var text: String
     /// How to play the step as the learner for whom it fails; nil where that would show nothing.
     var reproduction: String?
 
@@ -28,18 +28,27 @@ struct TestFinding {
     /// The text, and how to reproduce it on a second line.
     var details: String { [text, reproduction].compactMap(\.self).joined(separator: "\n") }
 
-    /// A report's findings without duplicates.
+    /// A report's findings. One that repeats for other learners or in other modes is listed once, with a count.
     static func all(of report: LabReport, in library: LabSearchPath, paths: ReportPaths) -> [TestFinding] {
-        var texts: Set<String> = []
+        var found: [(finding: TestFinding, repeats: Int)] = []
+        var positions: [[String]: Int] = [:]
         var tests: Set<[String]> = []
-        return report.results.compactMap { result in
-            // It may fail in several modes.
-            guard var finding = TestFinding(result, of: report, in: library, paths: paths),
-                texts.insert(finding.text).inserted
-            else { return nil }
-            // The same failure is reproduced in the same way for other learners.
-            let isFirst = tests.insert([result.kind.rawValue, result.step ?? "", result.subject]).inserted
-            if !isFirst { finding.reproduction = nil }
+        for result in report.results {
+            guard var finding = TestFinding(result, of: report, in: library, paths: paths) else { continue }
+            let test: [String] = [result.kind.rawValue, result.step ?? "", result.subject]
+            let key = test + [String(result.line), result.failure ?? result.warning ?? ""]
+            if let index = positions[key] {
+                found[index].repeats += 1
+                continue
+            }
+            // The same test is reproduced in the same way for other learners.
+            if !tests.insert(test).inserted { finding.reproduction = nil }
+            positions[key] = found.count
+            found.append((finding, 0))
+        }
+        return found.map { finding, repeats in
+            var finding = finding
+            if repeats > 0 { finding.text += " (\(repeats) more with other seeds or modes)" }
             return finding
         }
     }

@@ -17,7 +17,7 @@ enum ViewNote {
                     .joined(separator: " ")
             }
         // The command for a chart holds its title.
-        let note = "See it with \(call)" + (call.hasPrefix(":chart") ? "" : " (\(title))")
+        let note = call.hasPrefix(":chart") ? "See the \(block.kind.rawValue) with \(call)" : "\(title): see \(call)"
         return surface.sentence(note).map { surface.paint($0, .dim) }
     }
 }
