@@ -110,7 +110,7 @@ struct StepPlanner {
             kind: block.kind, title: words.text(block.title), points: block.points,
             script: try parsed(block.line) { () throws(SyntaxDiagnostic) in try CheckScript.parse(source).get() },
             line: block.line)
-        if source.contains("{{=") {
+        if TextValues.pieces(source).count > 1 {
             let bytes = Array(source.utf8)
             for case .constant(let statement) in check.script.lines {
                 check.constants +=
