@@ -54,7 +54,8 @@ package enum StepPicture: Sendable {
             return "{ " + fields.joined(separator: ", ") + " }"
         case .minKey: return "MinKey"
         case .maxKey: return "MaxKey"
-        case .date, .objectID:
+        case .objectID(let id): return id.hex
+        case .date:
             // Only the value of Extended JSON's {"$date": "…"}.
             let parts = ExtendedJSON.relaxed(value).split(separator: "\"")
             return parts.count == 5 ? String(parts[3]) : ExtendedJSON.relaxed(value)

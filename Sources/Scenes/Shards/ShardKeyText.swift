@@ -60,6 +60,7 @@ enum ShardKeyText {
         case .maxKey: "MaxKey"
         case .document(let inner): depth < 1 ? document(inner, depth: depth + 1) : "{\u{2026}}"
         case .string(let text): "\"\(shortened(text))\""
+        case .objectID(let id): "ObjectId(\u{2026}\(id.hex.suffix(6)))"
         default: shortened(ExtendedJSON.relaxed(value))
         }
     }
