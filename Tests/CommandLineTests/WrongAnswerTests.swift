@@ -55,7 +55,8 @@ extension CommandLineTests {
         /// Plays, checks and undoes each wrong answer of a step, then solves the step.
         private static func script(of id: String) throws -> (text: String, wrongs: [(StepPlan, Route)]) {
             let path = Recording.project.appending(path: "labs").appending(path: id + ".md")
-            let lab = try #require(parseLab(text: try Recording.read(path), path: path.path).lab)
+            let lab = try #require(
+                parseLab(text: try Recording.read(path), path: path.path, files: LabFiles(besideFile: path.path)).lab)
             var session = try Session(
                 lab, identity: SessionIdentity(lab: id, learner: "me", practiceSeed: seed), mode: .lab)
             var text = ""

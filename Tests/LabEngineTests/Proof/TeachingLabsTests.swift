@@ -13,8 +13,9 @@ struct TeachingLabsTests {
         return files.sorted().filter {
             $0.hasSuffix(".md") && !$0.hasPrefix("courses/") && !$0.hasSuffix("/enhancements.md")
         }.compactMap { file in
-            (try? String(contentsOf: folder.appending(path: file), encoding: .utf8))
-                .flatMap { parseLab(text: $0, path: "labs/\(file)").lab }
+            let url = folder.appending(path: file)
+            return (try? String(contentsOf: url, encoding: .utf8))
+                .flatMap { parseLab(text: $0, path: "labs/\(file)", files: LabFiles(besideFile: url.path)).lab }
         }
     }()
 
