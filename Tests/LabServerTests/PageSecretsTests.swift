@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import LabLibrary
 import Testing
 
 @testable import LabHosting
@@ -22,7 +23,8 @@ struct PageSecretsTests {
 
     private static func session(_ id: String) throws -> Session {
         let text = try String(contentsOf: folder.appending(path: id + ".md"), encoding: .utf8)
-        let lab = try #require(parseLab(text: text, path: "labs/\(id).md").lab)
+        let lab = try #require(
+            parseLab(text: text, path: "labs/\(id).md", files: LabsFolder.bundled.files(besideFile: id)).lab)
         return try Session(lab, identity: SessionIdentity(lab: id, learner: "ada"))
     }
 
