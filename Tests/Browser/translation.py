@@ -25,7 +25,7 @@ def translated(world: World):
         answers = person.answers
         page.evaluate(TRANSLATE)
         expect(person.answers == answers, f"The shell was translated: {person.answers}")
-        text = page.locator("#text > p").all_inner_texts()
+        text = page.locator("#text > .prose > p").all_inner_texts()
         expect("xxx" in text[0], "The text was not translated.")
 
         page.keyboard.press("Alt+h")
@@ -33,5 +33,5 @@ def translated(world: World):
         page.locator("#command").fill("1 + 1")
         page.keyboard.press("Enter")
         person.wait()
-        expect(page.locator("#text > p").all_inner_texts() == text, "An input brings back the English text.")
+        expect(page.locator("#text > .prose > p").all_inner_texts() == text, "An input brings back the English text.")
         expect(page.locator("#task-check-1 .title").inner_text().startswith("xxx"), "An unchanged task is English again.")
