@@ -39,6 +39,7 @@ let commit = Context.environment["SHARDLAB_COMMIT"] ?? ""
 
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
+let sqlite = Target.Dependency.product(name: "GRDBSQLite", package: "GRDB.swift")
 let web: [Target.Dependency] = [
     .product(name: "Hummingbird", package: "hummingbird"), .product(name: "HummingbirdCore", package: "hummingbird"),
     .product(name: "HTTPTypes", package: "swift-http-types"), .product(name: "Logging", package: "swift-log"),
@@ -67,6 +68,10 @@ let package = Package(
         .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         // Without pkg-config, which would link it: the program loads it when it reads an archive.
         .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
+        // These three are also loaded on first use.
+        .systemLibrary(name: "CPostgres", providers: [.apt(["libpq-dev"])]),
+        .systemLibrary(name: "COpenSSL", providers: [.apt(["libssl-dev"])]),
+        .systemLibrary(name: "CCurl", providers: [.apt(["libcurl4-openssl-dev"])]),
         .target(name: "CPeerHeap"),
         .target(name: "CBuildInfo", cSettings: [.define("SHARDLAB_COMMIT", to: "\"\(commit)\"")]),
         .target(name: "CLabs", exclude: ["released"]),
@@ -92,11 +97,14 @@ let package = Package(
         module("LabEngine", ["LabFormat", "LabShell"]),
         module("LabMarkup", ["LabScenes", "CPages"]),
         module("LabScenes", ["LabEngine", "Scenes"]),
-        module("Progress", ["LabEngine", "CSQLite", grdb]),
+        module("SQLCore"),
+        module("Postgres", ["SQLCore", "CPostgres"]),
+        module("LTI", ["Hashing", "COpenSSL", "CCurl"]),
+        module("Progress", ["LabEngine", "Postgres", "CSQLite", grdb, sqlite]),
         module("LabLibrary", ["Progress", "SystemIO", "Archives", "CLabs"]),
         module("Authoring", ["LabLibrary", "LabScenes"]),
         module("LabTerminal", ["LabLibrary", "LabScenes", "CEditLine"]),
-        module("Classroom", ["LabLibrary", grdb]),
+        module("Classroom", ["LabLibrary", "LTI"]),
         module("Grading", ["Classroom", "LabViews"]),
         module("Evidence", ["Grading", "LabMarkup"]),
         module("LabHosting", ["Classroom", "LabScenes"]),
@@ -129,6 +137,8 @@ let package = Package(
         tests("ScenesTests", ["Scenes", "LabShell"], reading: ["Golden"]),
         tests("LabEngineTests", ["LabEngine"]),
         tests("LabScenesTests", ["LabScenes"]),
+        tests("SQLCoreTests", ["SQLCore"]),
+        tests("LTITests", ["LTI"]),
         tests("ProgressTests", ["Progress", grdb]),
         tests("LabLibraryTests", ["LabLibrary"]),
         tests("ClassroomTests", ["Classroom", grdb]),

@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// A request is open until it has a reply. `is_closed` means that the learner has dismissed the reply.
 extension ClassStore {
@@ -11,8 +11,10 @@ extension ClassStore {
     /// The request that a learner's page shows: it is open, or its reply has not been dismissed.
     package func helpRequest(of person: Int64, lab: String, in classID: Int64) throws(ProgressError) -> HelpRequest? {
         try progress.read { db in
-            try Self.helpRequests("class = ? AND person = ? AND lab = ? AND is_closed = 0", [classID, person, lab], db)
-                .last
+            try Self.helpRequests(
+                "class = ? AND person = ? AND lab = ? AND is_closed = FALSE", [classID, person, lab], db
+            )
+            .last
         }
     }
 
@@ -34,7 +36,7 @@ extension ClassStore {
             }
             guard open.count < HelpRequest.maxOpen else { return open }
             try db.execute(
-                sql: "UPDATE help_request SET is_closed = 1 WHERE class = ? AND person = ? AND lab = ?",
+                sql: "UPDATE help_request SET is_closed = TRUE WHERE class = ? AND person = ? AND lab = ?",
                 arguments: [classID, person, question.lab])
             try db.execute(
                 sql: """
@@ -57,7 +59,7 @@ extension ClassStore {
     package func dismissReply(to id: Int64, of person: Int64) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
-                sql: "UPDATE help_request SET is_closed = 1 WHERE id = ? AND person = ? AND reply IS NOT NULL",
+                sql: "UPDATE help_request SET is_closed = TRUE WHERE id = ? AND person = ? AND reply IS NOT NULL",
                 arguments: [id, person])
         }
     }
@@ -80,7 +82,7 @@ extension ClassStore {
     private static func helpRequests(
         _ condition: String, _ arguments: StatementArguments, _ db: Database
     ) throws -> [HelpRequest] {
-        let query = try db.cachedStatement(sql: "SELECT * FROM help_request WHERE \(condition) ORDER BY id")
-        return try Row.fetchAll(query, arguments: arguments).map(HelpRequest.init)
+        let query = "SELECT * FROM help_request WHERE \(condition) ORDER BY id"
+        return try Row.fetchAll(db, sql: query, arguments: arguments).map(HelpRequest.init)
     }
 }

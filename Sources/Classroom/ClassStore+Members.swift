@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// A person in a class.
 package struct Member: Sendable, Hashable {
@@ -45,9 +45,8 @@ extension ClassStore {
     package func memberships(of person: Person) throws(ProgressError) -> [Membership] {
         if person.isAdministrator { return try classes().map { Membership(labClass: $0, role: .administrator) } }
         return try progress.read { db in
-            let query = try db.cachedStatement(
-                sql: "SELECT class.*, role FROM member JOIN class ON class.id = class WHERE person = ? ORDER BY id")
-            return try Row.fetchAll(query, arguments: [person.id]).map { row in
+            let query = "SELECT class.*, role FROM member JOIN class ON class.id = class WHERE person = ? ORDER BY id"
+            return try Row.fetchAll(db, sql: query, arguments: [person.id]).map { row in
                 Membership(
                     labClass: try LabClass(row), role: Role(rawValue: try row.decode(forColumn: "role")) ?? .learner)
             }

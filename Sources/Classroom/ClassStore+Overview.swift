@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// Who is in a class, for the list of classes.
 package struct ClassSize: Sendable, Hashable {

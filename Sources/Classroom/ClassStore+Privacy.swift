@@ -1,6 +1,6 @@
 package import Foundation
-import GRDB
 package import Progress
+import SQLCore
 
 /// Export and deletion for the instructor of one class. They never reveal or delete what belongs to another class.
 extension ClassStore {

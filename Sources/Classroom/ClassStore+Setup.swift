@@ -1,6 +1,6 @@
-import GRDB
 import LabEngine
 package import Progress
+import SQLCore
 
 extension ClassStore {
     /// Prepares a store for a server, and returns its first administrator.
@@ -20,7 +20,7 @@ extension ClassStore {
                     arguments: [labClass.id, Role.learner.rawValue, SessionIdentity.unnamed])
             }
             var person = try ProgressStore.addPerson(named: "Instructor", clock: clock, db)
-            try db.execute(sql: "UPDATE learner SET administrator = 1 WHERE person = ?", arguments: [person.id])
+            try db.execute(sql: "UPDATE learner SET administrator = TRUE WHERE person = ?", arguments: [person.id])
             person.isAdministrator = true
             return person
         }

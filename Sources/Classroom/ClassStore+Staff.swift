@@ -1,6 +1,6 @@
-import GRDB
 import LabEngine
 package import Progress
+import SQLCore
 
 /// Administrators, and who may act for whom.
 extension ClassStore {

@@ -1,6 +1,6 @@
 import Foundation
-import GRDB
 package import Progress
+import SQLCore
 
 /// The classes in a progress store. Each writing method is one transaction.
 package struct ClassStore: Sendable {
@@ -66,7 +66,7 @@ package struct ClassStore: Sendable {
     }
 
     static func labClass(id: Int64, _ db: Database) throws -> LabClass? {
-        try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM class WHERE id = ?"), arguments: [id])
+        try Row.fetchOne(db, sql: "SELECT * FROM class WHERE id = ?", arguments: [id])
             .map(LabClass.init)
     }
 
@@ -78,7 +78,7 @@ package struct ClassStore: Sendable {
                 db,
                 sql: """
                     INSERT INTO class (name, code, secret, admission, has_all_labs, counts_home_work, time_zone, created)
-                    VALUES (?, ?, ?, ?, 1, 0, ?, ?) ON CONFLICT (code) DO NOTHING RETURNING *
+                    VALUES (?, ?, ?, ?, TRUE, FALSE, ?, ?) ON CONFLICT (code) DO NOTHING RETURNING *
                     """,
                 arguments: [
                     name, JoinCode.random().characters, Token.random(), admission.rawValue, TimeZone.current.identifier,

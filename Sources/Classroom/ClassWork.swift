@@ -1,6 +1,6 @@
-import GRDB
 import LabEngine
 package import Progress
+import SQLCore
 
 /// A stored attempt of a member of a class.
 package struct MemberAttempt: Sendable, Hashable {
@@ -35,10 +35,10 @@ extension ClassStore {
     package func attempts(in classID: Int64, lab: String? = nil) throws(ProgressError) -> [MemberAttempt] {
         // With a plain `lab = ?`, SQLite would go through all attempts on the lab for each member.
         let rows = try progress.read { db in
-            let query = try db.cachedStatement(
-                sql: "SELECT \(PackedRow.column(MemberAttempt.columns)) \(Self.learnersAttempts)"
-                    + (lab == nil ? "" : " AND attempt.lab || '' = ?"))
-            return try String.fetchAll(query, arguments: lab.map { [classID, $0] } ?? [classID])
+            let query =
+                "SELECT \(PackedRow.column(MemberAttempt.columns)) \(Self.learnersAttempts)"
+                + (lab == nil ? "" : " AND attempt.lab || '' = ?")
+            return try String.fetchAll(db, sql: query, arguments: lab.map { [classID, $0] } ?? [classID])
         }
         var attempts: [MemberAttempt] = []
         attempts.reserveCapacity(rows.count)
@@ -66,15 +66,14 @@ extension ClassStore {
     /// By lab.
     package func activity(in classID: Int64, now: Int64) throws(ProgressError) -> [String: LabActivity] {
         try progress.read { db in
-            let query = try db.cachedStatement(
-                sql: """
-                    SELECT attempt.lab, COUNT(DISTINCT member.person) AS started,
-                        COUNT(DISTINCT CASE WHEN last_input > ? THEN member.person END) AS active,
-                        MAX(COALESCE(last_input, began)) AS last
-                    \(Self.learnersAttempts) GROUP BY attempt.lab
-                    """)
+            let query = """
+                SELECT attempt.lab, COUNT(DISTINCT member.person) AS started,
+                    COUNT(DISTINCT CASE WHEN last_input > ? THEN member.person END) AS active,
+                    MAX(COALESCE(last_input, began)) AS last
+                \(Self.learnersAttempts) GROUP BY attempt.lab
+                """
             var labs: [String: LabActivity] = [:]
-            for row in try Row.fetchAll(query, arguments: [now - LabActivity.awaySeconds, classID]) {
+            for row in try Row.fetchAll(db, sql: query, arguments: [now - LabActivity.awaySeconds, classID]) {
                 labs[try row.decode(forColumn: "lab")] = LabActivity(
                     started: try row.decode(forColumn: "started"), active: try row.decode(forColumn: "active"),
                     last: try row.decode(forColumn: "last"))

@@ -1,6 +1,6 @@
-import GRDB
 import Hashing
 import LabEngine
+import SQLCore
 
 /// A class and its settings.
 package struct LabClass: Sendable, Hashable {

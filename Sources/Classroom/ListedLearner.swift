@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// What a live page needs to know of a learner. It is several times quicker to read than a `Member`.
 package struct ListedLearner: Sendable, Hashable {
@@ -12,12 +12,11 @@ extension ClassStore {
     /// In the order in which they joined.
     package func learners(of classID: Int64) throws(ProgressError) -> [ListedLearner] {
         let rows = try progress.read { db in
-            let query = try db.cachedStatement(
-                sql: """
-                    SELECT \(PackedRow.column(["person", "roster_key", "name"])) FROM member JOIN learner USING (person)
-                    WHERE class = ? AND role = ? ORDER BY joined, person
-                    """)
-            return try String.fetchAll(query, arguments: [classID, Role.learner.rawValue])
+            let query = """
+                SELECT \(PackedRow.column(["person", "roster_key", "name"])) FROM member JOIN learner USING (person)
+                WHERE class = ? AND role = ? ORDER BY joined, person
+                """
+            return try String.fetchAll(db, sql: query, arguments: [classID, Role.learner.rawValue])
         }
         return rows.map(PackedRow.fields).compactMap { fields in
             Int64(fields[0]).map {

@@ -1,6 +1,6 @@
 import Foundation
-import GRDB
 package import Progress
+import SQLCore
 
 /// The gradebook export of a learning platform, as it was uploaded.
 package struct RosterFile: Sendable, Hashable {

@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// The labs of a class and their deadlines. Times are seconds since 1970.
 package struct Schedule: Sendable, Hashable {
@@ -92,13 +92,12 @@ extension ClassStore {
         _ deadlines: [String: Int64], for people: [Int64], in classID: Int64
     ) throws(ProgressError) {
         try progress.write { db in
-            let insert = try db.makeStatement(
-                sql: """
-                    INSERT INTO extension (class, person, lab, due) VALUES (?, ?, ?, ?)
-                    ON CONFLICT (class, person, lab) DO UPDATE SET due = excluded.due
-                    """)
+            let insert = """
+                INSERT INTO extension (class, person, lab, due) VALUES (?, ?, ?, ?)
+                ON CONFLICT (class, person, lab) DO UPDATE SET due = excluded.due
+                """
             for person in people {
-                for (lab, due) in deadlines { try insert.execute(arguments: [classID, person, lab, due]) }
+                for (lab, due) in deadlines { try db.execute(sql: insert, arguments: [classID, person, lab, due]) }
             }
         }
     }

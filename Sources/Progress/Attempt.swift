@@ -12,7 +12,7 @@ package final class Attempt: Sendable {
     /// What was replayed on opening because it was recorded under an earlier behaviour; nil otherwise.
     package let replayed: ReplayOffer?
     private let store: ProgressStore
-    private let lock: AttemptLock?
+    private let lock: (any StoreLock)?
 
     /// Replays the learner's attempt, or begins one; `clock` is the wall time in seconds since 1970.
     ///

@@ -1,7 +1,7 @@
 import Foundation
-import GRDB
+import SQLCore
 
-/// Why the progress file cannot be used. Each text says what to do, and stored work is never lost.
+/// Why the store cannot be used. Each text says what to do, and stored work is never lost.
 package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     case damaged(path: String, detail: String)
     case newer(path: String)
@@ -25,6 +25,10 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     case missing(path: String)
     /// Another file took its place during a transaction.
     case replaced(path: String)
+    /// The database server does not answer. A write may or may not have been committed.
+    case unreachable(store: String, detail: String)
+    /// The database server has refused a request.
+    case databaseFailed(store: String, detail: String)
     case unknownLearner(String)
     /// A request that cannot be carried out, such as a name that is taken. The message can be shown to any user.
     case rejected(String)
@@ -57,46 +61,22 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
             "\(path) was moved or deleted, so nothing can be saved. Put it back, or restore a backup."
         case .replaced(let path):
             "\(path) was moved, deleted or replaced while it was open; your last input was not saved or counted. Open the lab again to continue from the saved state."
+        case .unreachable(let store, let detail):
+            "Cannot reach the database \(store) (\(detail)). Check that it is running, and try again."
+        case .databaseFailed(let store, let detail): "Cannot use the database \(store) (\(detail))."
         case .unknownLearner(let id):
             "There is no learner \"\(id)\". Run shardlab learners list to see all learners."
         case .rejected(let message): message
         }
     }
 
-    /// Translates an error from opening, reading or writing the file.
-    package init(any error: any Error, path: String, savesInput: Bool = false) {
+    /// Translates an error that is not specific to a database.
+    package init(any error: any Error, path: String) {
         switch error {
         case let error as ProgressError: self = error
-        case let error as DatabaseError: self.init(error, path: path, savesInput: savesInput)
-        case is RowDecodingError: self = .damaged(path: path, detail: "a value has the wrong type")
+        case is Row.DecodingError: self = .damaged(path: path, detail: "a value has the wrong type")
         case is DecodingError: self = .damaged(path: path, detail: "a record cannot be read")
         default: self = .unusable(path: path, detail: error.localizedDescription)
         }
-    }
-
-    private init(_ error: DatabaseError, path: String, savesInput: Bool) {
-        let detail = error.message ?? "SQLite error \(error.resultCode.rawValue)"
-        switch error.resultCode {
-        case .SQLITE_READONLY where error.extendedResultCode == .SQLITE_READONLY_DBMOVED: self = .replaced(path: path)
-        case .SQLITE_IOERR where Self.isJournalReadOnly(path), .SQLITE_CANTOPEN where Self.isJournalReadOnly(path):
-            self = .unusable(path: ProgressFile.journal(path), detail: "permission denied")
-        case .SQLITE_IOERR where Self.isWriteFailure(error.extendedResultCode):
-            self = savesInput ? .unwritten(path: path, detail: detail) : .noRoom(path: path, detail: detail)
-        case .SQLITE_FULL: self = savesInput ? .full(path: path) : .noRoom(path: path, detail: detail)
-        // A sound file never gives these: a table or column is missing, or an index contradicts its table.
-        case .SQLITE_NOTADB, .SQLITE_CORRUPT, .SQLITE_ERROR, .SQLITE_CONSTRAINT, .SQLITE_MISMATCH, .SQLITE_SCHEMA,
-            .SQLITE_FORMAT, .SQLITE_TOOBIG:
-            self = .damaged(path: path, detail: detail)
-        case .SQLITE_BUSY, .SQLITE_LOCKED: self = .busy(path: path)
-        default: self = .unusable(path: path, detail: detail)
-        }
-    }
-
-    private static func isJournalReadOnly(_ path: String) -> Bool {
-        access(ProgressFile.journal(path), W_OK) != 0 && errno == EACCES
-    }
-
-    private static func isWriteFailure(_ code: ResultCode) -> Bool {
-        [.SQLITE_IOERR_WRITE, .SQLITE_IOERR_FSYNC, .SQLITE_IOERR_DIR_FSYNC, .SQLITE_IOERR_TRUNCATE].contains(code)
     }
 }

@@ -1,5 +1,5 @@
-package import GRDB
 package import LabEngine
+package import SQLCore
 
 extension ProgressStore {
     /// The attempt with this recorded name, course, lab, mode and seed; nil if it has not started.
@@ -20,6 +20,7 @@ extension ProgressStore {
             }
             try Self.addedPerson(learner: header.learner, clock: clock, db)
             try Self.store(texts, of: header, db)
+            let id: Int64 = try Self.newID(db, clock: clock)
             try db.execute(
                 sql: """
                     INSERT INTO attempt
@@ -27,11 +28,11 @@ extension ProgressStore {
                     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                     """,
                 arguments: [
-                    try Self.newID(db, clock: clock), header.learner, header.course, header.lab, header.mode,
+                    id, header.learner, header.course, header.lab, header.mode,
                     header.seed.description, header.practice, header.number,
                     (header.options ?? .file).rawValue, header.behaviour, header.logic, header.text, clock, header.salt,
                 ])
-            let saved = SavedAttempt(id: db.lastInsertedRowID, header: header, began: clock)
+            let saved = SavedAttempt(id: id, header: header, began: clock)
             try Self.store(AttemptStatus(), of: saved.id, db)
             try Self.select(saved, db)
             return saved
@@ -60,12 +61,11 @@ extension ProgressStore {
 
     static func summaries(learner: String?, lab: String?, _ db: Database) throws -> [AttemptSummary] {
         // With `?1 IS NULL OR learner = ?1`, SQLite would scan the whole table.
-        let owner = learner == nil ? "?1 IS NULL" : "learner = ?1"
-        let query = try db.cachedStatement(
-            sql: """
-                SELECT * FROM attempt WHERE \(owner) AND (?2 IS NULL OR lab = ?2) ORDER BY learner, lab, course, mode, id
-                """)
-        var summaries = try Row.fetchAll(query, arguments: [learner, lab]).map { row in
+        let (owner, onLab) = (learner == nil ? "TRUE" : "learner = ?1", lab == nil ? "TRUE" : "lab = ?2")
+        let query = """
+            SELECT * FROM attempt WHERE \(owner) AND \(onLab) ORDER BY learner, lab, course, mode, id
+            """
+        var summaries = try Row.fetchAll(db, sql: query, arguments: [learner, lab]).map { row in
             let attempt = try attempt(row)
             return AttemptSummary(
                 attempt: attempt, status: try status(of: attempt.id, stored: row.decode(forColumn: "status"), db),
@@ -105,7 +105,7 @@ extension ProgressStore {
     }
 
     static func attempt(id: Int64, _ db: Database) throws -> SavedAttempt? {
-        try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM attempt WHERE id = ?"), arguments: [id]).map(attempt)
+        try Row.fetchOne(db, sql: "SELECT * FROM attempt WHERE id = ?", arguments: [id]).map(attempt)
     }
 
     package static func attempt(_ row: Row) throws -> SavedAttempt {

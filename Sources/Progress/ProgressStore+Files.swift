@@ -1,8 +1,8 @@
 import DataFiles
 import Foundation
-import GRDB
 package import LabEngine
 import LabFormat
+import SQLCore
 
 /// The editions that attempts use. A data file or script is stored once, however many editions have it.
 extension ProgressStore {
@@ -41,14 +41,14 @@ extension ProgressStore {
 
     static func store(_ texts: LogicTexts, of header: JournalHeader, _ db: Database) throws {
         try db.execute(
-            sql: "INSERT OR IGNORE INTO logic (hash, lab, texts) VALUES (?, ?, ?)",
+            sql: "INSERT INTO logic (hash, lab, texts) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
             arguments: [header.logic, header.lab, try JSONLine.encode(texts)])
         guard db.changesCount > 0 else { return }
         for content in texts.files.compactMap(\.content) {
             try db.execute(
                 sql: """
-                    INSERT OR IGNORE INTO lab_file (hash, content) VALUES (:file, :content);
-                    INSERT OR IGNORE INTO logic_file (logic, file) VALUES (:logic, :file)
+                    INSERT INTO lab_file (hash, content) VALUES (:file, :content) ON CONFLICT DO NOTHING;
+                    INSERT INTO logic_file (logic, file) VALUES (:logic, :file) ON CONFLICT DO NOTHING
                     """,
                 arguments: ["file": content.hash, "content": Data(content.text), "logic": header.logic])
         }

@@ -1,5 +1,5 @@
-import GRDB
 package import LabEngine
+import SQLCore
 
 /// A line that is to be stored behind `previous`, the last one that is known of its attempt.
 package struct PendingLine: Sendable {
@@ -41,13 +41,18 @@ extension ProgressStore {
     /// The file may have changed since an attempt was opened, for example because a backup was restored. So a line is only
     /// added if the same attempt still ends with the line before it.
     package func append(_ lines: [PendingLine]) throws(ProgressError) -> [ProgressError?] {
-        try write(savesInput: true) { db in
-            try lines.map { pending in
+        try write(.concurrent, savesInput: true) { db in
+            // Two transactions that lock attempts in the same order cannot deadlock.
+            for id in Set(lines.map(\.attempt.id)).sorted() where db.dialect == .postgres {
+                try db.execute(sql: "SELECT 1 FROM attempt WHERE id = ? \(db.dialect.forUpdate)", arguments: [id])
+            }
+            return try lines.map { pending in
                 guard try Self.fits(pending, db) else { return .changedElsewhere(lab: pending.attempt.header.lab) }
                 try Self.updateStatus(with: pending, db)
                 let json = try pending.json.line ?? JSONLine.encode(pending.line)
-                try db.cachedStatement(sql: "INSERT INTO line (attempt, n, json) VALUES (?, ?, ?)")
-                    .execute(arguments: [pending.attempt.id, pending.line.n, json])
+                try db.execute(
+                    sql: "INSERT INTO line (attempt, n, json) VALUES (?, ?, ?)",
+                    arguments: [pending.attempt.id, pending.line.n, json])
                 return nil
             }
         }
@@ -58,8 +63,8 @@ extension ProgressStore {
         // A merge does not interrupt an open attempt.
         stored?.owner = pending.attempt.owner
         guard pending.line.n == (pending.previous?.n ?? 0) + 1, stored == pending.attempt else { return false }
-        let query = try db.cachedStatement(sql: "SELECT json FROM line WHERE attempt = ? ORDER BY n DESC LIMIT 1")
-        let last = try String.fetchOne(query, arguments: [pending.attempt.id])
+        let query = "SELECT json FROM line WHERE attempt = ? ORDER BY n DESC LIMIT 1"
+        let last = try String.fetchOne(db, sql: query, arguments: [pending.attempt.id])
         if last != nil, last == pending.json.previous { return true }
         return isSame(try last.map { try JSONLine.decode(JournalLine.self, from: $0) }, pending.previous)
     }
@@ -79,7 +84,9 @@ extension ProgressStore {
     }
 
     static func lines(of attempt: Int64, _ db: Database) throws -> [JournalLine] {
-        let query = try db.cachedStatement(sql: "SELECT json FROM line WHERE attempt = ? ORDER BY n")
-        return try String.fetchAll(query, arguments: [attempt]).map { try JSONLine.decode(JournalLine.self, from: $0) }
+        let query = "SELECT json FROM line WHERE attempt = ? ORDER BY n"
+        return try String.fetchAll(db, sql: query, arguments: [attempt]).map {
+            try JSONLine.decode(JournalLine.self, from: $0)
+        }
     }
 }

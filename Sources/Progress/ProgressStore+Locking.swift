@@ -7,7 +7,7 @@ extension ProgressStore {
     /// exists after it was locked is safe.
     func lockedAttempt(
         _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true
-    ) throws(ProgressError) -> (SavedAttempt, AttemptLock?) {
+    ) throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) {
         let isNew = try attempt(like: header) == nil
         while true {
             let saved = try begin(header, texts: texts, clock: clock, addsLearner: addsLearner)
@@ -20,9 +20,8 @@ extension ProgressStore {
     }
 
     /// Locks an attempt until the lock is released; nil for a store in memory.
-    package func lock(_ attempt: SavedAttempt) throws(ProgressError) -> AttemptLock? {
-        guard let folder else { return nil }
-        return try AttemptLock(attempt: attempt, folder: folder)
+    package func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {
+        try backend.lock(attempt)
     }
 
     /// Whether no other process has locked an attempt since this one did.

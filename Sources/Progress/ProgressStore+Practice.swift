@@ -1,5 +1,5 @@
-import GRDB
 package import LabEngine
+import SQLCore
 
 /// Practice shows solutions for free, so it must not have the seed of a graded attempt, whichever starts first.
 extension ProgressStore {

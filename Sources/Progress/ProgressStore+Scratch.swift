@@ -1,5 +1,5 @@
-import GRDB
 package import LabEngine
+import SQLCore
 
 /// Work that is not graded and is kept only for a while: a demonstration, a free sandbox, or a copy of a sandbox.
 package struct Scratch: Sendable, Hashable {
@@ -45,7 +45,7 @@ extension ProgressStore {
 
     /// Applies changes in one transaction; returns the error, if any, for each change.
     package func apply(_ changes: [(Scratch, Scratch.Change)], clock: Int64) throws(ProgressError) -> [ProgressError?] {
-        try write(savesInput: true) { db in
+        try write(.exclusive, savesInput: true) { db in
             let expiry = clock - Int64(Scratch.lifetimeHours) * 3_600
             try db.execute(sql: "DELETE FROM scratch WHERE used < ?", arguments: [expiry])
             return try changes.map { scratch, change -> ProgressError? in
@@ -100,7 +100,7 @@ extension ProgressStore {
 
     private static func row(of scratch: Scratch, _ db: Database) throws -> Row? {
         try Row.fetchOne(
-            db.cachedStatement(sql: "SELECT * FROM scratch WHERE learner = ? AND name = ?"),
+            db, sql: "SELECT * FROM scratch WHERE learner = ? AND name = ?",
             arguments: [scratch.learner, scratch.name])
     }
 

@@ -1,5 +1,5 @@
-import GRDB
 import LabEngine
+import SQLCore
 
 /// A setting that applies to the whole data folder.
 enum Setting: String {

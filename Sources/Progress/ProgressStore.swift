@@ -1,19 +1,19 @@
 package import Foundation
-package import GRDB
+package import Postgres
+package import SQLCore
 
-/// Learners, attempts and journals in one SQLite file.
+/// People, attempts and journals, in SQLite or PostgreSQL.
 ///
 /// Each writing method is one transaction: committed when it returns, rolled back when it throws.
 package struct ProgressStore: Sendable {
     package static let fileName = "progress.sqlite"
 
-    /// Nil for a store in memory.
+    /// Where the SQLite file is; nil for a store in memory or in PostgreSQL.
     package let folder: URL?
-    private let connection: Connection
+    let backend: any StoreBackend
 
-    var path: String { connection.path }
-    /// For tests, which damage the file on purpose.
-    var database: DatabaseQueue { connection.database }
+    /// For messages: a path, or a URL without its password.
+    package var name: String { backend.name }
 
     /// Opens or creates the file in `folder`, and migrates its tables.
     package init(folder: URL) throws(ProgressError) {
@@ -22,66 +22,46 @@ package struct ProgressStore: Sendable {
         } catch {
             throw .unusable(path: folder.path, detail: "the folder cannot be created")
         }
-        try self.init(folder: folder, creates: true)
+        (self.folder, backend) = (folder, try SQLiteBackend.open(in: folder, creates: true))
     }
 
     /// Opens the file in `folder`, and fails if it is missing.
     package init(existing folder: URL) throws(ProgressError) {
-        try self.init(folder: folder, creates: false)
+        (self.folder, backend) = (folder, try SQLiteBackend.open(in: folder, creates: false))
     }
 
     /// A store in memory.
     package init() throws(ProgressError) {
-        folder = nil
-        do {
-            connection = try Connection()
-        } catch {
-            throw ProgressError(any: error, path: "memory")
-        }
+        (folder, backend) = (nil, try SQLiteBackend.inMemory())
     }
 
-    private init(folder: URL, creates: Bool) throws(ProgressError) {
-        self.folder = folder
-        let path = folder.appendingPathComponent(Self.fileName).path
-        do {
-            connection = try Connection(path: path, in: folder, creates: creates)
-        } catch {
-            throw ProgressError(any: error, path: path)
-        }
+    /// Connects to a database, and creates or migrates its tables.
+    package init(postgres url: PostgresURL) throws(ProgressError) {
+        (folder, backend) = (nil, try PostgresBackend(url))
     }
 
-    /// `report` gets a line for the log when the file was replaced and opened again. It must not use the store.
+    /// `report` gets a line for the log when the database had to be opened again. It must not use the store.
     package func onReopening(_ report: @escaping @Sendable (String) -> Void) {
-        connection.onReopening(report)
+        backend.onReopening(report)
     }
 
     /// Runs `body` in a transaction that is rolled back if it throws. `savesInput` words errors for a learner's input.
-    package func write<T>(savesInput: Bool = false, _ body: (Database) throws -> T) throws(ProgressError) -> T {
-        do {
-            return try connection.use(for: .writing) { try $0.write(body) }
-        } catch {
-            throw ProgressError(any: error, path: path, savesInput: savesInput)
-        }
+    package func write<T>(
+        _ kind: TransactionKind, savesInput: Bool = false, _ body: (Database) throws -> T
+    ) throws(ProgressError) -> T {
+        try backend.transaction(kind, savesInput: savesInput, body)
+    }
+
+    package func write<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
+        try write(.exclusive, body)
     }
 
     package func read<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
-        do {
-            return try connection.use(for: .reading) { try $0.read(body) }
-        } catch {
-            throw ProgressError(any: error, path: path)
-        }
+        try backend.transaction(.reading, savesInput: false, body)
     }
 
-    /// Writes to the file without a change, to find out before any work is lost whether that is possible.
+    /// Finds out, before any work is lost, whether writing is possible.
     package func checkWritable() throws(ProgressError) {
-        try write { db in
-            let version = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
-            try db.execute(sql: "PRAGMA user_version = \(version)")
-        }
-    }
-
-    /// Rewrites the file, so that nothing of deleted rows stays in it.
-    func compact() {
-        try? connection.use(for: .writing, ProgressFile.compact)
+        try backend.checkWritable()
     }
 }

@@ -1,9 +1,9 @@
 import Classroom
 import Foundation
-import GRDB
 import LabEngine
 import LabLibrary
 import Progress
+import SQLCore
 import Testing
 
 /// A data folder in which a person can be given a row in every table.

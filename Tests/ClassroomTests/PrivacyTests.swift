@@ -1,8 +1,8 @@
 import Classroom
 import Foundation
-import GRDB
 import LabEngine
 import Progress
+import SQLCore
 import Testing
 
 @Suite("Export and deletion")

@@ -1,10 +1,10 @@
 import Archives
 import Classroom
-import GRDB
 import LabEngine
 import LabFormat
 import LabLibrary
 import Progress
+import SQLCore
 import Testing
 
 @testable import Grading

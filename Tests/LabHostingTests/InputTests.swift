@@ -84,7 +84,7 @@ struct InputTests {
         let before = try await attempt.run("db.items.insertOne({ _id: 1 })", after: 0)
         let long = "db.items.insertOne({ _id: 2, text: '\(String(repeating: "x", count: 40_000))' })"
         // SQLite raises it to the pages that there are.
-        try await shop.store.database.write { try $0.execute(sql: "PRAGMA max_page_count = 1") }
+        try await shop.store.sqlite!.write { try $0.execute(sql: "PRAGMA max_page_count = 1") }
         do {
             try await attempt.run(long, after: 1)
             Issue.record("It was taken.")
@@ -92,7 +92,7 @@ struct InputTests {
             guard case .progress(.full) = error else { throw error }
         }
         #expect(try await attempt.view().live.facts == before.facts)
-        try await shop.store.database.write { try $0.execute(sql: "PRAGMA max_page_count = 100000") }
+        try await shop.store.sqlite!.write { try $0.execute(sql: "PRAGMA max_page_count = 100000") }
         #expect(try await attempt.run(long, after: 1).session.journal.lines.count == 2)
     }
 
@@ -103,7 +103,7 @@ struct InputTests {
         let host = shop.host()
         let attempts = ["ann", "bob", "cai", "dan"].map { host.attempt(Shop.key($0)) }
         for attempt in attempts { try await attempt.run("1", after: 0) }
-        try await shop.store.database.write { db in
+        try await shop.store.sqlite!.write { db in
             try db.execute(
                 sql: "UPDATE line SET json = '{' WHERE attempt = (SELECT id FROM attempt WHERE learner = 'bob')")
         }

@@ -1,9 +1,9 @@
 import Classroom
-import GRDB
 import LabEngine
 import LabFormat
 import LabHosting
 import Progress
+import SQLCore
 import Testing
 
 @testable import LabServer

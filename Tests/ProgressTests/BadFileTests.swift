@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import LabEngine
+import SQLCore
 import Testing
 
 @testable import Progress
@@ -58,7 +59,7 @@ struct BadFileTests {
             for n in 1...200 {
                 try store.append(Samples.line(n), after: n == 1 ? nil : Samples.line(n - 1), to: attempt)
             }
-            try store.database.close()
+            try store.sqlite!.close()
         }
         var bytes = try Data(contentsOf: file)
         for index in stride(from: 4096, to: bytes.count, by: 1) {
@@ -102,7 +103,7 @@ struct BadFileTests {
         let store = try ProgressStore(folder: folder)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         try store.append(Samples.line(1), after: nil, to: attempt)
-        try store.database.writeWithoutTransaction { db in
+        try store.sqlite!.writeWithoutTransaction { db in
             try db.execute(sql: "PRAGMA foreign_keys = OFF")
             try db.execute(sql: sql)
         }
@@ -135,7 +136,7 @@ struct BadFileTests {
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         try store.append(Samples.line(1), after: nil, to: attempt)
         let pages = try store.read { try Int.fetchOne($0, sql: "PRAGMA page_count") ?? 0 }
-        try store.database.write { try $0.execute(sql: "PRAGMA max_page_count = \(pages)") }
+        try store.sqlite!.write { try $0.execute(sql: "PRAGMA max_page_count = \(pages)") }
         let long = String(repeating: "x", count: 60_000)
         #expect(throws: ProgressError.full(path: store.path)) {
             try store.append(Samples.line(2, input: .command(long)), after: Samples.line(1), to: attempt)

@@ -1,7 +1,7 @@
 import Foundation
-import GRDB
 import LabEngine
 import LabFormat
+import SQLCore
 import Testing
 
 @testable import Progress

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import SQLCore
 import Testing
 
 @testable import Progress
@@ -57,13 +58,13 @@ final class DataFolderTests {
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         for n in 1...200 { try store.append(Samples.line(n), after: n == 1 ? nil : Samples.line(n - 1), to: attempt) }
         var bytes = Data()
-        try store.database.inDatabase { db in
+        try store.sqlite!.inDatabase { db in
             // Without syncs the journal is valid from the start.
             try db.execute(sql: "PRAGMA synchronous = OFF; BEGIN; DELETE FROM line WHERE n > 100")
             bytes = try Data(contentsOf: journal)
             try db.rollback()
         }
-        try store.database.close()
+        try store.sqlite!.close()
         return bytes
     }
 
@@ -78,7 +79,7 @@ final class DataFolderTests {
 
     @Test("A journal restores its own file, and a backup that it does not match is reported")
     func restoredBackup() throws {
-        try ProgressStore(folder: folder).database.close()
+        try ProgressStore(folder: folder).sqlite!.close()
         let backup = try Data(contentsOf: file)
         let hot = try hotJournal()
         try hot.write(to: journal)

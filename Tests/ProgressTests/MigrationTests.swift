@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import LabEngine
+import SQLCore
 import Testing
 
 @testable import Progress

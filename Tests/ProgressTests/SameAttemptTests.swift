@@ -1,6 +1,6 @@
 import Foundation
-import GRDB
 import LabEngine
+import SQLCore
 import Testing
 
 @testable import Progress

@@ -1,4 +1,4 @@
-import GRDB
+import SQLCore
 import Testing
 
 @testable import Progress

@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// Where the instructor wants a lab's points in the platform's gradebook.
 package struct ColumnChoice: Sendable, Hashable {

@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// What the last replay of a stored attempt found.
 package struct AttemptCheck: Sendable, Hashable {
@@ -34,8 +34,7 @@ extension ClassStore {
             var checks: [Int64: AttemptCheck] = [:]
             let query =
                 "SELECT attempt, inputs, points, problem FROM attempt_check WHERE class = ? AND inputs IS NOT NULL"
-            let rows = try Row.fetchCursor(db, sql: query, arguments: [classID])
-            while let row = try rows.next() {
+            for row in try Row.fetchAll(db, sql: query, arguments: [classID]) {
                 checks[try row.decode(atIndex: 0)] = AttemptCheck(
                     inputs: try row.decode(atIndex: 1), points: try row.decode(atIndex: 2),
                     problem: try row.decode(atIndex: 3))
@@ -49,13 +48,12 @@ extension ClassStore {
         try progress.write { db in
             guard try Self.pendingAttempts(in: classID, db).isEmpty else { return }
             try Self.queueReplays(in: classID, db) {
-                let insert = try db.cachedStatement(
-                    sql: """
-                        INSERT INTO attempt_check (class, attempt, is_pending) SELECT ?, id, 1 FROM attempt WHERE id = ?
-                        ON CONFLICT (class, attempt) DO UPDATE SET is_pending = 1
-                        """)
-                for attempt in attempts { try insert.execute(arguments: [classID, attempt]) }
-                try db.execute(sql: "UPDATE upload SET is_pending = 1 WHERE class = ?", arguments: [classID])
+                let insert = """
+                    INSERT INTO attempt_check (class, attempt, is_pending) SELECT ?, id, TRUE FROM attempt WHERE id = ?
+                    ON CONFLICT (class, attempt) DO UPDATE SET is_pending = TRUE
+                    """
+                for attempt in attempts { try db.execute(sql: insert, arguments: [classID, attempt]) }
+                try db.execute(sql: "UPDATE upload SET is_pending = TRUE WHERE class = ?", arguments: [classID])
             }
             try db.execute(sql: "UPDATE replay_run SET verified = ? WHERE class = ?", arguments: [clock, classID])
         }
@@ -66,7 +64,7 @@ extension ClassStore {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE attempt_check SET is_pending = 0, inputs = ?, points = ?, problem = ?
+                    UPDATE attempt_check SET is_pending = FALSE, inputs = ?, points = ?, problem = ?
                     WHERE class = ? AND attempt = ?
                     """,
                 arguments: [check?.inputs, check?.points, check?.problem, classID, id])
@@ -105,7 +103,7 @@ extension ClassStore {
 
     private static func pendingAttempts(in classID: Int64, _ db: Database) throws -> Set<Int64> {
         try Int64.fetchSet(
-            db, sql: "SELECT attempt FROM attempt_check WHERE class = ? AND is_pending = 1", arguments: [classID])
+            db, sql: "SELECT attempt FROM attempt_check WHERE class = ? AND is_pending = TRUE", arguments: [classID])
     }
 
     private static func pendingReplays(in classID: Int64, _ db: Database) throws -> Int {
@@ -114,6 +112,6 @@ extension ClassStore {
 
     private static func pending(_ table: String, in classID: Int64, _ db: Database) throws -> Int {
         try Int.fetchOne(
-            db, sql: "SELECT COUNT(*) FROM \(table) WHERE class = ? AND is_pending = 1", arguments: [classID]) ?? 0
+            db, sql: "SELECT COUNT(*) FROM \(table) WHERE class = ? AND is_pending = TRUE", arguments: [classID]) ?? 0
     }
 }

@@ -1,8 +1,8 @@
 package import Foundation
-import GRDB
 import Hashing
 import LabEngine
 package import Progress
+import SQLCore
 
 /// A file that is to be stored as an upload.
 package struct NewUpload: Sendable {
@@ -29,7 +29,7 @@ extension ClassStore {
         do {
             return try rows.map(Upload.init)
         } catch {
-            throw ProgressError(any: error, path: ProgressStore.fileName)
+            throw ProgressError(any: error, path: progress.name)
         }
     }
 
@@ -56,7 +56,7 @@ extension ClassStore {
                     try db.execute(
                         sql: """
                             INSERT INTO upload (class, file_name, digest, uploaded, is_pending, content)
-                            VALUES (?, ?, ?, ?, 1, ?) ON CONFLICT (class, digest) DO NOTHING
+                            VALUES (?, ?, ?, ?, TRUE, ?) ON CONFLICT (class, digest) DO NOTHING
                             """,
                         arguments: [classID, file.name, file.digest, clock, file.content])
                 }
@@ -69,7 +69,7 @@ extension ClassStore {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE upload SET is_pending = 0, result = ?, person = COALESCE(
+                    UPDATE upload SET is_pending = FALSE, result = ?, person = COALESCE(
                         person, (SELECT person FROM member WHERE member.class = upload.class AND member.person = ?))
                     WHERE id = ?
                     """,

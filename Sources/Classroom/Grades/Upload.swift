@@ -1,5 +1,5 @@
-import GRDB
 package import LabEngine
+import SQLCore
 
 /// A submission that was made elsewhere and uploaded to a class.
 package struct Upload: Sendable, Hashable {

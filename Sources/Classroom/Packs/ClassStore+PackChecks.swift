@@ -1,6 +1,6 @@
-import GRDB
 import LabEngine
 package import Progress
+import SQLCore
 
 /// The queue of checks is in the store, so that it continues after a restart.
 extension ClassStore {

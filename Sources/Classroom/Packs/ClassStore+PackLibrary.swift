@@ -1,6 +1,6 @@
-import GRDB
 package import LabLibrary
 package import Progress
+import SQLCore
 
 /// The labs of classes' packs as part of a search path.
 extension ClassStore {
@@ -59,7 +59,7 @@ extension ClassStore {
                 db,
                 sql: """
                     SELECT MAX(id) FROM pack JOIN pack_item ON pack = id
-                    WHERE kind = 'lab' AND item = ? AND class IN (\(classIDs.map(String.init).joined(separator: ", ")))
+                    WHERE kind = 'lab' AND item = ? AND \(db.dialect.isOneOf("class", classIDs))
                     GROUP BY logic HAVING MIN(state) <> 'current' ORDER BY 1 DESC
                     """,
                 arguments: [lab])

@@ -1,5 +1,5 @@
-import GRDB
 import Progress
+import SQLCore
 
 /// Storage limits for a class's packs, and cleanup of unused versions.
 extension ClassStore {
@@ -64,7 +64,7 @@ extension ClassStore {
         let query = """
             SELECT 1 FROM attempt JOIN learner ON learner.id = attempt.learner JOIN member USING (person)
             WHERE class = :class AND role = :role AND lab = :lab
-            UNION SELECT 1 FROM upload WHERE class = :class AND json_extract(result, '$.lab') = :lab
+            UNION SELECT 1 FROM upload WHERE class = :class AND \(db.dialect.field("lab", ofJSON: "result")) = :lab
             """
         let arguments: StatementArguments = ["class": classID, "role": Role.learner.rawValue, "lab": lab]
         return try Int.fetchOne(db, sql: query, arguments: arguments) != nil

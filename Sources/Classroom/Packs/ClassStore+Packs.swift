@@ -1,8 +1,8 @@
 import Foundation
-import GRDB
 import Hashing
 import LabLibrary
 package import Progress
+import SQLCore
 
 /// Reading, adding and removing the packs of a class.
 extension ClassStore {
@@ -64,15 +64,16 @@ extension ClassStore {
                 return (same.id, false)
             }
             try Self.checkLimits(adding: size, named: name, to: known, db)
-            try db.execute(
+            let id = try Int64.fetchAll(
+                db,
                 sql: """
                     INSERT INTO pack (class, name, file_name, digest, size, state, uploader_classes, uploaded)
-                    VALUES (?, ?, ?, ?, ?, 'receiving', ?, ?)
+                    VALUES (?, ?, ?, ?, ?, 'receiving', ?, ?) RETURNING id
                     """,
                 arguments: [
                     classID, name, fileName, digest, size, taught.map(String.init).joined(separator: " "), clock,
                 ])
-            return (db.lastInsertedRowID, true)
+            return (id[0], true)
         }
         if isNew { try addParts(bytes, to: id) }
         return id

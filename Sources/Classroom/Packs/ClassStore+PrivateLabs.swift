@@ -1,5 +1,5 @@
-import GRDB
 package import Progress
+import SQLCore
 
 /// Uploaded labs are private: a class that includes all labs does not get other classes' uploads.
 extension ClassStore {
@@ -31,7 +31,7 @@ extension ClassStore {
                 DELETE FROM private_lab WHERE lab NOT IN (SELECT item FROM pack_item WHERE kind = 'lab')
                 AND lab NOT IN (
                     SELECT lab FROM attempt JOIN learner ON learner.id = attempt.learner
-                    WHERE person NOT IN (\(people.map { String($0.id) }.joined(separator: ", "))))
+                    WHERE NOT \(db.dialect.isOneOf("person", people.map(\.id))))
                 """)
     }
 }

@@ -1,4 +1,4 @@
-package import GRDB
+package import SQLCore
 
 /// A learner or a member of staff.
 package struct Person: Sendable, Hashable, Codable {

@@ -1,5 +1,5 @@
-import GRDB
 import LabEngine
+import SQLCore
 
 extension ProgressStore {
     /// Gives everything of `source` to `target`, and deletes `source`. The links and sessions of both then sign in as
@@ -76,13 +76,23 @@ extension ProgressStore {
                 """,
             arguments: people)
         // A member and the rows that refer to it cannot move in one statement.
-        try db.execute(sql: "PRAGMA defer_foreign_keys = ON")
-        for key in try ForeignKey.all(db) {
-            for (column, parentColumn) in zip(key.columns, key.parentColumns) where parentColumn == "person" {
+        try db.execute(sql: db.dialect.deferForeignKeys)
+        for table in try db.tables() {
+            for (column, parentColumn) in table.foreignKeys.flatMap({ zip($0.columns, $0.parentColumns) })
+            where parentColumn == "person" {
+                let conditions: [String] = ["\(column) = :source"] + conflictGuards(moving: column, in: table)
                 try db.execute(
-                    sql: "UPDATE OR IGNORE \(key.table) SET \(column) = :target WHERE \(column) = :source",
+                    sql: "UPDATE \(table.name) SET \(column) = :target WHERE \(conditions.joined(separator: " AND "))",
                     arguments: people)
             }
+        }
+    }
+
+    /// For each unique key with this column, the condition that the target has no row with the same key.
+    private static func conflictGuards(moving column: String, in table: Table) -> [String] {
+        ([table.primaryKey] + table.uniqueKeys).filter { $0.contains(column) }.map { key in
+            let same: [String] = key.map { "other.\($0) = " + ($0 == column ? ":target" : "\(table.name).\($0)") }
+            return "NOT EXISTS (SELECT 1 FROM \(table.name) AS other WHERE \(same.joined(separator: " AND ")))"
         }
     }
 }

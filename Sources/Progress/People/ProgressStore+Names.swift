@@ -1,5 +1,5 @@
-import GRDB
 import LabEngine
+import SQLCore
 import Wording
 
 /// Finds people by the names that are typed on the command line.

@@ -1,4 +1,4 @@
-package import GRDB
+package import SQLCore
 
 extension ProgressStore {
     package func person(id: Int64) throws(ProgressError) -> Person? {
@@ -16,7 +16,7 @@ extension ProgressStore {
     }
 
     package static func person(id: Int64, _ db: Database) throws -> Person? {
-        try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM learner WHERE person = ?"), arguments: [id])
+        try Row.fetchOne(db, sql: "SELECT * FROM learner WHERE person = ?", arguments: [id])
             .map(Person.init)
     }
 
@@ -26,7 +26,7 @@ extension ProgressStore {
     }
 
     static func person(learner: String, _ db: Database) throws -> Person? {
-        try Row.fetchOne(db.cachedStatement(sql: "SELECT * FROM learner WHERE id = ?"), arguments: [learner])
+        try Row.fetchOne(db, sql: "SELECT * FROM learner WHERE id = ?", arguments: [learner])
             .map(Person.init)
     }
 
@@ -34,7 +34,7 @@ extension ProgressStore {
     static func addedPerson(learner: String, name: String? = nil, clock: Int64, _ db: Database) throws -> Person {
         // A random id is not given out again after a deletion, or after a backup was restored.
         try db.execute(
-            sql: "INSERT OR IGNORE INTO learner (id, since, person, name) VALUES (?, ?, ?, ?)",
+            sql: "INSERT INTO learner (id, since, person, name) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
             arguments: [learner, clock, Int64.random(in: 1 << 32..<1 << 52), name ?? learner])
         guard let person = try person(learner: learner, db) else { throw ProgressError.unknownLearner(learner) }
         return person

@@ -1,4 +1,4 @@
-import GRDB
+import SQLCore
 
 extension ProgressStore {
     static let maxFormerNames = 20

@@ -1,5 +1,5 @@
-import GRDB
 import Hashing
+import SQLCore
 
 /// What a browser's cookie stands for.
 package struct BrowserSession: Sendable, Hashable {
@@ -15,14 +15,13 @@ extension ProgressStore {
     package func session(withCookie token: String, clock: Int64) throws(ProgressError) -> BrowserSession? {
         let hash = Token.hash(token)
         return try read { db in
-            let query = try db.cachedStatement(
-                sql: """
-                    SELECT learner.*, expires, link_key FROM session JOIN learner USING (person)
-                    WHERE hash = ?1 AND expires > ?2
-                    UNION ALL
-                    SELECT learner.*, NULL, NULL FROM link JOIN learner USING (person) WHERE hash = ?1 AND is_cookie
-                    """)
-            guard let row = try Row.fetchOne(query, arguments: [hash, clock]) else { return nil }
+            let query = """
+                SELECT learner.*, expires, link_key FROM session JOIN learner USING (person)
+                WHERE hash = ?1 AND expires > ?2
+                UNION ALL
+                SELECT learner.*, NULL, NULL FROM link JOIN learner USING (person) WHERE hash = ?1 AND is_cookie
+                """
+            guard let row = try Row.fetchOne(db, sql: query, arguments: [hash, clock]) else { return nil }
             let expires: Int64? = try row.decode(forColumn: "expires")
             let key: String? = try row.decode(forColumn: "link_key")
             let link: String? = expires == nil ? token : key.map { Self.link(ofSession: token, key: $0) }
@@ -55,7 +54,7 @@ extension ProgressStore {
     package func endSessions(of person: Int64) throws(ProgressError) {
         try write { db in
             try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
-            try db.execute(sql: "UPDATE link SET is_cookie = 0 WHERE person = ?", arguments: [person])
+            try db.execute(sql: "UPDATE link SET is_cookie = FALSE WHERE person = ?", arguments: [person])
         }
     }
 

@@ -1,4 +1,4 @@
-import GRDB
+import SQLCore
 
 /// Personal links, and the sessions that they start. Each returned token is known only to the caller.
 extension ProgressStore {
@@ -49,7 +49,7 @@ extension ProgressStore {
             .map { (try Person($0), try $0.decode(forColumn: "was_opened")) }
         }
         if found?.wasOpened == false {
-            try write { try $0.execute(sql: "UPDATE link SET was_opened = 1 WHERE hash = ?", arguments: [hash]) }
+            try write { try $0.execute(sql: "UPDATE link SET was_opened = TRUE WHERE hash = ?", arguments: [hash]) }
         }
         return found?.person
     }
@@ -81,7 +81,7 @@ extension ProgressStore {
     package func endSession(_ token: String) throws(ProgressError) {
         try write { db in
             try db.execute(sql: "DELETE FROM session WHERE hash = ?", arguments: [Token.hash(token)])
-            try db.execute(sql: "UPDATE link SET is_cookie = 0 WHERE hash = ?", arguments: [Token.hash(token)])
+            try db.execute(sql: "UPDATE link SET is_cookie = FALSE WHERE hash = ?", arguments: [Token.hash(token)])
         }
     }
 

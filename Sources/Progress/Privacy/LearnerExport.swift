@@ -1,5 +1,5 @@
-import GRDB
 package import LabEngine
+import SQLCore
 
 /// Everything that is stored about a person.
 package struct LearnerExport: Sendable, Hashable, Encodable {
@@ -45,9 +45,9 @@ extension ProgressStore {
                 .filter { labs?.contains($0.header.lab) ?? true }
             learner.attempts = attempts.count
             let records = try StoredRows(from: "learner", where: "person = \(id)", db) { table in
-                if table == "attempt" { return "id IN (\(attempts.map { String($0.id) }.joined(separator: ", ")))" }
-                if table == "scratch", labs != nil { return "FALSE" }
-                return try db.columns(in: table).contains { $0.name == "class" } ? classes.condition : nil
+                if table.name == "attempt" { return db.dialect.isOneOf("id", attempts.map(\.id)) }
+                if table.name == "scratch", labs != nil { return "FALSE" }
+                return table.columns.contains("class") ? classes.condition : nil
             }
             return (learner, attempts, records)
         }

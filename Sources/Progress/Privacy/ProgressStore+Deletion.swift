@@ -1,5 +1,5 @@
-package import GRDB
 import LabEngine
+package import SQLCore
 
 extension ProgressStore {
     /// Deletes a person with everything that is stored about them.
@@ -16,7 +16,7 @@ extension ProgressStore {
 
     /// Runs `body`, which deletes personal data, and deletes the people that it returns in the same transaction.
     ///
-    /// The file is then rewritten, which takes time in proportion to its size.
+    /// An SQLite file is then rewritten, which takes time in proportion to its size.
     @discardableResult
     package func erase(_ body: (Database) throws -> [Person]) throws(ProgressError) -> [Person] {
         let (people, attempts) = try write { db -> ([Person], [SavedAttempt]) in
@@ -26,11 +26,8 @@ extension ProgressStore {
             try Self.deleteUnusedEditions(db)
             return (people, attempts)
         }
-        if let folder {
-            for attempt in attempts { AttemptLock.removeFile(of: attempt, in: folder) }
-            for person in people { removeHistory(of: person.learner) }
-            compact()
-        }
+        for person in people { removeHistory(of: person.learner) }
+        backend.cleanUp(afterDeleting: attempts)
         return people
     }
 
@@ -38,7 +35,7 @@ extension ProgressStore {
     private func delete(_ person: Person, _ db: Database) throws -> [SavedAttempt] {
         let attempts = try Self.attempts(of: person.learner, db)
         for attempt in attempts {
-            if let folder, let holder = AttemptLock.holder(of: attempt, in: folder) {
+            if let holder = try backend.holder(of: attempt, db) {
                 throw ProgressError.learnerBusy(person.name, lab: attempt.header.lab, holder: holder)
             }
         }

@@ -1,19 +1,21 @@
 import Foundation
-package import GRDB
+package import SQLCore
 
 /// Some rows and all that would be deleted with them, by table, for an export.
+///
+/// Merge, export and deletion all follow foreign keys, so a new table is covered as soon as it declares its keys.
 package struct StoredRows: Sendable, Hashable, Encodable {
     /// A value of a column. Bytes are encoded as text if they are UTF-8, and otherwise as `{"base64": "…"}`.
     struct Value: Sendable, Hashable, Encodable {
-        let stored: DatabaseValue
+        let stored: SQLValue
 
         func encode(to encoder: any Encoder) throws {
             var value = encoder.singleValueContainer()
-            switch stored.storage {
+            switch stored {
             case .null: try value.encodeNil()
-            case .int64(let number): try value.encode(number)
-            case .double(let number): try value.encode(number)
-            case .string(let text): try value.encode(text)
+            case .integer(let number): try value.encode(number)
+            case .real(let number): try value.encode(number)
+            case .text(let text): try value.encode(text)
             case .blob(let bytes):
                 guard let text = String(validating: bytes, as: UTF8.self) else {
                     return try value.encode(["base64": bytes.base64EncodedString()])
@@ -34,17 +36,19 @@ package struct StoredRows: Sendable, Hashable, Encodable {
     ///   - condition: SQL that selects the rows of `table`.
     ///   - filter: SQL that rows of a dependent table must also satisfy; nil for all.
     package init(
-        from table: String, where condition: String, _ db: Database, filter: (String) throws -> String? = { _ in nil }
+        from table: String, where condition: String, _ db: Database, filter: (Table) throws -> String? = { _ in nil }
     ) throws {
-        let keys = try ForeignKey.all(db).filter(\.cascades)
+        let keys: [(Table, Table.ForeignKey)] = try db.tables().flatMap { table in
+            table.foreignKeys.filter(\.cascades).map { (table, $0) }
+        }
         var conditions: [String: [String]] = [:]
         var pending: [(table: String, condition: String)] = [(table, condition)]
         while let (parent, condition) = pending.popLast() {
             conditions[parent, default: []].append(condition)
-            for key in keys where key.parent == parent && key.table != parent {
+            for (child, key) in keys where key.parent == parent && child.name != parent {
                 let (own, theirs) = (key.columns.joined(separator: ", "), key.parentColumns.joined(separator: ", "))
                 let owned = "(\(own)) IN (SELECT \(theirs) FROM \(parent) WHERE \(condition))"
-                pending.append((key.table, try filter(key.table).map { "(\(owned) AND \($0))" } ?? owned))
+                pending.append((child.name, try filter(child).map { "(\(owned) AND \($0))" } ?? owned))
             }
         }
         for (table, conditions) in conditions where !Self.omittedTables.contains(table) {
@@ -55,7 +59,7 @@ package struct StoredRows: Sendable, Hashable, Encodable {
 
     private static func values(of row: Row, in table: String) -> [String: Value] {
         var values: [String: Value] = [:]
-        for (column, value) in row where !secrets.contains("\(table).\(column)") {
+        for (column, value) in zip(row.columns.names, row.values) where !secrets.contains("\(table).\(column)") {
             values[column] = Value(stored: value)
         }
         return values

@@ -1,5 +1,5 @@
-package import GRDB
 import LabEngine
+package import SQLCore
 
 extension ProgressStore {
     /// The status of an attempt, given its column `status`. Without a usable one, it is derived from the journal.
@@ -10,8 +10,8 @@ extension ProgressStore {
     /// Brings an attempt's status up to date. Call it before the line is inserted, in the same transaction.
     static func updateStatus(with pending: PendingLine, _ db: Database) throws {
         let id = pending.attempt.id
-        let query = try db.cachedStatement(sql: "SELECT status FROM attempt WHERE id = ?")
-        var status = try status(of: id, stored: String.fetchOne(query, arguments: [id]), db)
+        let query = "SELECT status FROM attempt WHERE id = ?"
+        var status = try status(of: id, stored: String.fetchOne(db, sql: query, arguments: [id]), db)
         if status.lines != pending.line.n - 1 { status = AttemptStatus(try lines(of: id, db)) }
         status.add(pending.line, pending.outcome)
         try store(status, of: id, db)
@@ -25,7 +25,8 @@ extension ProgressStore {
     }
 
     static func store(_ status: AttemptStatus, of attempt: Int64, _ db: Database) throws {
-        try db.cachedStatement(sql: "UPDATE attempt SET status = ?, last_input = ? WHERE id = ?")
-            .execute(arguments: [status.text, status.lastInput, attempt])
+        try db.execute(
+            sql: "UPDATE attempt SET status = ?, last_input = ? WHERE id = ?",
+            arguments: [status.text, status.lastInput, attempt])
     }
 }

@@ -2,7 +2,7 @@ package import Foundation
 import LabEngine
 
 /// Locks an attempt for one run with a file lock, which the system releases when the process ends, even by a crash.
-package final class AttemptLock: Sendable {
+package final class AttemptLock: StoreLock {
     private let descriptor: Int32
 
     /// - Throws: an error that names the other process if the attempt is locked already.

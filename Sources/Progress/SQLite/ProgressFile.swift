@@ -62,7 +62,7 @@ enum ProgressFile {
         guard created >= 0 else { throw ProgressError.unusable(path: path, detail: String(cString: strerror(errno))) }
         close(created)
         let database = try DatabaseQueue(path: new)
-        try Schema.migrator.migrate(database)
+        try SQLiteSchema.migrator.migrate(database)
         try database.close()
         guard rename(new, path) == 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
         let descriptor = Foundation.open(folder.path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
@@ -86,7 +86,7 @@ enum ProgressFile {
     }
 
     private static func migrate(_ database: DatabaseQueue, path: String) throws {
-        let migrator = Schema.migrator
+        let migrator = SQLiteSchema.migrator
         let (applied, isSuperseded, isComplete) = try database.read { db in
             (
                 try migrator.appliedIdentifiers(db), try migrator.hasBeenSuperseded(db),

@@ -1,4 +1,4 @@
-extension Schema {
+extension SQLiteSchema {
     /// Tables for people and classes. Times are seconds since 1970.
     static let classTables = [people, scratch, signIn, classes, grades, help].joined(separator: "\n")
 

@@ -1,4 +1,4 @@
-extension Schema {
+extension SQLiteSchema {
     /// A row of `pack` is one uploaded version. Its bytes are stored in chunks, so that no transaction blocks inputs.
     ///
     /// `private_lab` has the ids of uploaded labs. It outlives a class, whose learners' attempts may stay.

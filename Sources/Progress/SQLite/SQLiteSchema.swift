@@ -1,7 +1,8 @@
 import GRDB
+import SQLCore
 
-/// The tables. Each change is a new migration; a released migration is never edited.
-enum Schema {
+/// The migrations of a progress file: six that only SQLite has, and then those of `Schema`.
+enum SQLiteSchema {
     static var migrator: DatabaseMigrator {
         var migrator = DatabaseMigrator()
         migrator.registerMigration("attempts and journals") { db in
@@ -89,7 +90,7 @@ enum Schema {
         migrator.registerMigration("people and classes") { db in
             try db.execute(sql: classTables)
             try hashLinks(db)
-            try ProgressStore.addMissingStatuses(db)
+            try ProgressStore.addMissingStatuses(SQLCore.Database(SQLiteConnection(db)))
         }
         migrator.registerMigration("files and packs of labs") { db in
             try db.execute(
@@ -107,20 +108,20 @@ enum Schema {
                     """)
             try db.execute(sql: packs)
         }
+        for migration in Schema.migrations {
+            migrator.registerMigration(migration.name) { db in try db.execute(sql: migration.sql) }
+        }
         return migrator
     }
 
-    private static func hashLinks(_ db: Database) throws {
-        for row in try Row.fetchAll(db, sql: "SELECT token, person, since FROM old_link JOIN learner ON id = learner") {
+    private static func hashLinks(_ db: GRDB.Database) throws {
+        for row in try GRDB.Row.fetchAll(
+            db, sql: "SELECT token, person, since FROM old_link JOIN learner ON id = learner")
+        {
             try db.execute(
                 sql: "INSERT INTO link (hash, person, created, is_legacy) VALUES (?, ?, ?, 1)",
                 arguments: [Token.hash(try row.decode(forColumn: "token")), row["person"], row["since"]])
         }
         try db.execute(sql: "DROP TABLE old_link")
     }
-}
-
-extension ProgressStore {
-    /// The number of migrations that a current file has been through.
-    package static var schemaVersion: Int { Schema.migrator.migrations.count }
 }

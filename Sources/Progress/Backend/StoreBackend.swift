@@ -1,0 +1,44 @@
+import SQLCore
+
+/// What a `ProgressStore` needs from a database. Its queries are the same for all of them.
+protocol StoreBackend: Sendable {
+    /// For messages: a path, or a URL without its password.
+    var name: String { get }
+
+    /// Commits when `body` returns, and rolls back when it throws. `savesInput` words errors for a learner's input.
+    func transaction<T>(
+        _ kind: TransactionKind, savesInput: Bool, _ body: (Database) throws -> T
+    ) throws(ProgressError) -> T
+
+    /// Nil if no other process can use the store.
+    ///
+    /// - Throws: `ProgressError.attemptTaken` if the attempt is locked already.
+    func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)?
+
+    /// The process that has the attempt locked; nil if none has.
+    func holder(of attempt: SavedAttempt, _ db: Database) throws -> String?
+
+    /// Removes what deleted rows have left behind.
+    func cleanUp(afterDeleting attempts: [SavedAttempt])
+
+    /// Finds out whether writing is possible, without changing anything.
+    func checkWritable() throws(ProgressError)
+
+    /// `report` gets a line for the log when the database had to be opened again. It must not use the store.
+    func onReopening(_ report: @escaping @Sendable (String) -> Void)
+}
+
+package enum TransactionKind: Sendable {
+    /// Reads a consistent snapshot.
+    case reading
+    /// Writes while no other transaction does, so that what it has read stays true.
+    case exclusive
+    /// Writes, possibly while other transactions of this kind do. It locks the rows that it depends on with
+    /// `Dialect.forUpdate`, or uses single statements.
+    case concurrent
+}
+
+/// A lock that is released when its process ends, even by a crash, and when it is no longer referenced.
+package protocol StoreLock: AnyObject, Sendable {
+    func release()
+}

@@ -1,0 +1,133 @@
+// The compiler takes `stat` for a part of whichever C module was built with its header first.
+import CDispatch
+import Foundation
+import GRDB
+import SQLCore
+
+/// The open progress file. If another file takes its place, such as a backup, that one is opened instead.
+///
+/// `mutex` guards all mutable state.
+final class SQLiteBackend: StoreBackend, @unchecked Sendable {
+    private struct FileID: Equatable {
+        let device: dev_t
+        let inode: ino_t
+
+        init?(_ path: String) {
+            var facts = stat()
+            guard stat(path, &facts) == 0 else { return nil }
+            (device, inode) = (facts.st_dev, facts.st_ino)
+        }
+    }
+
+    private let path: String
+    private let folder: URL?
+    /// Held while the folder's lock is waited for, so that this program's threads need not poll for it among themselves.
+    private let mutex = NSLock()
+    private(set) var database: DatabaseQueue
+    private var file: FileID?
+    /// A backup that is copied over the file keeps its inode, and may need a migration.
+    private var seemedDamaged = false
+    private var report: @Sendable (String) -> Void = { _ in }
+
+    var name: String { path }
+
+    /// Opens the file in `folder`, and migrates its tables.
+    static func open(in folder: URL, creates: Bool) throws(ProgressError) -> SQLiteBackend {
+        let path: String = folder.appendingPathComponent(ProgressStore.fileName).path
+        do {
+            return try SQLiteBackend(path: path, in: folder, creates: creates)
+        } catch {
+            throw ProgressError(sqlite: error, path: path)
+        }
+    }
+
+    static func inMemory() throws(ProgressError) -> SQLiteBackend {
+        do {
+            return try SQLiteBackend()
+        } catch {
+            throw ProgressError(sqlite: error, path: "memory")
+        }
+    }
+
+    private init(path: String, in folder: URL, creates: Bool) throws {
+        (self.path, self.folder) = (path, folder)
+        let before = FileID(path)
+        database = try ProgressFile.open(path, in: folder, creates: creates)
+        file = before ?? FileID(path)
+    }
+
+    private init() throws {
+        (path, folder) = ("memory", nil)
+        database = try DatabaseQueue()
+        try SQLiteSchema.migrator.migrate(database)
+    }
+
+    func onReopening(_ report: @escaping @Sendable (String) -> Void) {
+        mutex.withLock { self.report = report }
+    }
+
+    func transaction<T>(
+        _ kind: TransactionKind, savesInput: Bool, _ body: (SQLCore.Database) throws -> T
+    ) throws(ProgressError) -> T {
+        do {
+            return try use(for: kind == .reading ? .reading : .writing) { database in
+                kind == .reading
+                    ? try database.read { try body(SQLCore.Database(SQLiteConnection($0))) }
+                    : try database.write { try body(SQLCore.Database(SQLiteConnection($0))) }
+            }
+        } catch {
+            throw ProgressError(sqlite: error, path: path, savesInput: savesInput)
+        }
+    }
+
+    func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {
+        guard let folder else { return nil }
+        return try AttemptLock(attempt: attempt, folder: folder)
+    }
+
+    func holder(of attempt: SavedAttempt, _ db: SQLCore.Database) -> String? {
+        folder.flatMap { AttemptLock.holder(of: attempt, in: $0) }
+    }
+
+    /// Rewrites the file, so that nothing of deleted rows stays in it.
+    func cleanUp(afterDeleting attempts: [SavedAttempt]) {
+        guard let folder else { return }
+        for attempt in attempts { AttemptLock.removeFile(of: attempt, in: folder) }
+        try? use(for: .writing, ProgressFile.compact)
+    }
+
+    func checkWritable() throws(ProgressError) {
+        try transaction(.exclusive, savesInput: false) { db in
+            let version: Int = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
+            try db.execute(sql: "PRAGMA user_version = \(version)")
+        }
+    }
+
+    private func use<T>(for kind: FolderLock.Kind, _ body: (DatabaseQueue) throws -> T) throws -> T {
+        try mutex.withLock {
+            try reopenIfNeeded()
+            do {
+                return try FolderLock.during(kind, in: folder) { try body(database) }
+            } catch let error as DatabaseError {
+                let signsOfDamage: [ResultCode] = [.SQLITE_ERROR, .SQLITE_CORRUPT, .SQLITE_NOTADB]
+                seemedDamaged = signsOfDamage.contains(error.resultCode)
+                throw error
+            }
+        }
+    }
+
+    private func reopenIfNeeded() throws {
+        guard let folder else { return }
+        let present = FileID(path)
+        guard present != file || seemedDamaged else { return }
+        database = try ProgressFile.open(path, in: folder, creates: false)
+        AttemptLock.markAllChanged(in: folder)
+        if present != file { report("\(path) was replaced and has been reopened.") }
+        (file, seemedDamaged) = (present, false)
+    }
+}
+
+extension ProgressStore {
+    /// For tests, which damage the file on purpose. Nil for a store in PostgreSQL.
+    var sqlite: DatabaseQueue? { (backend as? SQLiteBackend)?.database }
+}

@@ -1,0 +1,78 @@
+import Foundation
+import GRDB
+import GRDBSQLite
+import SQLCore
+
+/// Runs the store's queries in one of GRDB's transactions.
+final class SQLiteConnection: SQLConnection {
+    let dialect: Dialect = .sqlite
+    private let db: GRDB.Database
+
+    init(_ db: GRDB.Database) {
+        self.db = db
+    }
+
+    func run(_ text: String, _ arguments: [SQLValue]) throws -> QueryResult {
+        let statement: Statement = try db.cachedStatement(sql: text)
+        let cursor: RowCursor = try GRDB.Row.fetchCursor(
+            statement, arguments: GRDB.StatementArguments(arguments.map(Self.argument)))
+        let handle: OpaquePointer = statement.sqliteStatement
+        var rows: [SQLCore.Row] = []
+        // Decoding a column through GRDB would cost more than the query does.
+        while try cursor.next() != nil {
+            let columns: SQLCore.Row.Columns = rows.first?.columns ?? SQLCore.Row.Columns(statement.columnNames)
+            let values: [SQLValue] = (0..<sqlite3_column_count(handle)).map { Self.value(handle, $0) }
+            rows.append(SQLCore.Row(columns: columns, values: values))
+        }
+        return QueryResult(rows: rows, changesCount: db.changesCount)
+    }
+
+    func tables() throws -> [SQLCore.Table] {
+        let query = """
+            SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'grdb_migrations'
+            ORDER BY name
+            """
+        return try String.fetchAll(db, sql: query).map(table)
+    }
+
+    private func table(named name: String) throws -> SQLCore.Table {
+        var table = SQLCore.Table(name: name)
+        table.columns = try db.columns(in: name).map(\.name)
+        table.primaryKey = try db.primaryKey(name).columns
+        table.uniqueKeys = try db.indexes(on: name).filter { $0.origin == .uniqueConstraint }.map(\.columns)
+        let query = "SELECT * FROM pragma_foreign_key_list(?) ORDER BY id, seq"
+        for row in try GRDB.Row.fetchAll(db, sql: query, arguments: [name]) {
+            let (position, parent, named): (Int, String, String?) = (row["seq"], row["table"], row["to"])
+            if position == 0 {
+                table.foreignKeys.append(.init(parent: parent, cascades: row["on_delete"] == "CASCADE"))
+            }
+            let last: Int = table.foreignKeys.count - 1
+            table.foreignKeys[last].columns.append(row["from"])
+            table.foreignKeys[last].parentColumns.append(try named ?? db.primaryKey(parent).columns[position])
+        }
+        return table
+    }
+
+    private static func argument(_ value: SQLValue) -> DatabaseValue {
+        switch value {
+        case .null: .null
+        case .integer(let number): number.databaseValue
+        case .real(let number): number.databaseValue
+        case .text(let text): text.databaseValue
+        case .blob(let bytes): bytes.databaseValue
+        }
+    }
+
+    private static func value(_ statement: OpaquePointer, _ column: Int32) -> SQLValue {
+        let type: Int32 = sqlite3_column_type(statement, column)
+        switch type {
+        case SQLITE_INTEGER: return .integer(sqlite3_column_int64(statement, column))
+        case SQLITE_FLOAT: return .real(sqlite3_column_double(statement, column))
+        case SQLITE_TEXT, SQLITE_BLOB:
+            let start: UnsafeRawPointer? = sqlite3_column_blob(statement, column)
+            let bytes = UnsafeRawBufferPointer(start: start, count: Int(sqlite3_column_bytes(statement, column)))
+            return type == SQLITE_TEXT ? .text(String(decoding: bytes, as: UTF8.self)) : .blob(Data(bytes))
+        default: return .null
+        }
+    }
+}

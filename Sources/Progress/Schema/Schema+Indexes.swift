@@ -1,0 +1,4 @@
+extension Schema {
+    /// Keep pages fast in a store with many people.
+    static let indexes = ""
+}

@@ -1,0 +1,4 @@
+extension Schema {
+    /// The queue of grades for platforms.
+    static let passback = ""
+}

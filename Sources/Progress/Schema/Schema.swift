@@ -1,0 +1,22 @@
+/// Changes to the tables, for both databases. Each change is a new migration; a released one is never edited.
+///
+/// They follow the first six migrations of `SQLiteSchema`, and `PostgresSchema.baseline`, which has the same tables.
+enum Schema {
+    struct Migration {
+        let name: String
+        /// In SQLite's notation, with BOOLEAN for flags; `PostgresSchema.translated` lists what may be used.
+        let sql: String
+    }
+
+    static let baselineVersion = 6
+
+    static let migrations: [Migration] = [
+        Migration(
+            name: "platforms and several servers", sql: [platforms, passback, servers, indexes].joined(separator: "\n"))
+    ]
+}
+
+extension ProgressStore {
+    /// The number of migrations that a current store has been through.
+    package static var schemaVersion: Int { Schema.baselineVersion + Schema.migrations.count }
+}
