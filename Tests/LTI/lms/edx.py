@@ -1,0 +1,48 @@
+"""Open edX's LTI platform, in a process and a virtual environment of its own: its licence is the AGPL."""
+
+import json
+import subprocess
+from pathlib import Path
+from typing import Self
+from urllib.parse import urlencode
+
+from .client import Client
+from .tool import Tool
+
+PYTHON = Path(__file__).resolve().parents[3] / ".build/tools/edx/bin/python"
+
+
+class OpenEdX:
+    """One course with one LTI block worth 50 points, and the learners u1 to u30. Runs between `with` and its end."""
+
+    def __init__(self, folder: Path):
+        self.database, self.log = folder / "edx.sqlite", folder / "edx.log"
+
+    def __enter__(self) -> Self:
+        assert PYTHON.exists(), "Open edX's package is not installed. Run .ci/setup test."
+        # Isolated, so that the modules in this folder hide none of its own.
+        command = [PYTHON, "-I", Path(__file__).with_name("edx_site.py"), self.database]
+        with self.log.open("w") as log:
+            self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)
+        self.address = self.process.stdout.readline().strip()
+        assert self.address, f"Open edX did not start:\n{self.log.read_text()[-2000:]}"
+        return self
+
+    def __exit__(self, *_):
+        self.process.communicate()
+
+    def get(self, path: str, **query):
+        page = Client().send(f"{self.address}/{path}?{urlencode(query)}")
+        assert page.status == 200, f"Open edX answers {page.status}:\n{self.log.read_text()[-2000:]}"
+        return json.loads(page.source)
+
+    def install(self, url: str):
+        """Enters the settings of a ShardLab server, and sets `options` for `shardlab lti add`."""
+        found = self.get("install", **{name: value for name, value in vars(Tool.at(url)).items() if name.endswith("_url")})
+        self.options = [
+            "--name", "Open edX", "--issuer", self.address, "--client-id", found["client_id"], "--auth-url", found["oidc_callback"],
+            "--token-url", found["token_url"], "--jwks-url", found["keyset_url"], "--deployment", found["deployment_id"]]
+
+    def launch_url(self, user: str, name: str, role: str = "student", **flags) -> str:
+        """The flags are `deep` for deep linking, and `frame`."""
+        return f"{self.address}/start?{urlencode({'user': user, 'name': name, 'role': role, **flags})}"
