@@ -23,6 +23,7 @@ package struct LabActivity: Sendable, Hashable {
 }
 
 extension ClassStore {
+    /// CROSS JOIN makes SQLite start from the members of the class.
     private static let learnersAttempts = """
         FROM member CROSS JOIN learner CROSS JOIN attempt
         WHERE member.class = ? AND member.role = '\(Role.learner.rawValue)' AND learner.person = member.person
@@ -33,34 +34,20 @@ extension ClassStore {
     ///
     /// An attempt whose journal is damaged and that has no status is left out.
     package func attempts(in classID: Int64, lab: String? = nil) throws(ProgressError) -> [MemberAttempt] {
-        // With a plain `lab = ?`, SQLite would go through all attempts on the lab for each member.
-        let rows = try progress.read { db in
-            let query =
-                "SELECT \(PackedRow.column(MemberAttempt.columns)) \(Self.learnersAttempts)"
-                + (lab == nil ? "" : " AND attempt.lab || '' = ?")
-            return try String.fetchAll(db, sql: query, arguments: lab.map { [classID, $0] } ?? [classID])
-        }
+        let query =
+            "SELECT member.person, attempt.* \(Self.learnersAttempts)" + (lab == nil ? "" : " AND attempt.lab = ?2")
+        let rows = try progress.read { db in try Row.fetchAll(db, sql: query, arguments: [classID, lab]) }
+        // Rows are decoded after the transaction, so that inputs can be saved in the meantime.
         var attempts: [MemberAttempt] = []
         attempts.reserveCapacity(rows.count)
-        for fields in rows.lazy.map(PackedRow.fields) {
-            if let attempt = MemberAttempt(fields) {
+        for row in rows {
+            if let attempt = try? MemberAttempt(row) {
                 attempts.append(attempt)
-            } else if let attempt = try unpackedAttempt(fields) {
+            } else if let attempt = try progress.read({ db in try MemberAttempt(row, journalIn: db) }) {
                 attempts.append(attempt)
             }
         }
         return attempts.indices.sorted { attempts[$0].attempt.id < attempts[$1].attempt.id }.map { attempts[$0] }
-    }
-
-    /// For the rare row that has no usable status, or the separator in one of its texts.
-    private func unpackedAttempt(_ fields: [String]) throws(ProgressError) -> MemberAttempt? {
-        guard let person = Int64(fields[0]), let id = Int64(fields[1]) else { return nil }
-        return try progress.read { db in
-            guard let row = try Row.fetchOne(db, sql: "SELECT * FROM attempt WHERE id = ?", arguments: [id]),
-                let status = try? ProgressStore.status(of: id, stored: row.decode(forColumn: "status"), db)
-            else { return nil }
-            return MemberAttempt(person: person, attempt: try ProgressStore.attempt(row), status: status)
-        }
     }
 
     /// By lab.
@@ -99,24 +86,14 @@ extension ClassStore {
 }
 
 extension MemberAttempt {
-    fileprivate static let columns = [
-        "member.person", "attempt.id", "began", "status", "attempt.learner", "recorded_as", "lab", "course",
-        "mode", "seed", "practice", "behaviour", "logic", "text", "number", "options", "salt",
-    ]
-
-    /// The fields are in the order of `columns`.
-    fileprivate init?(_ fields: [String]) {
-        guard fields.count == Self.columns.count, let person = Int64(fields[0]), let id = Int64(fields[1]),
-            let began = Int64(fields[2]), let seed = UInt64(fields[9], radix: 16), let behaviour = Int(fields[11]),
-            let number = Int(fields[14]), let status = AttemptStatus(stored: fields[3])
-        else { return nil }
-        let header = JournalHeader(
-            lab: fields[6], course: fields[7], learner: fields[5].isEmpty ? fields[4] : fields[5], mode: fields[8],
-            seed: Hex64(seed), practice: fields[10] != "0", behaviour: behaviour, logic: fields[12], text: fields[13],
-            attempt: number > 1 ? number : nil, options: fields[15] == OptionOrder.drawn.rawValue ? .drawn : nil,
-            salt: fields[16].isEmpty ? nil : fields[16])
-        self.init(
-            person: person, attempt: SavedAttempt(id: id, header: header, began: began, owner: fields[4]),
-            status: status)
+    /// Nil if the row has no usable status, and none can be derived from its journal in `db`.
+    fileprivate init?(_ row: Row, journalIn db: Database? = nil) throws {
+        let attempt: SavedAttempt = try ProgressStore.attempt(row)
+        let stored: String? = try row.decode(forColumn: "status")
+        let status: AttemptStatus? =
+            stored.flatMap(AttemptStatus.init(stored:))
+            ?? db.flatMap { try? ProgressStore.status(of: attempt.id, stored: nil, $0) }
+        guard let status else { return nil }
+        self.init(person: try row.decode(forColumn: "person"), attempt: attempt, status: status)
     }
 }
