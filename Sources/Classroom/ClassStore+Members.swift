@@ -80,11 +80,14 @@ extension ClassStore {
         }
     }
 
-    private static func hasMember(named name: String, in classID: Int64, _ db: Database) throws -> Bool {
-        let names = try String.fetchAll(
-            db, sql: "SELECT name FROM member JOIN learner USING (person) WHERE class = ?", arguments: [classID])
-        let key = LearnerName.key(name)
-        return names.contains { LearnerName.key($0) == key }
+    static func hasMember(named name: String, in classID: Int64, _ db: Database) throws -> Bool {
+        let query = """
+            SELECT name FROM name_key CROSS JOIN member CROSS JOIN learner
+            WHERE digest = ? AND class = ? AND member.person = name_key.person AND learner.person = member.person
+            """
+        let key: String = LearnerName.key(name)
+        return try String.fetchAll(db, sql: query, arguments: [NameIndex.digest(of: name), classID])
+            .contains { LearnerName.key($0) == key }
     }
 
     /// Adds a person to a class, or changes their role in it.

@@ -3,21 +3,28 @@ import SQLCore
 
 /// Who is in a class, for the list of classes.
 package struct ClassSize: Sendable, Hashable {
-    package let learners: Int
+    package fileprivate(set) var learners = 0
     /// Their names, sorted.
-    package let instructors: [String]
+    package fileprivate(set) var instructors: [String] = []
 }
 
 extension ClassStore {
-    package func size(of classID: Int64) throws(ProgressError) -> ClassSize {
-        let members = "FROM member JOIN learner USING (person) WHERE class = ? AND role = ?"
-        return try progress.read { db in
-            ClassSize(
-                learners: try Int.fetchOne(
-                    db, sql: "SELECT COUNT(*) \(members)", arguments: [classID, Role.learner.rawValue]) ?? 0,
-                instructors: try String.fetchAll(
-                    db, sql: "SELECT name \(members) ORDER BY lower(name)",
-                    arguments: [classID, Role.instructor.rawValue]))
+    /// By the class's id.
+    package func sizes(of classIDs: [Int64]) throws(ProgressError) -> [Int64: ClassSize] {
+        try progress.read { db in
+            let members = "role = ? AND \(db.dialect.isOneOf("class", classIDs))"
+            let counts = "SELECT class, COUNT(*) FROM member WHERE \(members) GROUP BY class"
+            let names =
+                "SELECT class, name FROM member JOIN learner USING (person) WHERE \(members) ORDER BY lower(name)"
+            var sizes: [Int64: ClassSize] = [:]
+            for id in classIDs { sizes[id] = ClassSize() }
+            for row in try Row.fetchAll(db, sql: counts, arguments: [Role.learner.rawValue]) {
+                sizes[try row.decode(Int64.self, atIndex: 0)]?.learners = try row.decode(atIndex: 1)
+            }
+            for row in try Row.fetchAll(db, sql: names, arguments: [Role.instructor.rawValue]) {
+                sizes[try row.decode(Int64.self, atIndex: 0)]?.instructors.append(try row.decode(atIndex: 1))
+            }
+            return sizes
         }
     }
 

@@ -71,7 +71,7 @@ extension ClassStore {
             db,
             sql: """
                 SELECT learner.* FROM member JOIN learner USING (person) WHERE class = ?1 AND NOT administrator
-                    AND person NOT IN (SELECT person FROM member WHERE class <> ?1)
+                    AND NOT EXISTS (SELECT 1 FROM member AS other WHERE other.person = learner.person AND other.class <> ?1)
                 """,
             arguments: [classID]
         ).map(Person.init)

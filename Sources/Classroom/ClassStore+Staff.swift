@@ -9,18 +9,16 @@ extension ClassStore {
 
     /// Those who were removed from their last class, or only worked at a terminal. Sorted by name.
     package func peopleWithoutClass() throws(ProgressError) -> [Person] {
-        try people(
-            where: "NOT administrator AND id <> ? AND person NOT IN (SELECT person FROM member)",
-            [SessionIdentity.unnamed])
+        try people(where: "NOT has_class AND NOT administrator AND id <> ?", [SessionIdentity.unnamed])
     }
 
     /// The assistants and instructors of other classes who are not in this one. Sorted by name.
     package func staff(outside classID: Int64) throws(ProgressError) -> [Person] {
         try people(
             where: """
-                person IN (SELECT person FROM member WHERE role <> ?)
-                AND person NOT IN (SELECT person FROM member WHERE class = ?)
-                """, [Role.learner.rawValue, classID])
+                person IN (SELECT person FROM member WHERE role IN (?, ?))
+                AND NOT EXISTS (SELECT 1 FROM member WHERE member.person = learner.person AND class = ?)
+                """, [Role.assistant.rawValue, Role.instructor.rawValue, classID])
     }
 
     package func addAdministrator(named name: String, clock: Int64) throws(ProgressError) -> Person {
@@ -42,15 +40,10 @@ extension ClassStore {
     /// - Throws: `ProgressError.rejected` for the last administrator, or if somebody in the class has the same name.
     package func appoint(_ person: Person, as role: Role, in classID: Int64, clock: Int64) throws(ProgressError) {
         try progress.write { db in
-            let members = try Row.fetchAll(
-                db, sql: "SELECT learner.* FROM member JOIN learner USING (person) WHERE class = ?",
-                arguments: [classID]
-            ).map(Person.init)
-            let key = LearnerName.key(person.name)
-            if !members.contains(where: { $0.id == person.id }) {
-                guard !members.contains(where: { LearnerName.key($0.name) == key }) else {
-                    throw ProgressError.rejected("Somebody in this class is already called \(person.name).")
-                }
+            let query = "SELECT 1 FROM member WHERE class = ? AND person = ?"
+            let isMember: Bool = try Int.fetchOne(db, sql: query, arguments: [classID, person.id]) != nil
+            guard try isMember || !Self.hasMember(named: person.name, in: classID, db) else {
+                throw ProgressError.rejected("Somebody in this class is already called \(person.name).")
             }
             try Self.set(role, of: person.id, in: classID, clock: clock, db)
             try Self.setAdministrator(role == .administrator, person.id, db)

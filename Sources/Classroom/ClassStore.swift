@@ -15,6 +15,14 @@ package struct ClassStore: Sendable {
         try progress.read { db in try Row.fetchAll(db, sql: "SELECT * FROM class ORDER BY id").map(LabClass.init) }
     }
 
+    /// Those that anybody can join without a code. Oldest first.
+    package func openClasses() throws(ProgressError) -> [LabClass] {
+        try progress.read { db in
+            let query = "SELECT * FROM class WHERE admission = '\(LabClass.Admission.open.rawValue)' ORDER BY id"
+            return try Row.fetchAll(db, sql: query).map(LabClass.init)
+        }
+    }
+
     package func labClass(id: Int64) throws(ProgressError) -> LabClass? {
         try progress.read { db in try Self.labClass(id: id, db) }
     }
@@ -46,9 +54,9 @@ package struct ClassStore: Sendable {
 
     package func replaceCode(of id: Int64) throws(ProgressError) {
         try progress.write { db in
-            let taken = try String.fetchSet(db, sql: "SELECT code FROM class")
+            let holder = "SELECT id FROM class WHERE code = ?"
             var code = JoinCode.random()
-            while taken.contains(code.characters) { code = .random() }
+            while try Int64.fetchOne(db, sql: holder, arguments: [code.characters]) != nil { code = .random() }
             try db.execute(sql: "UPDATE class SET code = ? WHERE id = ?", arguments: [code.characters, id])
         }
     }

@@ -15,7 +15,7 @@ package struct Schedule: Sendable, Hashable {
     /// The labs of its packs, including earlier versions.
     package let uploadedLabs: Set<String>
     /// The labs that only other classes have uploaded.
-    let foreignLabs: Set<String>
+    package let foreignLabs: Set<String>
 
     package func contains(_ lab: String) -> Bool { (hasAllLabs || labs.contains(lab)) && !foreignLabs.contains(lab) }
 

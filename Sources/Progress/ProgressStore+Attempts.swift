@@ -86,11 +86,13 @@ extension ProgressStore {
     }
 
     private static func attempt(like header: JournalHeader, _ db: Database) throws -> SavedAttempt? {
-        try Row.fetchOne(
+        // Many learners may practise with the same seed, so the rows are found by name.
+        let same = "course = ?2 AND lab = ?3 AND mode = ?4 AND seed = ?5 AND practice = ?6 AND number = ?7"
+        return try Row.fetchOne(
             db,
             sql: """
-                SELECT * FROM attempt WHERE COALESCE(recorded_as, learner) = ? AND course = ? AND lab = ? AND mode = ?
-                AND seed = ? AND practice = ? AND number = ?
+                SELECT * FROM attempt WHERE learner = ?1 AND recorded_as IS NULL AND \(same)
+                UNION ALL SELECT * FROM attempt WHERE recorded_as = ?1 AND \(same)
                 """,
             arguments: [
                 header.learner, header.course, header.lab, header.mode, header.seed.description, header.practice,

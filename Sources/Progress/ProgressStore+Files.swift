@@ -57,7 +57,7 @@ extension ProgressStore {
     static func deleteUnusedEditions(_ db: Database) throws {
         try db.execute(
             sql: """
-                DELETE FROM logic WHERE hash NOT IN (SELECT logic FROM attempt);
+                DELETE FROM logic WHERE NOT EXISTS (SELECT 1 FROM attempt WHERE attempt.logic = logic.hash);
                 DELETE FROM lab_file WHERE hash NOT IN (SELECT file FROM logic_file)
                 """)
     }

@@ -38,6 +38,28 @@ struct PeopleTests {
         #expect(try store.argument(for: lou.learner) == "Lou Reed")
     }
 
+    @Test("Namesakes are numbered in order, however their names are spelt")
+    func namesakes() throws {
+        let added: [String] = try store.write { db in
+            try (1...11).map {
+                try ProgressStore.addPerson(named: $0 == 1 ? "JOSE\u{301}" : "José", clock: 1, db).learner
+            }
+        }
+        #expect(added == ["JOSÉ"] + (2...11).map { "José (\($0))" })
+    }
+
+    @Test("People are without a class from leaving their last one until they join another")
+    func withoutClass() throws {
+        let (ann, bo) = (try add("Ann", to: first), try add("Bo", to: first))
+        let cy: Person = try store.addedPerson(learner: "Cy", clock: 1)
+        try classes.set(.learner, of: bo.id, in: second.id, clock: 1)
+        #expect(try classes.peopleWithoutClass() == [cy])
+        for person in [ann, bo] { try classes.removeMember(person.id, from: first.id) }
+        #expect(try classes.peopleWithoutClass() == [ann, cy])
+        try store.merge(person: bo.id, into: cy.id)
+        #expect(try classes.peopleWithoutClass() == [ann])
+    }
+
     @Test("A name cannot be changed to a classmate's, to nothing or to me", arguments: ["BO", "\u{3164}", "Me"])
     func refusedName(name: String) throws {
         let ann = try add("Ann", to: first)

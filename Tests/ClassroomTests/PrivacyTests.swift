@@ -14,8 +14,8 @@ struct PrivacyTests {
     private static let serverTables: Set<String> = ["setting", "logic", "lab_file", "logic_file"]
     /// Packs are downloaded as files.
     private static let packTables: Set<String> = ["pack_part", "private_lab"]
-    /// They are exported as `attempts`.
-    private static let journalTables: Set<String> = ["attempt", "line"]
+    /// They are exported as `attempts`, or derived from exported names.
+    private static let journalTables: Set<String> = ["attempt", "line", "name_key"]
 
     private let filled: FilledStore
     private let labClass: LabClass
@@ -96,7 +96,8 @@ struct PrivacyTests {
         let before = try filled.counts()
         let target = try #require(try classes.addMember(named: "Learner 08", to: labClass.id, clock: 1))
         try filled.store.merge(person: person.id, into: target.id)
-        #expect(try filled.counts() == before.merging(["former_name": 2, "scratch": 0, "scratch_line": 0]) { $1 })
+        let changed: [String: Int] = ["former_name": 2, "name_key": 3, "scratch": 0, "scratch_line": 0]
+        #expect(try filled.counts() == before.merging(changed) { $1 })
     }
 
     @Test("Somebody who is also in another class is only removed")
@@ -120,7 +121,7 @@ struct PrivacyTests {
         #expect(try classes.deleteClass(labClass.id) == [person])
         #expect(try !filled.contains("Learner 07") && !filled.contains("Databases"))
         #expect(try classes.deleteClass(other.id) == [shared])
-        #expect(try filled.counts().filter { $0.value > 0 } == ["learner": 1])
+        #expect(try filled.counts().filter { $0.value > 0 } == ["learner": 1, "name_key": 1])
     }
 
     @Test("While an attempt is in use, nothing of its class is deleted")

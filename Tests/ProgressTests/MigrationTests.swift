@@ -46,6 +46,7 @@ final class MigrationTests {
         #expect(try rows("PRAGMA foreign_key_check").isEmpty)
         let learners = try store.learners()
         #expect(learners.count == before[0].count && learners.allSatisfy { $0.name == $0.id })
+        for learner in learners { #expect(try store.person(named: learner.name.uppercased()) != nil) }
         for attempt in try store.summaries().map(\.attempt) {
             #expect(attempt.header.salt == nil && attempt.header.learner == attempt.owner)
         }

@@ -29,9 +29,9 @@ extension ClassStore {
         try db.execute(
             sql: """
                 DELETE FROM private_lab WHERE lab NOT IN (SELECT item FROM pack_item WHERE kind = 'lab')
-                AND lab NOT IN (
-                    SELECT lab FROM attempt JOIN learner ON learner.id = attempt.learner
-                    WHERE NOT \(db.dialect.isOneOf("person", people.map(\.id))))
+                AND NOT EXISTS (
+                    SELECT 1 FROM attempt JOIN learner ON learner.id = attempt.learner
+                    WHERE attempt.lab = private_lab.lab AND NOT \(db.dialect.isOneOf("person", people.map(\.id))))
                 """)
     }
 }

@@ -23,7 +23,7 @@ struct UploadMatching: Sendable {
         members = RosterMatcher(Roster(members: learners))
         recorded = Dictionary(uniqueKeysWithValues: learners.map { ($0.person.learner, $0.person.id) })
 
-        var names = try classes.progress.formerNames()
+        var names = try classes.progress.formerNames(inClass: labClass.id)
         for upload in try classes.uploads(in: labClass.id) {
             if let person = upload.person, let name = upload.result?.learner { names[person, default: []].append(name) }
         }

@@ -13,7 +13,7 @@ extension Authenticator {
         // Two classes may have different versions of the lab.
         if let index = packs.firstIndex(where: { $0.classID == enrolment?.classID }) { packs.swapAt(0, index) }
         // The staff can open the labs of all their classes, whichever one they are viewing as a learner.
-        if followed.count < account.memberships.count, !followed.contains(where: { $0.hasUploaded(lab) }) {
+        if followed.count < account.memberships.count, followed.allSatisfy({ $0.schedule.foreignLabs.contains(lab) }) {
             packs += try await classes(account.memberships).filter { $0.hasUploaded(lab) }.packs
         }
         return (enrolment, packs)

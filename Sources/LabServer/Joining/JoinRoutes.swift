@@ -39,7 +39,7 @@ struct JoinRoutes: Sendable {
     }
 
     private func openClasses() async throws -> [LabClass] {
-        try await services.query { try $0.classes().filter { $0.admission == .open } }
+        try await services.query { try $0.openClasses() }
     }
 
     // MARK: By name

@@ -22,7 +22,8 @@ struct ClassListPage {
 
     func html(notice: Notice?) throws -> String {
         let isAdministrator = request.visitor.isAdministrator
-        let cards: [Markup] = try memberships.map(card)
+        let sizes = try request.classes.sizes(of: memberships.filter { $0.role > .learner }.map(\.labClass.id))
+        let cards: [Markup] = memberships.map { card($0, size: sizes[$0.labClass.id]) }
         let empty: Markup =
             isAdministrator
             ? "<p class=\"card empty\">There are no classes yet. Create the first one.</p>"
@@ -40,12 +41,12 @@ struct ClassListPage {
         return Self.frame("Classes", notice: notice, "<div class=\"page-head\"><h1>Classes</h1></div>\(body)")
     }
 
-    private func card(_ membership: Membership) throws -> Markup {
+    /// Only staff see the size.
+    private func card(_ membership: Membership, size: ClassSize?) -> Markup {
         let (labClass, address) = (membership.labClass, ClassAddress(membership.labClass))
-        guard membership.role > .learner else {
+        guard let size else {
             return "<li class=\"card box\"><h2><a href=\"/\">\(labClass.name)</a></h2><p class=\"dim\">Learner</p></li>"
         }
-        let size = try request.classes.size(of: labClass.id)
         let code: Markup = "Join code <b class=\"join-code\" translate=\"no\">\(labClass.code.description)</b>"
         let joining: Markup = labClass.admission == .closed ? "Joining is closed" : code
         let instructors = size.instructors.isEmpty ? "" : ", taught by \(listed(size.instructors))"

@@ -20,6 +20,7 @@ extension ProgressStore {
             try Self.moveAttempts(from: old.learner, to: new.learner, db)
             try Self.moveRows(from: source, to: target, db)
             for name in [old.learner, old.name] { try Self.addFormerName(name, of: target, db) }
+            try NameIndex.update(new, db)
             try Setting.replace(learner: old.learner, with: new.learner, db)
             try db.execute(sql: "DELETE FROM learner WHERE person = ?", arguments: [source])
             return (old, new, try Self.attempts(of: new.learner, db))

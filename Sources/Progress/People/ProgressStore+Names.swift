@@ -52,21 +52,26 @@ extension ProgressStore {
 
     package static func argument(id: Int64) -> String { "\(idPrefix)\(id)" }
 
-    /// The names that people had before a rename or merge, by `Person.id`. Their journals and submissions carry these.
-    package func formerNames() throws(ProgressError) -> [Int64: [String]] {
-        try read(Self.formerNames)
+    /// The names that the members of a class had before a rename or merge, by `Person.id`. Their journals and
+    /// submissions carry these.
+    package func formerNames(inClass classID: Int64) throws(ProgressError) -> [Int64: [String]] {
+        try read { db in try Self.formerNames(of: "SELECT person FROM member WHERE class = ?1", classID, db) }
     }
 
-    static func formerNames(_ db: Database) throws -> [Int64: [String]] {
+    /// - Parameter people: SQL for a list of `Person.id`, with `argument` as `?1`.
+    static func formerNames(
+        of people: String, _ argument: some SQLConvertible, _ db: Database
+    ) throws -> [Int64: [String]] {
         let rows = try Row.fetchAll(
             db,
             sql: """
-                SELECT person, id AS name FROM learner WHERE id <> name
-                UNION SELECT person, name FROM former_name
-                UNION SELECT person, recorded_as FROM attempt JOIN learner ON learner.id = attempt.learner
-                    WHERE recorded_as IS NOT NULL
+                SELECT person, id AS name FROM learner WHERE person IN (\(people)) AND id <> name
+                UNION SELECT person, name FROM former_name WHERE person IN (\(people))
+                UNION SELECT person, recorded_as FROM learner CROSS JOIN attempt
+                    WHERE person IN (\(people)) AND attempt.learner = learner.id AND recorded_as <> attempt.learner
                 ORDER BY 1, 2
-                """)
+                """,
+            arguments: [argument])
         var names: [Int64: [String]] = [:]
         for row in rows {
             let (person, name): (Int64, String) = (
@@ -84,11 +89,12 @@ extension ProgressStore {
     private static func people(named name: String, _ db: Database) throws -> [Person] {
         if let id = id(in: name), let person = try person(id: id, db) { return [person] }
         if name == SessionIdentity.unnamed, let person = try person(learner: name, db) { return [person] }
-        let everybody = try Row.fetchAll(db, sql: "SELECT * FROM learner ORDER BY since, person").map(Person.init)
-        var found = matching(name, among: everybody) { [$0.name] }
+        let candidates: [Person] = try NameIndex.people(everNamed: name, db)
+        var found = matching(name, among: candidates) { [$0.name] }
         if found.isEmpty {
-            let former = try formerNames(db)
-            found = matching(name, among: everybody) { former[$0.id] ?? [] }
+            let former = try formerNames(
+                of: "SELECT person FROM name_key WHERE digest = ?1", NameIndex.digest(of: name), db)
+            found = matching(name, among: candidates) { former[$0.id] ?? [] }
         }
         // The server names its first administrator, whose name must not hide a learner's.
         let others = found.filter { !$0.isAdministrator }

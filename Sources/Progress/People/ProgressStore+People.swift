@@ -36,22 +36,25 @@ extension ProgressStore {
         try db.execute(
             sql: "INSERT INTO learner (id, since, person, name) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
             arguments: [learner, clock, Int64.random(in: 1 << 32..<1 << 52), name ?? learner])
+        let isNew: Bool = db.changesCount > 0
         guard let person = try person(learner: learner, db) else { throw ProgressError.unknownLearner(learner) }
+        if isNew { try NameIndex.add(person, db) }
         return person
     }
 
     /// Adds a person. If the name is or was in use, journals are recorded under the name and a number.
     package static func addPerson(named name: String, clock: Int64, _ db: Database) throws -> Person {
-        let labels = """
-            SELECT id FROM learner UNION SELECT name FROM former_name
-            UNION SELECT recorded_as FROM attempt WHERE recorded_as IS NOT NULL
-            """
-        let taken = Set(try String.fetchAll(db, sql: labels).map(LearnerName.key))
-        var (learner, number) = (name, 1)
-        while taken.contains(LearnerName.key(learner)) || LearnerName.isReserved(learner) {
-            number += 1
-            learner = "\(name) (\(number))"
+        let label: (Int) -> String = { $0 == 1 ? name : "\(name) (\($0))" }
+        let isTaken: (Int) throws -> Bool = {
+            try LearnerName.isReserved(label($0)) || NameIndex.contains(label($0), db)
         }
-        return try addedPerson(learner: learner, name: name, clock: clock, db)
+        // A binary search, since a platform that withholds names gives thousands of people the same one.
+        var (taken, free) = (0, 1)
+        while try isTaken(free) { (taken, free) = (free, free * 2) }
+        while free - taken > 1 {
+            let middle: Int = (taken + free) / 2
+            if try isTaken(middle) { taken = middle } else { free = middle }
+        }
+        return try addedPerson(learner: label(free), name: name, clock: clock, db)
     }
 }

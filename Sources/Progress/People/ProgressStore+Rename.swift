@@ -1,4 +1,4 @@
-import SQLCore
+package import SQLCore
 
 extension ProgressStore {
     static let maxFormerNames = 20
@@ -14,26 +14,30 @@ extension ProgressStore {
         try write { db in
             let person = try Self.existingPerson(id: id, db)
             guard person.name != name else { return }
-            let key = LearnerName.key(name)
-            if let taken = try Self.namesOfClassmates(of: id, db).first(where: { LearnerName.key($0) == key }) {
+            for other in try NameIndex.people(named: name, db) where try Self.isClassmate(other, of: id, db) {
                 throw ProgressError.rejected(
-                    "The name \(taken) is already taken. If it is the same person, merge the two.")
+                    "The name \(other.name) is already taken. If it is the same person, merge the two.")
             }
-            try Self.addFormerName(person.name, of: id, db)
-            try db.execute(sql: "UPDATE learner SET name = ? WHERE person = ?", arguments: [name, id])
+            try Self.setName(name, of: person, db)
         }
     }
 
+    /// Changes a display name without checking it, and keeps the old one as a former name.
+    package static func setName(_ name: String, of person: Person, _ db: Database) throws {
+        var renamed: Person = person
+        renamed.name = name
+        try addFormerName(person.name, of: person.id, db)
+        try db.execute(sql: "UPDATE learner SET name = ? WHERE person = ?", arguments: [name, person.id])
+        try NameIndex.update(renamed, db)
+    }
+
     /// Learners who are in no class count as classmates of each other.
-    private static func namesOfClassmates(of person: Int64, _ db: Database) throws -> [String] {
-        try String.fetchAll(
-            db,
-            sql: """
-                SELECT name FROM learner WHERE person <> ?1 AND (
-                    person IN (SELECT person FROM member WHERE class IN (SELECT class FROM member WHERE person = ?1))
-                    OR (NOT administrator AND NOT EXISTS (SELECT 1 FROM member WHERE person IN (?1, learner.person))))
-                """,
-            arguments: [person])
+    private static func isClassmate(_ other: Person, of person: Int64, _ db: Database) throws -> Bool {
+        guard other.id != person else { return false }
+        let query = "SELECT class FROM member WHERE person = ?"
+        let own: Set<Int64> = try Int64.fetchSet(db, sql: query, arguments: [person])
+        let theirs: Set<Int64> = try Int64.fetchSet(db, sql: query, arguments: [other.id])
+        return !own.isDisjoint(with: theirs) || (own.isEmpty && theirs.isEmpty && !other.isAdministrator)
     }
 
     static func addFormerName(_ name: String, of person: Int64, _ db: Database) throws {

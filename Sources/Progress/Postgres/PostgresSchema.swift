@@ -12,7 +12,8 @@ enum PostgresSchema {
         guard stored != ProgressStore.schemaVersion else { return }
         if stored == nil { try db.execute(sql: translated(baseline)) }
         for migration in Schema.migrations.dropFirst(version - Schema.baselineVersion) {
-            try db.execute(sql: translated(migration.sql))
+            try db.execute(sql: translated(migration.sql) + "\n" + migration.triggers(.postgres))
+            try migration.backfill(db)
         }
         try db.execute(sql: "INSERT INTO \(versionTable) VALUES (?)", arguments: [ProgressStore.schemaVersion])
     }

@@ -29,8 +29,8 @@ package struct StoredRows: Sendable, Hashable, Encodable {
 
     /// They say nothing about a person, and protect the server.
     private static let secrets: Set<String> = ["link.hash", "session.hash", "session.link_key", "class.secret"]
-    /// Attempts are exported as journals, and packs are downloaded as files.
-    private static let omittedTables: Set<String> = ["attempt", "line", "pack_part"]
+    /// Attempts are exported as journals, packs are downloaded as files, and `name_key` is an index.
+    private static let omittedTables: Set<String> = ["attempt", "line", "pack_part", "name_key"]
 
     /// - Parameters:
     ///   - condition: SQL that selects the rows of `table`.

@@ -109,7 +109,10 @@ enum SQLiteSchema {
             try db.execute(sql: packs)
         }
         for migration in Schema.migrations {
-            migrator.registerMigration(migration.name) { db in try db.execute(sql: migration.sql) }
+            migrator.registerMigration(migration.name) { db in
+                try db.execute(sql: migration.sql + "\n" + migration.triggers(.sqlite))
+                try migration.backfill(SQLCore.Database(SQLiteConnection(db)))
+            }
         }
         return migrator
     }

@@ -1,3 +1,5 @@
+import SQLCore
+
 /// Changes to the tables, for both databases. Each change is a new migration; a released one is never edited.
 ///
 /// They follow the first six migrations of `SQLiteSchema`, and `PostgresSchema.baseline`, which has the same tables.
@@ -6,13 +8,19 @@ enum Schema {
         let name: String
         /// In SQLite's notation, with BOOLEAN for flags; `PostgresSchema.translated` lists what may be used.
         let sql: String
+        /// Each database has its own notation for them.
+        var triggers: @Sendable (Dialect) -> String = { _ in "" }
+        /// Runs last, for values that SQL cannot compute.
+        var backfill: @Sendable (Database) throws -> Void = { _ in }
     }
 
     static let baselineVersion = 6
 
     static let migrations: [Migration] = [
         Migration(
-            name: "platforms and several servers", sql: [platforms, passback, servers, indexes].joined(separator: "\n"))
+            name: "platforms and several servers",
+            sql: [platforms, passback, servers, indexes].joined(separator: "\n"),
+            triggers: membershipTriggers, backfill: NameIndex.addEverybody)
     ]
 }
 

@@ -1,0 +1,135 @@
+import Classroom
+import HTTPTypes
+import LabHosting
+import Progress
+import SQLCore
+import Testing
+
+/// Compares the steps of SQLite's virtual machine for the same requests, with and without other people in the store.
+@Suite("The cost of a request does not depend on other classes")
+struct StoreSizeTests {
+    private static let otherClasses = 100
+    private static let otherPeople = 300
+    /// A statement that reads every class or person takes several steps for each of them.
+    private static let tolerance = 100
+
+    @Test("Learners and instructors")
+    func members() async throws {
+        let grown: [String] = try await Self.growingStatements { small in
+            let (site, lab) = (small.site, SmallClass.lab)
+            let instructor = try await SmallClass.add("Teacher", as: .instructor, to: small.labClass, on: site)
+            #expect(try await site.get("/").status == 200)
+            #expect(try await site.post("/name", ["name": "Student"]).status == 303)
+            #expect(try await site.post("/join/\(small.labClass.code)", ["name": "Newcomer"]).status == 303)
+            for path in [lab, lab + "?seed=7"] {
+                let input: [String: String] = ["do": "line", "line": "1 + 1", "n": "0"]
+                #expect(try await site.post(path, input, headers: small.first.headers).status == 200)
+            }
+            for path in ["/", "/account", "/classes", "/join", "/sandbox", lab, lab + "/submission"] {
+                #expect(try await site.get(path, headers: small.first.headers).status == 200, "\(path)")
+            }
+            try await small.ask("How?")
+            _ = try await site.post("/account", ["do": "rename", "name": "Renamed"], headers: small.first.headers)
+            let person = "/people/\(small.first.id)"
+            for page in ["", "/people", person, person + lab, "/gradebook", "/grades.csv", "/uploads", "/labs"] {
+                #expect(try await site.get(small.path + page, headers: instructor.headers).status == 200, "\(page)")
+            }
+            _ = try small.classes.linksWouldEscalate(of: small.first.id, in: nil)
+            _ = try site.host.store.formerNames(inClass: small.labClass.id)
+            try small.classes.replaceCode(of: small.labClass.id)
+            try site.host.store.merge(person: small.second.id, into: small.first.id)
+        }
+        #expect(grown == [])
+    }
+
+    @Test("Deleting a person or a class")
+    func deletion() async throws {
+        let grown: [String] = try await Self.growingStatements { small in
+            try small.classes.deleteMember(small.first.id, of: small.labClass.id)
+            try small.classes.deleteClass(small.labClass.id)
+        }
+        #expect(grown == [])
+    }
+
+    @Test("An administrator's pages read only the list of classes")
+    func administrator() async throws {
+        let grown: [String] = try await Self.growingStatements { small in
+            let headers = try small.site.session(of: small.classes.setUp(clock: 0))
+            for path in ["/", SmallClass.lab, small.path, small.path + "/people"] {
+                #expect(try await small.site.get(path, headers: headers).status == 200, "\(path)")
+            }
+        }
+        #expect(grown == ["SELECT * FROM class ORDER BY id"])
+    }
+
+    @Test("Every foreign key has an index, so that a deletion finds its rows")
+    func foreignKeys() throws {
+        try ProgressStore().read { db in
+            let query = """
+                SELECT info.name FROM pragma_index_list(?1) AS list, pragma_index_info(list.name) AS info
+                WHERE seqno = 0 AND NOT partial
+                """
+            for table in try db.tables() {
+                let indexed: [String] =
+                    try String.fetchAll(db, sql: query, arguments: [table.name]) + table.primaryKey.prefix(1)
+                for key in table.foreignKeys {
+                    #expect(key.columns.contains(where: indexed.contains), "\(table.name) \(key.columns)")
+                }
+            }
+        }
+    }
+
+    private static func growingStatements(in work: (SmallClass) async throws -> Void) async throws -> [String] {
+        var costs: [[String: Int]] = []
+        for isFilled in [false, true] {
+            let small = try await SmallClass()
+            defer { small.site.remove() }
+            _ = try await small.site.get(SmallClass.lab + "?seed=7", headers: small.assistant.headers)
+            if isFilled { try fill(small.classes) }
+            let before: [String: Int] = try steps(in: small.classes.progress)
+            try await work(small)
+            costs.append(try steps(in: small.classes.progress).merging(before, uniquingKeysWith: -))
+        }
+        try #require(costs[0].count > 10)
+        return costs[1].filter { sql, steps in steps > (costs[0][sql] ?? 0) + tolerance && !sql.contains("sqlite_") }
+            .keys.sorted()
+    }
+
+    /// By statement, with lists of ids left out.
+    private static func steps(in store: ProgressStore) throws -> [String: Int] {
+        try store.read { db in
+            var steps: [String: Int] = [:]
+            for row in try Row.fetchAll(db, sql: "SELECT sql, nstep FROM sqlite_stmt") {
+                let sql: String = try row.decode(String.self, atIndex: 0).replacing(/\d{4,}/, with: "ID")
+                steps[sql, default: 0] += try row.decode(Int.self, atIndex: 1)
+            }
+            return steps
+        }
+    }
+
+    /// Each of these people has a session, a former name, and a copy of the one stored attempt, with its seed.
+    private static func fill(_ classes: ClassStore) throws {
+        try classes.progress.write { db in
+            for number in 1...otherClasses {
+                try db.execute(
+                    sql: """
+                        INSERT INTO class (name, code, secret, admission, has_all_labs, counts_home_work, time_zone, created)
+                        VALUES ('Other', ?, '', 'code', TRUE, FALSE, 'UTC', 0)
+                        """,
+                    arguments: ["CODE\(number)"])
+            }
+            for number in 1...otherPeople { _ = try ProgressStore.addPerson(named: "Other \(number)", clock: 7, db) }
+            try db.execute(
+                sql: """
+                    INSERT INTO member (class, person, role, joined)
+                        SELECT 2 + person % \(otherClasses), person, 'learner', 0 FROM learner WHERE since = 7;
+                    INSERT INTO session (hash, person, created, expires) SELECT id, person, 0, 0 FROM learner WHERE since = 7;
+                    INSERT INTO former_name (person, name) SELECT person, id FROM learner WHERE since = 7;
+                    INSERT INTO attempt
+                        (learner, course, lab, mode, seed, practice, number, options, behaviour, logic, text, began, status)
+                        SELECT learner.id, course, lab, mode, seed, practice, number, options, behaviour, logic, text, 0, status
+                        FROM learner, attempt WHERE since = 7
+                    """)
+        }
+    }
+}
