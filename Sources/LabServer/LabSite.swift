@@ -13,6 +13,9 @@ package struct LabSite: Sendable {
         case personalLinks(hostNames: Set<String>)
     }
 
+    package let monitor: Monitor
+    /// Without one, only administrators who are signed in can read the metrics.
+    package var metricsToken: MetricsToken?
     let host: LabHost
     let authenticator: Authenticator
     /// Replays uploads, and the attempts of a class that is verified.
@@ -33,16 +36,19 @@ package struct LabSite: Sendable {
         self.workers = workers
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)
+        monitor = Monitor(host: host, workers: workers)
         forms = FormReader(timeoutSeconds: uploadSeconds)
         authenticator = Authenticator(access, services: SiteServices(host: host, forms: forms))
     }
 
     package func router() -> Router<SiteContext> {
         let services = authenticator.services
-        let router = Router.site(access, authenticator)
+        let monitoring = MonitoringRoutes(monitor: monitor, token: metricsToken)
+        let router = Router.site(access, authenticator, monitoring: monitoring)
         HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
         ImageRoutes(host: host, source: .library(labs)).add(to: router)
         if access != .owner {
+            monitoring.addMetrics(to: router)
             ClassRoutes(services: services, labs: labs, grader: grader).add(to: router)
             PackRoutes(authenticator: authenticator, labs: labs, checker: packChecker).add(to: router)
         }
@@ -55,12 +61,19 @@ package struct LabSite: Sendable {
 
 extension Router<SiteContext> {
     /// A router with the middleware and the static files that every site needs.
-    static func site(_ access: LabSite.Access, _ authenticator: Authenticator) -> Router {
+    static func site(_ access: LabSite.Access, _ authenticator: Authenticator, monitoring: MonitoringRoutes? = nil)
+        -> Router
+    {
         let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
+        if let monitor = monitoring?.monitor {
+            router.add(middleware: RequestLogMiddleware(metrics: monitor.requests))
+            router.add(middleware: DrainMiddleware(monitor: monitor))
+        }
         router.add(middleware: SecurityHeadersMiddleware())
         router.add(middleware: CompressionMiddleware())
         router.add(middleware: PathPrefixMiddleware())
         router.add(middleware: ErrorPageMiddleware())
+        monitoring?.addUnchecked(to: router)
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
         router.add(middleware: AccessMiddleware(authenticator: authenticator))
         router.add(middleware: HelpMiddleware(services: authenticator.services))

@@ -9,7 +9,7 @@ struct CollectedLog: LogHandler {
         let all = Mutex<[String]>([])
     }
 
-    var logLevel = SiteServer.logLevel
+    var logLevel = LogSettings().level
     var metadata: Logger.Metadata = [:]
     private let collected = Messages()
 

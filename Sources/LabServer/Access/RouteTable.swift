@@ -27,6 +27,8 @@ enum RouteTable {
             GET /files/:name
             GET /files/:version/:name
             GET /health
+            GET /healthz
+            GET /readyz
             GET /labs/:topic/:name/thumbnail.svg
             GET /preview
             POST /preview
@@ -129,6 +131,7 @@ enum RouteTable {
             .administrator,
             """
             POST /classes
+            GET /metrics
             """
         ),
     ]

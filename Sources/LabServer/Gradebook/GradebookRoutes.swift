@@ -15,8 +15,7 @@ struct GradebookRoutes: Sendable {
 
     init(services: SiteServices, labs: LabProvider, grader: Grader) {
         (self.services, self.labs) = (services, labs)
-        let logger = Logger(label: "shardlab") { StreamLogHandler.standardError(label: $0) }
-        replayer = ClassReplayer(classes: ClassStore(labs.store), grader: grader) { logger.error("\($0)") }
+        replayer = ClassReplayer(classes: ClassStore(labs.store), grader: grader) { Logger.server.error("\($0)") }
     }
 
     func add(to router: Router<SiteContext>) {

@@ -12,6 +12,15 @@ enum MessagePage {
             """)
     }
 
+    /// A link would drop what was entered into a form, but reloading sends it again.
+    static func unavailable(_ text: String, isForm: Bool) -> String {
+        let retry: Markup =
+            isForm
+            ? "<p>Reload this page to send what you entered again.</p>"
+            : "<p class=\"buttons\"><a class=\"button main\" href=\"\">Try again</a></p>"
+        return page("Temporarily unavailable", "<p class=\"lead\" role=\"alert\">\(text)</p>\(retry)")
+    }
+
     /// Offers to continue work that an earlier version recorded.
     static func replay(_ offer: String, at path: String) -> String {
         page(

@@ -8,16 +8,31 @@ import Progress
 struct ErrorPageMiddleware: RouterMiddleware {
     typealias Context = SiteContext
 
+    private static let retrySeconds = 5
+
     func handle(
         _ request: Request, context: Context, next: (Request, Context) async throws -> Response
     ) async -> Response {
+        var response: Response
         do {
-            return try await next(request, context)
+            response = try await next(request, context)
         } catch {
-            let error = Self.siteError(error)
-            error.log(to: context.logger)
-            return .page(MessagePage.markup(error.message, title: Self.title(for: error.status)), status: error.status)
+            response = Self.page(for: error, isForm: !request.isReadOnly, logger: context.logger)
         }
+        if response.status == .serviceUnavailable, response.headers[.retryAfter] == nil {
+            response.headers[.retryAfter] = String(Self.retrySeconds)
+        }
+        return response
+    }
+
+    static func page(for error: any Error, isForm: Bool, logger: Logger) -> Response {
+        let error: SiteError = siteError(error)
+        error.log(to: logger)
+        let markup: String =
+            error.status == .serviceUnavailable
+            ? MessagePage.unavailable(error.message, isForm: isForm)
+            : MessagePage.markup(error.message, title: title(for: error.status))
+        return .page(markup, status: error.status)
     }
 
     private static func title(for status: HTTPResponse.Status) -> String {

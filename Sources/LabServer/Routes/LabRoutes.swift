@@ -115,6 +115,8 @@ struct LabRoutes: Sendable {
     private func state(after error: HostingError, of attempt: HostedAttempt) async -> LiveAttempt? {
         switch error {
         case .stale(let live), .noCopy(let live): live
+        // The input may have been stored. The page keeps its version, so that sending it again does not run it twice.
+        case .progress(.unreachable): nil
         case .invalidFile, .attempt: nil
         case .busy, .notOnCopy, .refused, .forbidden, .notFound, .progress, .stopped, .outOfMemory, .timedOut:
             try? await attempt.view().live

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import Logging
 
 /// Tells each request the site's address, and takes the path prefix off before it is routed.
 struct SiteResponder: HTTPResponder {
@@ -7,19 +8,22 @@ struct SiteResponder: HTTPResponder {
 
     private let router: RouterResponder<SiteContext>
     private let publicURL: SiteURL?
+    private let logger: Logger?
     /// The first parts of all routes, such as `labs`.
     private let roots: Set<Substring>
 
     private static let forwardedScheme = HTTPField.Name("X-Forwarded-Proto")!
 
-    init(_ router: Router<SiteContext>, publicURL: SiteURL?) {
+    /// - Parameter logger: replaces the one that a request arrives with.
+    init(_ router: Router<SiteContext>, publicURL: SiteURL?, logger: Logger? = nil) {
         roots = Set(router.routes.compactMap { $0.path.description.split(separator: "/").first })
         self.router = router.buildResponder()
-        self.publicURL = publicURL
+        (self.publicURL, self.logger) = (publicURL, logger)
     }
 
     func respond(to request: Request, context: SiteContext) async throws -> Response {
         var context = context
+        if let logger { context.logger = logger }
         context.publicURL = publicURL
         context.siteURL =
             publicURL

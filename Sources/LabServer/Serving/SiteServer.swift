@@ -4,6 +4,7 @@ package import Hummingbird
 import Logging
 import NIOCore
 import NIOPosix
+import ServiceLifecycle
 import Synchronization
 
 /// Serves a site until the process gets SIGINT or SIGTERM. Requests in progress are completed first.
@@ -29,18 +30,21 @@ package struct SiteServer: Sendable {
 
     private let responder: SiteResponder
     private let address: String
+    private let monitor: Monitor?
+    private let drainSeconds: Int
 
-    static let logLevel = Logger.Level.error
     /// Seconds after which a connection that sends nothing is closed.
     private static let idleSeconds: Int64 = 60
-    /// How long requests in progress may take during shutdown.
-    private static let shutdownSeconds = 8
     /// File descriptors for everything but connections.
     private static let reservedFiles = 64
 
-    package init(router: Router<SiteContext>, address: String, publicURL: SiteURL? = nil) {
-        responder = SiteResponder(router, publicURL: publicURL)
-        self.address = address
+    /// - Parameter drainSeconds: how long to keep serving after SIGTERM.
+    package init(
+        router: Router<SiteContext>, address: String, publicURL: SiteURL? = nil, monitor: Monitor? = nil,
+        drainSeconds: Int = 0
+    ) {
+        responder = SiteResponder(router, publicURL: publicURL, logger: .server)
+        (self.address, self.monitor, self.drainSeconds) = (address, monitor, drainSeconds)
     }
 
     /// Returns when the server has stopped. `whenReady` gets the port.
@@ -50,20 +54,25 @@ package struct SiteServer: Sendable {
         port: Int, orAnyFree: Bool, whenReady: @escaping @Sendable (Int) -> Void
     ) throws(Failure) {
         let outcome = Outcome()
+        let shutdown = Shutdown(monitor: monitor, drainSeconds: drainSeconds) {
+            Logger.server.warning("Stopping although requests are still in progress.")
+            outcome.hasEnded.signal()
+        }
+        let signals: [any DispatchSourceSignal] = shutdown.handleSignals()
         Task {
             do throws(Failure) {
-                try await serve(port: port, orAnyFree: orAnyFree, whenReady: whenReady) {
-                    // An input that is still running by then is neither acknowledged nor stored.
-                    DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(Self.shutdownSeconds)) {
-                        outcome.hasEnded.signal()
-                    }
+                try await serve(port: port, orAnyFree: orAnyFree, until: shutdown.closing) { port in
+                    whenReady(port)
+                    Logger.server.info(
+                        "Listening.", metadata: ["host": "\(address)", "port": .stringConvertible(port)])
+                    ServiceManager.notify("READY=1")
                 }
             } catch {
                 outcome.failure.withLock { $0 = error }
             }
             outcome.hasEnded.signal()
         }
-        outcome.hasEnded.wait()
+        withExtendedLifetime(signals) { outcome.hasEnded.wait() }
         if let failure = outcome.failure.withLock({ $0 }) { throw failure }
     }
 
@@ -72,35 +81,44 @@ package struct SiteServer: Sendable {
         let hasEnded = DispatchSemaphore(value: 0)
     }
 
-    /// Like `run`, but also stops when the task is cancelled. `whenClosing` is called when it stops listening.
+    /// Like `run`, but stops when `closing` finishes or the task is cancelled.
     func serve(
-        port: Int, orAnyFree: Bool, whenReady: @escaping @Sendable (Int) -> Void,
-        whenClosing: @escaping @Sendable () -> Void = {}
+        port: Int, orAnyFree: Bool, until closing: AsyncStream<Void>? = nil,
+        whenReady: @escaping @Sendable (Int) -> Void
     ) async throws(Failure) {
         do throws(Failure) {
-            try await serveOnce(port: port, whenReady: whenReady, whenClosing: whenClosing)
+            try await serveOnce(port: port, until: closing, whenReady: whenReady)
         } catch {
             guard orAnyFree, case .portInUse = error else { throw error }
-            try await serveOnce(port: 0, whenReady: whenReady, whenClosing: whenClosing)
+            try await serveOnce(port: 0, until: closing, whenReady: whenReady)
         }
     }
 
     private func serveOnce(
-        port: Int, whenReady: @escaping @Sendable (Int) -> Void, whenClosing: @escaping @Sendable () -> Void
+        port: Int, until closing: AsyncStream<Void>?, whenReady: @escaping @Sendable (Int) -> Void
     ) async throws(Failure) {
-        let logger = Logger.server
+        // At lower levels the libraries describe whole objects, which may hold secrets.
+        var logger = Logger.server
+        logger.logLevel = max(logger.logLevel, .warning)
         let connections = Self.raiseFileLimit() - Self.reservedFiles
+        let running = Mutex<ServiceGroup?>(nil)
         let application = Application(
             responder: responder, server: .http1(configuration: .init(idleTimeout: .seconds(Self.idleSeconds))),
             configuration: .init(
                 address: .hostname(address, port: port),
                 availableConnectionsDelegate: .maximum(max(connections, 16), logger: logger)),
             onServerRunning: { channel in
-                channel.closeFuture.whenComplete { _ in whenClosing() }
                 whenReady(channel.localAddress?.port ?? port)
+                guard let closing, let group = running.withLock({ $0 }) else { return }
+                Task {
+                    for await _ in closing {}
+                    await group.triggerGracefulShutdown()
+                }
             }, logger: logger)
+        let group = ServiceGroup(services: [application], logger: logger)
+        running.withLock { $0 = group }
         do {
-            try await application.runService()
+            try await group.run()
         } catch {
             throw Self.failure(error, port: port, address: address)
         }
@@ -124,13 +142,4 @@ package struct SiteServer: Sendable {
         setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
         return Int(limit.rlim_cur)
     }
-}
-
-extension Logger {
-    /// Writes to standard error, in the server and in its workers.
-    static let server: Logger = {
-        var logger = Logger(label: "shardlab") { StreamLogHandler.standardError(label: $0) }
-        logger.logLevel = SiteServer.logLevel
-        return logger
-    }()
 }

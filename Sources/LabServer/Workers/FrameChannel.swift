@@ -28,6 +28,9 @@ struct FrameChannel: Sendable {
 }
 
 struct Frame: Sendable {
+    /// The number of the frames with a worker's `Figures`. Requests are numbered from 1.
+    static let report = 0
+
     let number: Int
     let payload: ByteBuffer
 

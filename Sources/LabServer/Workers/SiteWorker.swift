@@ -44,7 +44,7 @@ package struct SiteWorker: Sendable {
     /// The process ends with the server. An input that is running then has not been acknowledged.
     package func run() -> Never {
         services.host.keepDeletingExpiredScratch()
-        _ = FrameChannel(socket: STDIN_FILENO) { frame, channel in
+        let server = FrameChannel(socket: STDIN_FILENO) { frame, channel in
             Task {
                 let payload = await answer(frame.payload, from: channel)
                 Frame(number: frame.number, payload: payload).write(to: channel)
@@ -52,7 +52,17 @@ package struct SiteWorker: Sendable {
         } whenClosed: {
             _exit(0)
         }
+        report(to: server, after: nil)
         while true { pause() }
+    }
+
+    /// Sends this process's metrics whenever they have changed. The first report says that the worker has started.
+    private func report(to server: FrameChannel, after last: Figures?) {
+        let figures = Figures(of: services.host)
+        if figures != last, let bytes = try? JSONEncoder().encode(figures) {
+            server.send(Frame(number: Frame.report, payload: ByteBuffer(bytes: bytes)))
+        }
+        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(1)) { report(to: server, after: figures) }
     }
 
     /// Empty if there is no response, which the server reports as its own error.
@@ -60,6 +70,7 @@ package struct SiteWorker: Sendable {
         do {
             let forwarded = try WorkerRequest(decoding: payload)
             var context = SiteContext(source: ApplicationRequestContextSource(channel: channel, logger: logger))
+            context.requestID = forwarded.facts.requestID
             context.knownVisitor = forwarded.facts.visitor
             context.knownMembership = try await membership(forwarded.facts)
             context.packs = forwarded.facts.packs
@@ -67,8 +78,9 @@ package struct SiteWorker: Sendable {
             let request = Request(head: forwarded.head, body: RequestBody(buffer: forwarded.body))
             return try await responder.respond(to: request, context: context).encoded()
         } catch {
-            logger.error("\(error)")
-            return ByteBuffer()
+            // The class of a staff request is read before the router can turn an error into a page.
+            let page: Response = ErrorPageMiddleware.page(for: error, isForm: false, logger: logger)
+            return (try? await page.encoded()) ?? ByteBuffer()
         }
     }
 

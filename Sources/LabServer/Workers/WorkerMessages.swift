@@ -12,6 +12,7 @@ struct WorkerRequest: Sendable {
         var classID: Int64?
         var packs: [ClassPacks] = []
         var delivery = Delivery.first
+        var requestID: String?
     }
 
     var head: HTTPRequest

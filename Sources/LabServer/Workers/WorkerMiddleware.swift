@@ -20,6 +20,7 @@ struct WorkerMiddleware: RouterMiddleware {
             head: request.head, body: isForm ? ByteBuffer(string: try await forms.text(of: request)) : ByteBuffer(),
             facts: WorkerRequest.Facts(
                 visitor: context.knownVisitor, classID: context.knownMembership?.labClass.id, packs: context.packs))
+        forwarded.facts.requestID = context.requestID
         // The router drops the body of the response.
         if request.method == .head { forwarded.head.method = .get }
         var outcome = await workers.send(forwarded)

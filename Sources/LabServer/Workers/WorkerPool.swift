@@ -20,6 +20,8 @@ package final class WorkerPool: Sendable {
         let process: WorkerProcess
         let channel: FrameChannel
         var isRetired = false
+        /// Nil until it has started.
+        var figures: Figures?
     }
 
     private struct State {
@@ -27,6 +29,10 @@ package final class WorkerPool: Sendable {
         var workers: [Int: Worker] = [:]
         var calls: [Int: Call] = [:]
         var lastRequest = 0
+        /// The counters of the workers that have ended.
+        var ended = Figures(values: [.workerFailures: 0])
+        /// Whether the last worker that has started or failed to start has started.
+        var canStartWorkers = false
     }
 
     private static let memoryCheckMs = 100
@@ -57,6 +63,26 @@ package final class WorkerPool: Sendable {
                 state.schedule.add(request: state.lastRequest, of: request.facts.visitor?.person.id ?? 0, now: .now)
             }
         }
+    }
+
+    /// False if no worker is running and none can be started. A crash alone must not take a server out of service.
+    var isWorking: Bool {
+        state.withLock { $0.canStartWorkers || $0.workers.values.contains { $0.figures != nil } }
+    }
+
+    var figures: Figures {
+        let (workers, ended): ([Worker], Figures) = state.withLock { (Array($0.workers.values), $0.ended) }
+        let own = Figures(values: [
+            .workers: Double(workers.count { $0.figures != nil }),
+            .workerMemory: Double(workers.map(\.process.memoryBytes).reduce(0, +)),
+            .workerMemoryLimit: Double(plan.capBytes),
+        ])
+        return workers.compactMap(\.figures).reduce(own + ended, +)
+    }
+
+    /// Otherwise only a request for a lab replaces one, and a server that is not ready gets none.
+    func replaceEndedWorkers() {
+        update { $0.schedule.replaceEndedWorkers() }
     }
 
     private func update(_ change: (inout State) -> Void) {
@@ -90,14 +116,14 @@ package final class WorkerPool: Sendable {
         do {
             let (process, socket) = try WorkerProcess.start(arguments: arguments)
             let channel = FrameChannel(socket: socket) { [self] frame, _ in
-                receive(frame)
+                if frame.number == Frame.report { receiveReport(frame, from: worker) } else { receive(frame) }
             } whenClosed: { [self] in
                 queue.async { self.handleExit(worker, process) }
             }
             return Worker(process: process, channel: channel)
         } catch {
             logger.error("Cannot start a worker process: \(error.localizedDescription)")
-            queue.async { self.update { $0.schedule.ended(worker: worker, .unavailable, now: .now) } }
+            queue.async { self.update { Self.remove(worker, after: .unavailable, &$0) } }
             return nil
         }
     }
@@ -109,12 +135,30 @@ package final class WorkerPool: Sendable {
         }
     }
 
+    private func receiveReport(_ frame: Frame, from worker: Int) {
+        let figures: Figures? = try? JSONDecoder().decode(Figures.self, from: Data(frame.payload.readableBytesView))
+        state.withLock { state in
+            state.workers[worker]?.figures = figures
+            state.canStartWorkers = true
+        }
+    }
+
+    private static func remove(_ number: Int, after failure: WorkerFailure, _ state: inout State) {
+        let worker: Worker? = state.workers.removeValue(forKey: number)
+        if let figures = worker?.figures { state.ended = state.ended + figures.counters }
+        if worker?.isRetired != true {
+            state.ended.values[.workerFailures, default: 0] += 1
+            if worker?.figures == nil { state.canStartWorkers = false }
+        }
+        state.schedule.ended(worker: number, failure, now: .now)
+    }
+
     private func handleExit(_ worker: Int, _ process: WorkerProcess) {
         let ending = process.reap()
         var isRetired = false
         update { state in
-            isRetired = state.workers.removeValue(forKey: worker)?.isRetired == true
-            state.schedule.ended(worker: worker, ending.failure, now: .now)
+            isRetired = state.workers[worker]?.isRetired == true
+            Self.remove(worker, after: ending.failure, &state)
         }
         if !isRetired { logger.error("Worker process \(process.id) \(ending.description). No saved work is lost.") }
     }

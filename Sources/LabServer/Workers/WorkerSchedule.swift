@@ -46,7 +46,11 @@ struct WorkerSchedule {
 
     init(sharedWorkers: Int) {
         shared = Array(repeating: nil, count: sharedWorkers)
-        for index in shared.indices { shared[index] = startWorker() }
+        replaceEndedWorkers()
+    }
+
+    mutating func replaceEndedWorkers() {
+        for index in shared.indices where shared[index] == nil { shared[index] = startWorker() }
     }
 
     /// What has to be done since the last call, in order.

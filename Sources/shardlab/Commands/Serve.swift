@@ -32,6 +32,8 @@ struct Serve: ParsableCommand {
 
     @OptionGroup var workers: WorkerOptions
 
+    @OptionGroup var operation: OperationOptions
+
     @OptionGroup var labs: LabsOptions
 
     @OptionGroup var data: DataFolder
@@ -49,11 +51,13 @@ struct Serve: ParsableCommand {
     }
 
     func run() throws {
+        try operation.startLog()
         try workers.runIfWorker(data: data, labs: labs)
+        let metricsToken = try operation.metricsToken()
         let library = try labs.searchPath(data)
         let store = try data.store()
         try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
-        store.onReopening { Console.printError($0) }
+        store.onReopening { ServerLog.warning($0) }
         let address = ServerAddress(
             host: host, names: names.compactMap(HostName.init), publicURL: publicURL.flatMap(SiteURL.init))
         if address.access != .owner {
@@ -62,10 +66,12 @@ struct Serve: ParsableCommand {
             }
         }
         let pool = workers.startWorkers(data: data, labs: labs, isSingleUser: address.access == .owner)
-        let site = LabSite(labs: LabProvider(library, store: store), access: address.access, workers: pool)
-        try port.run(SiteServer(router: site.router(), address: address.host, publicURL: address.publicURL)) {
-            address.greeting(port: $0, store: store)
-        }
+        var site = LabSite(labs: LabProvider(library, store: store), access: address.access, workers: pool)
+        site.metricsToken = metricsToken
+        let server = SiteServer(
+            router: site.router(), address: address.host, publicURL: address.publicURL, monitor: site.monitor,
+            drainSeconds: operation.drainSeconds(store: store))
+        try port.run(server) { address.greeting(port: $0, store: store) }
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.
         try Problem.wrapping { () throws(ProgressError) in _ = try store.serverAddress() }

@@ -1,0 +1,70 @@
+import HTTPTypes
+import Hummingbird
+import Progress
+
+/// The secret with which a scraper reads `/metrics`, and nothing else. It is not stored, so it works without a database.
+package struct MetricsToken: Sendable {
+    package static let variable = "SHARDLAB_METRICS_TOKEN"
+    package static let minLength = 16
+
+    /// Comparing hashes takes a time that reveals nothing about the token.
+    private let hash: String
+
+    /// Nil if it is too short, or cannot be sent in a header.
+    package init?(_ text: String) {
+        guard text.utf8.count >= Self.minLength, text.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
+            return nil
+        }
+        hash = Token.hash(text)
+    }
+
+    func matches(_ text: String) -> Bool { Token.hash(text) == hash }
+}
+
+/// The routes for load balancers and scrapers, which call a server by any name or address.
+struct MonitoringRoutes: Sendable {
+    let monitor: Monitor
+    let token: MetricsToken?
+
+    fileprivate static let metricsPath = "/metrics"
+
+    /// Call this before the middleware that checks host names and sessions is added.
+    func addUnchecked(to router: Router<SiteContext>) {
+        router.get("/healthz") { _, _ -> Response in .text("ok\n") }
+        router.get("/readyz") { _, _ -> Response in
+            guard let obstacle = await monitor.obstacle() else { return .text("ok\n") }
+            return .text("not ready: \(obstacle)\n", status: .serviceUnavailable)
+        }
+        router.add(middleware: ScraperMiddleware(routes: self))
+    }
+
+    /// For an administrator's session.
+    func addMetrics(to router: Router<SiteContext>) {
+        router.get("\(Self.metricsPath)") { _, _ -> Response in await metrics() }
+    }
+
+    fileprivate func metrics() async -> Response {
+        .text(await monitor.metrics().text, type: Exposition.contentType)
+    }
+}
+
+/// Answers a request for the metrics that has a bearer token.
+private struct ScraperMiddleware: RouterMiddleware {
+    typealias Context = SiteContext
+
+    let routes: MonitoringRoutes
+
+    func handle(
+        _ request: Request, context: Context, next: (Request, Context) async throws -> Response
+    ) async throws -> Response {
+        guard context.endpointPath == MonitoringRoutes.metricsPath,
+            let words = request.headers[.authorization]?.split(separator: " ", maxSplits: 1), words.count == 2,
+            words[0].lowercased() == "bearer"
+        else { return try await next(request, context) }
+        if routes.token?.matches(String(words[1])) == true { return await routes.metrics() }
+        var refusal = Response.text(
+            "The token does not match \(MetricsToken.variable) on this server.\n", status: .unauthorized)
+        refusal.headers[.wwwAuthenticate] = "Bearer"
+        return refusal
+    }
+}
