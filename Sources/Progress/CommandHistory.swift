@@ -45,9 +45,15 @@ package struct CommandHistory: Sendable {
 }
 
 extension ProgressStore {
-    /// Nil for a store in memory.
+    /// Nil for a store that has no folder for it.
     package func history(of learner: String) -> CommandHistory? {
-        folder.map { CommandHistory(path: $0.appending(path: "history-\(SHA256Text.of(learner).prefix(32))").path) }
+        let name = "history-\(SHA256Text.of(learner).prefix(32))"
+        return (folder ?? historyFolder).map { CommandHistory(path: $0.appending(path: name).path) }
+    }
+
+    /// A failure only means that there is no history.
+    package func createHistoryFolder() {
+        if let historyFolder { try? FileAccess.createFolder(historyFolder) }
     }
 
     /// Does not create the file.
@@ -63,7 +69,8 @@ extension ProgressStore {
 
     /// Also removes the file `history`, in which versions up to 0.2.0 mixed the lines of all learners.
     func removeHistory(of learner: String) {
-        for path in [history(of: learner)?.path, folder?.appending(path: "history").path].compactMap(\.self) {
+        let mixed: String? = (folder ?? historyFolder)?.appending(path: "history").path
+        for path in [history(of: learner)?.path, mixed].compactMap(\.self) {
             unlink(path)
         }
     }

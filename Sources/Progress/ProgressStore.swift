@@ -10,6 +10,8 @@ package struct ProgressStore: Sendable {
 
     /// Where the SQLite file is; nil for a store in memory or in PostgreSQL.
     package let folder: URL?
+    /// Where a store in PostgreSQL has the history of terminals, which is local to a machine.
+    package var historyFolder: URL?
     let backend: any StoreBackend
 
     /// For messages: a path, or a URL without its password.

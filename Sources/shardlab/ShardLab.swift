@@ -13,14 +13,15 @@ struct ShardLab: ParsableCommand {
         subcommands: [
             Run.self, Serve.self, List.self, Show.self, ShellCommand.self, New.self, Preview.self, Lint.self, Test.self,
             Schema.self, Export.self, PackCommand.self, Add.self, Remove.self, ProgressCommand.self,
-            Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, Bench.self, Version.self,
+            Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, Bench.self,
+            Version.self,
         ])
 
     /// Parses the arguments, runs the command and ends the process with its exit code.
     static func main() {
         Console.reserveClosedDescriptors()
         Console.ignoreClosedPipes()
-        Foundation.exit(status(of: Array(CommandLine.arguments.dropFirst())).rawValue)
+        Foundation.exit(status(of: Passwords.removeFromArguments()).rawValue)
     }
 
     private static func status(of arguments: [String]) -> ExitStatus {

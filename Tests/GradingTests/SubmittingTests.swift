@@ -48,7 +48,7 @@ struct SubmittingTests {
         let courses = try ProgressReport(store: room.store, library: room.library).courses()
         #expect(courses.map { "\($0.learner) \($0.points)" } == ["Lou 3"])
         let submission = try room.prepare("Lou", course: "both")
-        #expect(submission.remarks(dataPath: nil).last?.hasPrefix("1 other attempt could not be included") == true)
+        #expect(submission.remarks(dataOptions: []).last?.hasPrefix("1 other attempt could not be included") == true)
         #expect(try room.submit("Lou").path == room.path("in/lou-t-base.submission"))
         let file = try #require(room.verify().first)
         #expect(file.verification.learner == "Laptop" && file.points == 3 && file.otherAttempts == nil)

@@ -20,8 +20,7 @@ extension ClassStore {
         _ server: LabSearchPath, withPacksOf classID: Int64? = nil
     ) throws(ProgressError) -> LabSearchPath {
         var (all, folders) = ([ClassPacks](), [LabsFolder]())
-        let own: String? = progress.folder.map { InstalledPacks(dataFolder: $0).path }
-        let hidden: Set<String> = server.packStores.contains { $0.path == own } ? [] : Set(server.ids())
+        let hidden: Set<String> = isTrusted(by: server) ? [] : Set(server.ids())
         for id in try classes().reversed().map(\.id) where classID == nil || id == classID {
             guard let packs = try classPacks(of: id) else { continue }
             all.append(packs)
@@ -37,6 +36,13 @@ extension ClassStore {
         var library = library(server, with: folders, of: all)
         library.earlierVersions = { [find = library.earlierVersions] in hidden.contains($0) ? [] : find($0) }
         return library
+    }
+
+    /// Unlike a folder, a database cannot be handed in.
+    private func isTrusted(by server: LabSearchPath) -> Bool {
+        if case .postgres = progress.location { return true }
+        let own: String? = progress.folder.map { InstalledPacks(dataFolder: $0).path }
+        return server.packStores.contains { $0.path == own }
     }
 
     /// Uploads come last, so that they never replace a lab of the server, even one that is added later.

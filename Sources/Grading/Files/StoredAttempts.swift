@@ -2,17 +2,17 @@ import Classroom
 import LabEngine
 import Progress
 
-/// The work in a data folder without classes, which was used only from a terminal or by an earlier version.
+/// The work in a store without classes, which was used only from a terminal or by an earlier version.
 struct StoredAttempts: WorkSource {
     private let store: ProgressStore
-    private let folder: String
+    private let location: StoreLocation
     private let attempts: [SavedAttempt]
     /// Current names, by `SavedAttempt.owner`.
     private let names: [String: String]
     private let context: StoredContext
 
-    init(in store: ProgressStore, folder: String) throws {
-        (self.store, self.folder) = (store, folder)
+    init(in store: ProgressStore, at location: StoreLocation) throws {
+        (self.store, self.location) = (store, location)
         attempts = try store.summaries().filter { $0.attempt.header.isGraded && $0.inputs > 0 }.map(\.attempt)
         var names = Dictionary(uniqueKeysWithValues: try store.learners().map { ($0.id, $0.name) })
         names[SessionIdentity.unnamed] = try store.claimant().map { names[$0] ?? $0 }
@@ -21,7 +21,7 @@ struct StoredAttempts: WorkSource {
     }
 
     var count: Int { attempts.count }
-    var inputs: [SubmittedFile] { WorkSources.storeFiles(in: folder) }
+    var inputs: [SubmittedFile] { WorkSources.files(of: location) }
     var remarks: [String] { [] }
 
     func verify(
@@ -29,7 +29,7 @@ struct StoredAttempts: WorkSource {
     ) -> VerifiedBatch {
         let chosen = attempts.filter { $0.header.lab == lab ?? $0.header.lab }
         let results = grader.map(chosen, progress: progress) { attempt, worker in
-            let replayed = worker.grade(SubmittedFile(attempt, named: folder, in: store))
+            let replayed = worker.grade(SubmittedFile(attempt, named: location.description, in: store))
             return context.completing(replayed, of: attempt).attributed(to: names[attempt.owner] ?? attempt.owner)
         }
         return VerifiedBatch(results, deadlines: deadlines)

@@ -3,11 +3,11 @@ import LabEngine
 import LabLibrary
 import Progress
 
-/// A class in a data folder. Its grades are those that the browser shows, and reading it changes nothing.
+/// A class in a store. Its grades are those that the browser shows, and reading it changes nothing.
 struct StoredClass: WorkSource {
     private let labClass: LabClass
     private let store: ClassStore
-    private let folder: String
+    private let location: StoreLocation
     private let rules: CourseRules
     private let schedule: Schedule
     private let names: [Int64: String]
@@ -17,8 +17,8 @@ struct StoredClass: WorkSource {
     private let context: StoredContext
     let remarks: [String]
 
-    init(_ labClass: LabClass, in store: ClassStore, folder: String, library: LabSearchPath) throws {
-        (self.labClass, self.store, self.folder) = (labClass, store, folder)
+    init(_ labClass: LabClass, in store: ClassStore, at location: StoreLocation, library: LabSearchPath) throws {
+        (self.labClass, self.store, self.location) = (labClass, store, location)
         rules = CourseRules(store: store.progress, library: try store.library(library, withPacksOf: labClass.id))
         let schedule = try store.schedule(of: labClass)
         self.schedule = schedule
@@ -59,7 +59,7 @@ struct StoredClass: WorkSource {
 
     var count: Int { items.count }
     var hasRoster: Bool { rosterFile != nil }
-    var inputs: [SubmittedFile] { WorkSources.storeFiles(in: folder) }
+    var inputs: [SubmittedFile] { WorkSources.files(of: location) }
 
     func verify(
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
@@ -71,7 +71,7 @@ struct StoredClass: WorkSource {
             var result = replayed.attributed(to: name)
             if case .attempt(let stored, _) = item {
                 result = context.completing(result, of: stored.attempt)
-                result.file = folder
+                result.file = location.description
             }
             return deadline(of: Self.lab(of: item), person: person, deadlines).map(result.applying) ?? result
         }

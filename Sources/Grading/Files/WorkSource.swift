@@ -2,11 +2,11 @@ import Classroom
 import Foundation
 import LabEngine
 package import LabLibrary
-import Progress
+package import Progress
 import SystemIO
 import Wording
 
-/// What `verify` and `class` read: submitted files, or the work in a data folder.
+/// What `verify` and `class` read: submitted files, or the work in a store.
 package protocol WorkSource: Sendable {
     /// How many replays `verify` takes.
     var count: Int { get }
@@ -52,7 +52,9 @@ package enum WorkSources {
     package static func open(_ paths: [String], className: String?, library: LabSearchPath) throws -> any WorkSource {
         let folders = paths.compactMap(dataFolder)
         guard paths.count == 1, let folder = folders.first else {
-            if className != nil { throw GradingError("--class requires a data folder as the only argument.") }
+            if className != nil {
+                throw GradingError("--class requires a data folder or a database as the only argument.")
+            }
             return SubmittedFiles(inputs: try SubmittedFile.find(paths), skippedFolders: folders)
         }
         if className == nil, folder == paths[0], let files = try? SubmittedFile.find(paths),
@@ -60,7 +62,13 @@ package enum WorkSources {
         {
             return SubmittedFiles(inputs: files, skippedFolders: folders)
         }
-        return try GradingError.wrapping { try stored(in: folder, className: className, library: library) }
+        return try open(.folder(folder), className: className, library: library)
+    }
+
+    package static func open(_ store: StoreLocation, className: String?, library: LabSearchPath) throws
+        -> any WorkSource
+    {
+        try GradingError.wrapping { try stored(in: store, className: className, library: library) }
     }
 
     private static func dataFolder(at path: String) -> String? {
@@ -75,33 +83,37 @@ package enum WorkSources {
     }
 
     /// SQLite's journal is needed to repair the progress file after a crash.
-    static func storeFiles(in folder: String) -> [SubmittedFile] {
-        ["", "-journal"].map { progressFile(in: folder) + $0 }.map { SubmittedFile(name: $0, path: $0) }
+    static func files(of store: StoreLocation) -> [SubmittedFile] {
+        guard case .folder(let folder) = store else { return [] }
+        return ["", "-journal"].map { progressFile(in: folder) + $0 }.map { SubmittedFile(name: $0, path: $0) }
     }
 
-    private static func stored(in folder: String, className: String?, library: LabSearchPath) throws -> any WorkSource {
-        let store = ClassStore(try ProgressStore(existing: URL(filePath: folder, directoryHint: .isDirectory)))
+    private static func stored(in location: StoreLocation, className: String?, library: LabSearchPath) throws
+        -> any WorkSource
+    {
+        guard try location.hasStore() else { throw GradingError(location.missingStoreMessage) }
+        let store = ClassStore(try ProgressStore(existing: location))
         let all = try store.classes()
-        if all.isEmpty, className == nil { return try StoredAttempts(in: store.progress, folder: folder) }
+        if all.isEmpty, className == nil { return try StoredAttempts(in: store.progress, at: location) }
         var found = all.filter { labClass in
             className.map { LearnerName.key($0) == LearnerName.key(labClass.name) } ?? true
         }
         if found.isEmpty { found = all.filter { $0.code == className.map(JoinCode.init) } }
-        guard found.count == 1 else { throw error(choosing: className, found: found, among: all, folder: folder) }
-        return try StoredClass(found[0], in: store, folder: folder, library: library)
+        guard found.count == 1 else { throw error(choosing: className, found: found, among: all, in: location) }
+        return try StoredClass(found[0], in: store, at: location, library: library)
     }
 
     private static func error(
-        choosing name: String?, found: [LabClass], among all: [LabClass], folder: String
+        choosing name: String?, found: [LabClass], among all: [LabClass], in store: StoreLocation
     ) -> GradingError {
         let names = listed(all.map { "\"\($0.name)\"" }, "or")
-        guard let name else { return GradingError("\(folder) has several classes. Choose \(names) with --class.") }
+        guard let name else { return GradingError("\(store) has several classes. Choose \(names) with --class.") }
         guard found.isEmpty else {
             let codes = listed(found.map(\.code.description), "or")
             return GradingError("Several classes are called \"\(name)\". Pass a join code to --class: \(codes).")
         }
         return GradingError(
-            "\(folder) has no class \"\(name)\". " + (all.isEmpty ? "Omit --class." : "Choose \(names)."))
+            "\(store) has no class \"\(name)\". " + (all.isEmpty ? "Omit --class." : "Choose \(names)."))
     }
 }
 

@@ -65,8 +65,8 @@ package struct PreparedSubmission {
         "\(lab), \(session.points) of \(counted(session.plan.points, "point")), \(session.passedSteps) of \(session.plan.steps.count) steps passed."
     }
 
-    /// What the learner should know before uploading the file. The paths are the options of suggested commands.
-    package func remarks(dataPath: String?, labsPath: String? = nil) -> [String] {
+    /// What the learner should know before uploading the file. The arguments are repeated in suggested commands.
+    package func remarks(dataOptions: [String], labsPath: String? = nil) -> [String] {
         let header = session.journal.header
         var remarks: [String] = []
         if header.learner != learner {
@@ -78,7 +78,7 @@ package struct PreparedSubmission {
         if session.isDoneUnchecked {
             let run = RunCall(
                 lab: header.lab, learner: argument, course: header.course, mode: session.plan.mode,
-                dataPath: dataPath, labsPath: labsPath)
+                dataOptions: dataOptions, labsPath: labsPath)
             remarks.append(
                 "Step \(session.stepNumber) is done but not checked, so it does not count. Type :check in the lab, then submit again: \(run.text)"
             )

@@ -22,13 +22,16 @@ package final class ChildProcess: Sendable {
     /// What has arrived after the last line that was received.
     private let unread = Mutex(Data())
 
-    /// - Parameter isBackground: Whether it gets the lowest priority.
-    package init?(_ executable: String, arguments: [String], isBackground: Bool) {
+    /// - Parameters:
+    ///   - environment: Variables besides those of this process.
+    ///   - isBackground: Whether it gets the lowest priority.
+    package init?(_ executable: String, arguments: [String], environment: [String: String] = [:], isBackground: Bool) {
         let process = Process()
         process.executableURL = URL(filePath: executable).resolvingSymlinksInPath()
         process.arguments = arguments
         // The caller reports a crash. Its backtrace would take seconds and tell an instructor nothing.
-        process.environment = ProcessInfo.processInfo.environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
+        let added: [String: String] = environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
+        process.environment = ProcessInfo.processInfo.environment.merging(added) { $1 }
         let ends = Self.starting.withLock { _ -> [FileHandle]? in
             let (input, output) = (Pipe(), Pipe())
             let ends = [input.fileHandleForWriting, output.fileHandleForReading]

@@ -18,8 +18,8 @@ package enum Grader: Sendable {
 
     /// Workers then know the class's uploaded labs. In this process, the editions are the caller's choice.
     func includingPacks(of classID: Int64, in classes: ClassStore) -> Grader {
-        guard case .workers(let command) = self, let folder = classes.progress.folder else { return self }
-        return .workers(command.includingPacks(of: classID, in: folder.path))
+        guard case .workers(let command) = self, let store = classes.progress.location else { return self }
+        return .workers(command.includingPacks(of: classID, in: store))
     }
 
     /// Calls `body` for each item, on one thread per worker, so that a file is only loaded when a worker is free for it.

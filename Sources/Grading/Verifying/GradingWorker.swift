@@ -12,7 +12,9 @@ final class GradingWorker {
     func grade(_ file: SubmittedFile, retries: Int = 1) -> VerifiedFile {
         running =
             running
-            ?? ChildProcess(command.executable, arguments: command.arguments, isBackground: command.isBackground)
+            ?? ChildProcess(
+                command.executable, arguments: command.arguments, environment: command.environment,
+                isBackground: command.isBackground)
         guard let running, let request = try? JSONLine.encode(file) else {
             return VerifiedFile(file, refusal: "Cannot start a process to replay it. Try again with fewer files.")
         }

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 package import LabLibrary
+package import Progress
 
 /// The side of a worker process: it gets a line for each file, and answers with a line.
 package struct WorkerService {
@@ -38,8 +39,9 @@ package struct WorkerService {
 /// Starts a process that runs a `WorkerService` on its standard input and output.
 package struct WorkerCommand: Sendable {
     let executable: String
-    private(set) var arguments: [String]
     let isBackground: Bool
+    private let labArguments: [String]
+    private var uploads: (classID: Int64?, store: StoreLocation)?
 
     /// - Parameters:
     ///   - executable: The `shardlab` program.
@@ -55,13 +57,20 @@ package struct WorkerCommand: Sendable {
             labs.map { "--labs=\($0)" }, library.labsOption.map { "--own-labs=\($0)" },
             library.packStores.first.map { "--data-dir=\($0.dataFolder.path)" },
         ]
-        arguments = ["verify", "--in-process"] + options.compactMap(\.self) + ["-"]
+        labArguments = ["verify", "--in-process"] + options.compactMap(\.self) + ["-"]
     }
 
-    /// The worker also grades against the packs that were uploaded to a class in a data folder.
-    func includingPacks(of classID: Int64, in folder: String) -> WorkerCommand {
+    var arguments: [String] {
+        guard let (classID, store) = uploads else { return labArguments }
+        return labArguments + ["--uploads-in=\(store.childArgument)"] + (classID.map { ["--uploads-of=\($0)"] } ?? [])
+    }
+
+    var environment: [String: String] { uploads?.store.childEnvironment ?? [:] }
+
+    /// The worker also grades against the packs that were uploaded to one class of a store, or to any.
+    package func includingPacks(of classID: Int64?, in store: StoreLocation) -> WorkerCommand {
         var command = self
-        command.arguments += ["--uploads-of=\(classID)", "--uploads-in=\(folder)"]
+        command.uploads = (classID, store)
         return command
     }
 }

@@ -6,18 +6,18 @@ import Wording
 /// Guides a learner through a course on the command line: which lab is next, and why a lab cannot be opened yet.
 package struct CourseGuide {
     package let progress: CourseProgress
-    /// The `--data-dir` to repeat in suggested commands.
-    private let dataPath: String?
+    /// The `--data-dir` and `--store` to repeat in suggested commands.
+    private let dataOptions: [String]
     /// The `--learner` for suggested commands.
     private let learnerArgument: String
     private let library: LabSearchPath
     private var course: Course { progress.course }
 
     package init(
-        _ course: Course, learner: String, library: LabSearchPath, store: ProgressStore?, dataPath: String?
+        _ course: Course, learner: String, library: LabSearchPath, store: ProgressStore?, dataOptions: [String]
     ) throws(LibraryError) {
         self.library = library
-        self.dataPath = dataPath
+        self.dataOptions = dataOptions
         learnerArgument =
             try LibraryError.wrapping { () throws(ProgressError) in try store?.argument(for: learner) } ?? learner
         progress = try CourseProgress(course, learner: learner, store: store, library: library)
@@ -80,7 +80,10 @@ package struct CourseGuide {
     }
 
     private func command(_ lab: String?) -> String {
-        RunCall(lab: lab, learner: learnerArgument, course: course.id, dataPath: dataPath, labsPath: library.labsOption)
-            .text
+        RunCall(
+            lab: lab, learner: learnerArgument, course: course.id, dataOptions: dataOptions,
+            labsPath: library.labsOption
+        )
+        .text
     }
 }

@@ -12,12 +12,14 @@ package struct RunCall {
     /// Where practice begins.
     package var step: Int?
     package var isPlain = false
-    var dataPath: String?
+    /// `--data-dir` and `--store` with their values.
+    var dataOptions: [String]
     var labsPath: String?
 
     package init(
         lab: String? = nil, learner: String = SessionIdentity.unnamed, course: String = "", mode: Mode = Mode.lab,
-        seed: UInt64? = nil, step: Int? = nil, isPlain: Bool = false, dataPath: String? = nil, labsPath: String? = nil
+        seed: UInt64? = nil, step: Int? = nil, isPlain: Bool = false, dataOptions: [String] = [],
+        labsPath: String? = nil
     ) {
         self.lab = lab
         self.learner = learner
@@ -26,7 +28,7 @@ package struct RunCall {
         self.seed = seed
         self.step = step
         self.isPlain = isPlain
-        self.dataPath = dataPath
+        self.dataOptions = dataOptions
         self.labsPath = labsPath
     }
 
@@ -40,8 +42,7 @@ package struct RunCall {
         if let step { words += ["--step", "\(step)"] }
         if isPlain { words.append("--plain") }
         if let labsPath { words += ["--labs", labsPath] }
-        if let dataPath { words += ["--data-dir", dataPath] }
-        return words.map(Self.quoted).joined(separator: " ")
+        return (words + dataOptions).map(Self.quoted).joined(separator: " ")
     }
 
     /// The call that hands the work in, with a place for the name of a learner who has given none.
@@ -51,8 +52,7 @@ package struct RunCall {
         words += ["--learner", learner == SessionIdentity.unnamed ? "First Last" : learner]
         if !course.isEmpty { words += ["--course", course] }
         if let labsPath { words += ["--labs", labsPath] }
-        if let dataPath { words += ["--data-dir", dataPath] }
-        return words.map(Self.quoted).joined(separator: " ")
+        return (words + dataOptions).map(Self.quoted).joined(separator: " ")
     }
 
     /// In single quotes if the shell would split or expand the word.

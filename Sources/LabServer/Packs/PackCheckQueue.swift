@@ -17,7 +17,8 @@ enum PackChecker: Sendable {
     /// A process of this program that finds the same labs.
     init(_ labs: LabProvider) {
         let options: [String?] = [
-            labs.store.folder.map { "--data-dir=\($0.path)" }, labs.library.labsOption.map { "--labs=\($0)" },
+            labs.library.packStores.first.map { "--data-dir=\($0.dataFolder.path)" },
+            labs.library.labsOption.map { "--labs=\($0)" },
         ]
         let arguments: [String] = ["serve", "--worker-for=\(PackCheckProcess.role)"] + options.compactMap(\.self)
         self = .process(executable: "/proc/self/exe", arguments: arguments)

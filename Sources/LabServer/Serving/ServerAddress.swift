@@ -26,7 +26,11 @@ package struct ServerAddress: Sendable {
     /// What to print once the server is listening. For a class, this stores the address and adds the printed links.
     package func greeting(port: Int, store: ProgressStore) -> [String] {
         let own = ownURLs(port: port)
-        guard access != .owner else { return ["ShardLab is running at \(own[0])", "Press Ctrl-C to stop."] }
+        var storage: [String] = []
+        if case .postgres = store.location { storage = ["Work is stored in \(store.name)"] }
+        guard access != .owner else {
+            return ["ShardLab is running at \(own[0])"] + storage + ["Press Ctrl-C to stop."]
+        }
         let proxy = publicURL ?? assumedProxy
         let urls: [SiteURL] = proxy.map { [$0] } ?? namedURLs(port: port) + own
         var lines: [String] = proxy == nil ? [] : ["Listening on \(own[0])"]
@@ -38,7 +42,7 @@ package struct ServerAddress: Sendable {
         }
         if publicURL == nil, proxy != nil { lines.append("If your proxy has another address, set --public-url.") }
         let warning = urls[0].isSecure ? "" : "Connections to this server are not encrypted. "
-        return lines + [warning + "Press Ctrl-C to stop."]
+        return lines + storage + [warning + "Press Ctrl-C to stop."]
     }
 
     private func personalLinks(at url: SiteURL, store: ProgressStore) throws -> [String] {

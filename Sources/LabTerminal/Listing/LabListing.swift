@@ -7,8 +7,8 @@ package struct LabListing {
     private var sections: [(heading: String, labs: [LabEntry])] = []
     private let start: RunCall
 
-    /// `dataPath` is the `--data-dir` of the suggested command.
-    package init(labs: [LabEntry], in library: LabSearchPath, dataPath: String?) {
+    /// `dataOptions` are repeated in the suggested command.
+    package init(labs: [LabEntry], in library: LabSearchPath, dataOptions: [String]) {
         let byID = Dictionary(labs.map { ($0.id, $0) }) { first, _ in first }
         var listed: Set<String> = []
         for folder in library.folders {
@@ -24,7 +24,7 @@ package struct LabListing {
             sections.append((Self.heading(ofRest: folder.origin, hasCourses: !courses.isEmpty), rest))
         }
         sections.removeAll { $0.labs.isEmpty }
-        start = RunCall(lab: sections.first?.labs.first?.id, dataPath: dataPath, labsPath: library.labsOption)
+        start = RunCall(lab: sections.first?.labs.first?.id, dataOptions: dataOptions, labsPath: library.labsOption)
     }
 
     package func lines(on surface: Surface) -> [String] {

@@ -9,9 +9,11 @@ final class PostgresBackend: StoreBackend {
     private static let writeLock = "1936223596, hashtext(current_schema())"
 
     let name: String
+    let url: PostgresURL
     private let pool: PostgresPool
 
     init(_ url: PostgresURL) throws(ProgressError) {
+        self.url = url
         (name, pool) = (url.description, PostgresPool(url, size: Self.poolSize))
         try transaction(.exclusive, savesInput: false) { try PostgresSchema.migrate($0, name: name) }
     }
@@ -58,7 +60,7 @@ final class PostgresBackend: StoreBackend {
 }
 
 extension ProgressError {
-    fileprivate init(_ error: PostgresError, store: String) {
+    init(_ error: PostgresError, store: String) {
         switch error {
         case .libraryMissing: self = .databaseFailed(store: store, detail: "libpq is not installed")
         case .unreachable(let detail): self = .unreachable(store: store, detail: detail)

@@ -9,7 +9,7 @@ struct ClassCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "class",
         abstract: "Summarize a class's submissions: who is stuck, which checks fail, time worked and help taken.",
-        discussion: "Reads the same files, archives and data folders as verify, and shows each learner's best attempt.")
+        discussion: "Reads the same files, archives and stores as verify, and shows each learner's best attempt.")
 
     @OptionGroup var work: WorkOptions
 
@@ -26,7 +26,7 @@ struct ClassCommand: ParsableCommand {
         let roster = try classList.map { try Roster(path: $0) }
         let library = try work.searchPath()
         let source = try work.source(in: library)
-        let batch = work.verify(source, in: library)
+        let batch = try work.verify(source, in: library)
         var report = ClassReport(batch.results)
         report.notStarted = try source.notStarted(batch, roster: roster)
         for remark in source.remarks { Console.printError(TerminalText.cleanLine(remark)) }

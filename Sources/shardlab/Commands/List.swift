@@ -60,7 +60,7 @@ struct List: ParsableCommand {
             return try show(courseEntries, as: CourseTable.all(courseEntries).lines(on: surface), broken: brokenCourses)
         }
         let entries = library.ids().map { LabEntry($0, in: library) }
-        let listing = LabListing(labs: entries.filter { $0.problem == nil }, in: library, dataPath: data.path)
+        let listing = LabListing(labs: entries.filter { $0.problem == nil }, in: library, dataOptions: data.arguments)
         let broken = entries.compactMap { Broken($0.id, $0.problem, pack: $0.pack) }
         try show(entries, as: listing.lines(on: surface), broken: broken + (json ? [] : brokenCourses))
     }

@@ -97,7 +97,8 @@ struct Run: ParsableCommand {
         let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
         let guide = try library.course(played: course).map { found throws in
             try CourseGuide(
-                found, learner: learner, library: library, store: data.existingStore(), dataPath: data.path)
+                found, learner: learner, library: library, store: isStored ? store : data.existingStore(),
+                dataOptions: data.arguments)
         }
         let lab = try chosenLab(guide)
         let texts = store.restoringFiles(of: try library.texts(of: lab))
@@ -110,7 +111,7 @@ struct Run: ParsableCommand {
         let argument = try Problem.wrapping { () throws(ProgressError) in try store.argument(for: learner) }
         let call = RunCall(
             lab: lab, learner: argument, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
-            dataPath: data.path, labsPath: labs.path)
+            dataOptions: data.arguments, labsPath: labs.path)
         guard isStored else { return try playUnstored(edition, identity, player, call).check() }
         let opening = AttemptOpening(
             edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)
@@ -122,12 +123,13 @@ struct Run: ParsableCommand {
         if identity.practiceSeed != seed {
             notice.append("This seed belongs to a graded attempt, so practice uses different values.")
         }
+        if player.isTyped { store.createHistoryFolder() }
         let result = try player.play(
             PersistedSession(attempt), player.display(call), resumeCommand: call.text, notice: notice,
             history: store.history(of: learner))
         if let course = guide?.progress.course, !json {
             let after = try CourseGuide(
-                course, learner: learner, library: library, store: data.existingStore(), dataPath: data.path
+                course, learner: learner, library: library, store: store, dataOptions: data.arguments
             ).conclusion(of: edition.lab.id)
             for line in after { try Console.print(TerminalText.cleanLine(line)) }
         }

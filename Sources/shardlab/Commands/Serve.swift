@@ -54,6 +54,7 @@ struct Serve: ParsableCommand {
         try operation.startLog()
         try workers.runIfWorker(data: data, labs: labs)
         let metricsToken = try operation.metricsToken()
+        try data.checkIsUnambiguous()
         let library = try labs.searchPath(data)
         let store = try data.store()
         try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
@@ -65,7 +66,7 @@ struct Serve: ParsableCommand {
                 _ = try ClassStore(store).setUp(clock: PersistedSession.now())
             }
         }
-        let pool = workers.startWorkers(data: data, labs: labs, isSingleUser: address.access == .owner)
+        let pool = try workers.startWorkers(data: data, labs: labs, isSingleUser: address.access == .owner)
         var site = LabSite(labs: LabProvider(library, store: store), access: address.access, workers: pool)
         site.metricsToken = metricsToken
         let server = SiteServer(

@@ -27,8 +27,8 @@ struct Show: ParsableCommand {
             lines = LabText(try PlayableLab.edition(library.texts(of: lab))).lines
         }
         // The last line is the command to start with.
-        let options: [(String, String?)] = [("--labs", labs.path), ("--data-dir", data.path)]
-        for case (let option, let path?) in options { lines[lines.count - 1] += " \(option) \(RunCall.quoted(path))" }
+        let options: [String] = (labs.path.map { ["--labs", $0] } ?? []) + data.arguments
+        for word in options { lines[lines.count - 1] += " " + RunCall.quoted(word) }
         for line in lines { try Console.print(TerminalText.clean(line)) }
     }
 }

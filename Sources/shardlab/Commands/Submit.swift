@@ -17,7 +17,7 @@ struct Submit: ParsableCommand {
         discussion: """
             The file holds your best attempt, whether you worked in the browser or in the terminal, and any attempt \
             that had more points at an earlier time. With --course and no lab, a file is written for each lab of the \
-            course that you have started. With --all, files are written for every learner in the data folder.
+            course that you have started. With --all, files are written for every learner in the store.
             """)
 
     @Argument(help: "The lab, as topic/name.", completion: .labs)
@@ -42,7 +42,7 @@ struct Submit: ParsableCommand {
     @Flag(help: "Overwrite an existing file, even if it is not a submission or has more points.")
     var force = false
 
-    @Flag(help: "Write a file for every learner and lab in the data folder.")
+    @Flag(help: "Write a file for every learner and lab in the store.")
     var all = false
 
     @OptionGroup var labs: LabsOptions
@@ -81,9 +81,10 @@ struct Submit: ParsableCommand {
             in: store, library: labs.searchPath(data), lab: lab, course: course, mode: mode)
         guard !everyone.isEmpty else {
             let choice = lab == nil && course.isEmpty && mode == nil ? "" : " that matches these options"
-            throw Problem(
-                "There is no graded work\(choice) in \(data.url.relativePath). Use --data-dir to choose another folder."
-            )
+            let location: StoreLocation = try data.location()
+            var advice = "Use --data-dir to choose another folder."
+            if case .postgres = location { advice = "Use --store to choose another database." }
+            throw Problem("There is no graded work\(choice) in \(location). \(advice)")
         }
         var (count, failures) = (0, 0)
         for (work, labs) in everyone {
@@ -107,7 +108,8 @@ struct Submit: ParsableCommand {
     }
 
     private func print(_ written: SubmissionTarget.Written, of submission: PreparedSubmission) throws {
-        let remarks = [written.remark].compactMap(\.self) + submission.remarks(dataPath: data.path, labsPath: labs.path)
+        let remarks =
+            [written.remark].compactMap(\.self) + submission.remarks(dataOptions: data.arguments, labsPath: labs.path)
         for line in ["\(written.path): \(submission.summary)"] + remarks {
             try Console.print(TerminalText.cleanLine(line))
         }

@@ -9,7 +9,7 @@ struct Verify: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Replay submissions to confirm their points, and write a gradebook.",
         discussion: """
-            Pass files, folders, the archives that a learning platform provides, or a server's data folder. \
+            Pass files, folders, the archives that a learning platform provides, or a server's data folder or database. \
             Submissions are graded against \
             your labs, not the learners' copies, and each verdict names the lab's file. Edits to a lab's text do not \
             affect grading. For work on an older edition of a lab, pass that edition's folder with --labs.
@@ -95,7 +95,7 @@ struct Verify: ParsableCommand {
         let file = try csv.flatMap {
             $0 == "-" ? nil : try GradebookFile($0, classList: classList, files: source.inputs)
         }
-        let batch = work.verify(source, in: library, deadlines: deadlines, lab: lab)
+        let batch = try work.verify(source, in: library, deadlines: deadlines, lab: lab)
         if json { try Console.print(try JSONText.pretty(batch.results)) }
         try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + source.remarks + batch.remarks)
         if batch.results.isEmpty { throw Problem("No submissions found in \(work.paths).") }

@@ -1,18 +1,55 @@
 import ArgumentParser
 import Foundation
 import LabLibrary
+import Postgres
 import Progress
 import SystemIO
 
-/// The option `--data-dir` of all commands that use stored progress.
+/// The options `--data-dir` and `--store` of all commands that use stored progress.
 struct DataFolder: ParsableArguments {
     @Option(
         name: .customLong("data-dir"), help: "The folder where progress and packs are stored.", completion: .directory)
     var path: String?
 
+    @Option(
+        name: .customLong("store"),
+        help: ArgumentHelp(
+            "A PostgreSQL database for the progress: postgres://user@host/database, or env:NAME for the URL in a variable. Defaults to $\(StoreLocation.variable), unless --data-dir is given.",
+            valueName: "url"))
+    var database: String?
+
+    private static let ignoredVariableWarning: Void = Console.printError(
+        "warning: \(StoreLocation.variable) is ignored, because --data-dir is given. \(Self.advice)")
+    private static let advice =
+        "To use the database, add --store \(StoreLocation.variablePrefix)\(StoreLocation.variable)."
+
     func validate() throws {
         if path == "" { throw ValidationError("--data-dir must not be empty.") }
+        try Self.checkIsFolder(path)
+        do throws(Problem) {
+            if let database { try StoreArgument.check(database, option: "--store") }
+        } catch {
+            throw ValidationError(error.message)
+        }
     }
+
+    static func checkIsFolder(_ path: String?) throws {
+        guard let path, StoreArgument.namesDatabase(path) else { return }
+        throw ValidationError("--data-dir needs a folder. For a database, use --store.")
+    }
+
+    /// Nobody watches a service start, so a server does not choose between two stores with only a warning.
+    func checkIsUnambiguous() throws(Problem) {
+        guard ignoresVariable else { return }
+        throw Problem(
+            "Both --data-dir and \(StoreLocation.variable) are set. \(Self.advice) To use the folder, unset the variable."
+        )
+    }
+
+    private var ignoresVariable: Bool { database == nil && path != nil && StoreArgument.isInEnvironment }
+
+    /// The options as they are repeated in suggested commands. `Passwords` has already removed a password.
+    var arguments: [String] { (path.map { ["--data-dir", $0] } ?? []) + (database.map { ["--store", $0] } ?? []) }
 
     var url: URL { path.map { URL(filePath: $0, directoryHint: .isDirectory) } ?? Self.defaultURL }
 
@@ -35,11 +72,20 @@ struct DataFolder: ParsableArguments {
         return home.appending(path: ".local/share/shardlab")
     }
 
-    /// Nil if nothing has been stored yet; the folder is not created then.
+    /// `--store` comes first, then `--data-dir`, then the variable.
+    func location() throws(Problem) -> StoreLocation {
+        if let database { return .postgres(try StoreArgument.url(database, option: "--store")) }
+        if ignoresVariable { Self.ignoredVariableWarning }
+        guard path == nil, let named = try StoreArgument.environmentURL() else { return .folder(url.relativePath) }
+        return .postgres(named)
+    }
+
+    /// Nil if nothing has been stored yet; no folder and no tables are created then.
     func existingStore() throws(Problem) -> ProgressStore? {
-        let file = url.appending(path: ProgressStore.fileName)
-        guard FileManager.default.fileExists(atPath: file.path) else { return nil }
-        return try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: url) }
+        let location: StoreLocation = try location()
+        return try Problem.wrapping { () throws(ProgressError) -> ProgressStore? in
+            try location.hasStore() ? withHistory(ProgressStore(existing: location)) : nil
+        }
     }
 
     /// For a command that changes nothing: an empty store where nothing has been stored yet.
@@ -49,6 +95,16 @@ struct DataFolder: ParsableArguments {
     }
 
     func store() throws(Problem) -> ProgressStore {
-        try Problem.wrapping { () throws(ProgressError) in try ProgressStore(folder: url) }
+        let location: StoreLocation = try location()
+        return try Problem.wrapping { () throws(ProgressError) -> ProgressStore in
+            guard case .postgres(let database) = location else { return try ProgressStore(folder: url) }
+            return withHistory(try ProgressStore(postgres: database))
+        }
+    }
+
+    private func withHistory(_ store: ProgressStore) -> ProgressStore {
+        var store = store
+        if store.folder == nil { store.historyFolder = url }
+        return store
     }
 }

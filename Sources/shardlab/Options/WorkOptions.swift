@@ -4,18 +4,21 @@ import Foundation
 import Grading
 import LabLibrary
 import LabTerminal
+import Postgres
 import Progress
 import Synchronization
 import SystemIO
 
 /// The arguments with which `verify` and `class` find the work of a class.
 struct WorkOptions: ParsableArguments {
-    @Argument(help: "Submissions, folders and archives, or a data folder.", completion: .file())
-    var files: [String]
+    @Argument(
+        help: "Submissions, folders and archives, or a data folder or database. Defaults to the database of --store.",
+        completion: .file())
+    var files: [String] = []
 
     @Option(
         name: .customLong("class"),
-        help: ArgumentHelp("The class to read, if the data folder has several.", valueName: "name"))
+        help: ArgumentHelp("The class to read, if the store has several.", valueName: "name"))
     var className: String?
 
     @Option(
@@ -28,25 +31,53 @@ struct WorkOptions: ParsableArguments {
         completion: .directory)
     var dataPath: String?
 
+    @Option(
+        name: .customLong("store"),
+        help: ArgumentHelp(
+            "The PostgreSQL database to read: a URL, or env:NAME. Defaults to $\(StoreLocation.variable). With files, they are also graded against its uploaded packs.",
+            valueName: "url"))
+    var database: String?
+
     /// The `--labs` of a server, for its workers. Unlike `labs`, it does not exclude other labs.
     @Option(help: .private)
     var ownLabs: String?
 
-    /// For a worker: the id of a class whose packs it also grades against, and the class's data folder.
+    /// For a worker: the id of a class whose packs it also grades against, and the class's store.
     @Option(help: .private)
     var uploadsOf: Int64?
 
     @Option(help: .private)
     var uploadsIn: String?
 
-    var paths: String { files.joined(separator: ", ") }
+    func validate() throws {
+        try DataFolder.checkIsFolder(dataPath)
+        if files.isEmpty, database == nil, !StoreArgument.isInEnvironment {
+            throw ValidationError("Missing expected argument '<files> ...'")
+        }
+        if files.contains(where: StoreArgument.namesDatabase), files.count > 1 || database != nil {
+            throw ValidationError("A database cannot be read together with files or another database.")
+        }
+    }
+
+    /// For messages.
+    var paths: String { (try? databaseToRead())?.description ?? files.joined(separator: ", ") }
+
+    private func namedDatabase() throws -> PostgresURL? {
+        try database.map { try StoreArgument.url($0, option: "--store") }
+    }
+
+    /// Nil if the work is in files or in a data folder.
+    private func databaseToRead() throws -> PostgresURL? {
+        guard let first = files.first else { return try namedDatabase() ?? StoreArgument.environmentURL() }
+        return StoreArgument.namesDatabase(first) ? try StoreArgument.url(first, option: "The argument") : nil
+    }
 
     func searchPath() throws -> LabSearchPath { try LabSearchPath(labs: labs ?? ownLabs, dataPath: dataPath) }
 
     func editions() throws -> GradingEditions {
         var library = try searchPath()
         if let uploadsIn {
-            let store = try ProgressStore(existing: URL(filePath: uploadsIn, directoryHint: .isDirectory))
+            let store = try ProgressStore(existing: StoreArgument.location(uploadsIn, option: "--uploads-in"))
             library = try ClassStore(store).library(library, withPacksOf: uploadsOf)
         }
         return try GradingEditions(folder: labs, library: library)
@@ -55,6 +86,9 @@ struct WorkOptions: ParsableArguments {
     func source(in library: LabSearchPath) throws -> any WorkSource {
         // A wrong folder of labs is reported once, and not by every worker.
         _ = try GradingEditions(folder: labs, library: library)
+        if let url = try databaseToRead() {
+            return try WorkSources.open(.postgres(url), className: className, library: library)
+        }
         // The submitter controls the packs in a data folder, so they are only used on request.
         for folder in files where labs == nil {
             let packs = InstalledPacks(dataFolder: URL(filePath: folder, directoryHint: .isDirectory))
@@ -70,14 +104,24 @@ struct WorkOptions: ParsableArguments {
     /// Replays in worker processes, and shows the progress if standard error is a terminal.
     func verify(
         _ source: any WorkSource, in library: LabSearchPath, deadlines: Deadlines = Deadlines(), lab: String? = nil
-    ) -> VerifiedBatch {
+    ) throws -> VerifiedBatch {
+        let grader = Grader.workers(try workerCommand(library))
         let done = Mutex(0)
         let text = { @Sendable in "\(done.withLock { $0 }) of \(source.count) files verified" }
         return ProgressLine.during(text, isShown: TerminalFacts.canRedrawErrors) {
-            source.verify(with: .workers(WorkerCommand(labs: labs, library: library)), deadlines: deadlines, lab: lab) {
+            source.verify(with: grader, deadlines: deadlines, lab: lab) {
                 count in
                 done.withLock { $0 = max($0, count) }
             }
         }
+    }
+
+    private func workerCommand(_ library: LabSearchPath) throws -> WorkerCommand {
+        let command = WorkerCommand(labs: labs, library: library)
+        guard !files.isEmpty, let url = try namedDatabase() else { return command }
+        let store = StoreLocation.postgres(url)
+        // An unusable database is reported once, and not by every worker.
+        guard try Problem.wrapping(store.hasStore) else { throw Problem(store.missingStoreMessage) }
+        return command.includingPacks(of: nil, in: store)
     }
 }

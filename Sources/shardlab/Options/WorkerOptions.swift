@@ -41,7 +41,10 @@ struct WorkerOptions: ParsableArguments {
         WorkerPlan(count: count, memoryBytes: min(memoryMiB.map { $0 << 20 } ?? .max, MachineMemory.bytes))
     }
 
-    func startWorkers(data: DataFolder, labs: LabsOptions, isSingleUser: Bool) -> WorkerPool {
+    func startWorkers(data: DataFolder, labs: LabsOptions, isSingleUser: Bool) throws -> WorkerPool {
+        let store: StoreLocation = try data.location()
+        for (name, value) in store.childEnvironment { setenv(name, value, 1) }
+        let storeOptions: [String] = store.childEnvironment.isEmpty ? [] : ["--store=\(store.childArgument)"]
         let (plan, role): (WorkerPlan, Role) = (plan, isSingleUser ? .singleUser : .classes)
         let memoryMiB = max(plan.memoryBytes >> 20, Self.memoryRange.lowerBound)
         return WorkerPool(
@@ -49,7 +52,7 @@ struct WorkerOptions: ParsableArguments {
             arguments: [
                 "serve", "--worker-for=\(role.rawValue)", "--workers=\(plan.count)", "--memory=\(memoryMiB)",
                 "--data-dir=\(data.url.path)",
-            ] + labs.arguments)
+            ] + storeOptions + labs.arguments)
     }
 
     /// Returns only if this process is the server itself.
@@ -57,7 +60,8 @@ struct WorkerOptions: ParsableArguments {
         guard let role else { return }
         SiteWorker.prepareProcess()
         if role == .packCheck { try PackCheckProcess.run(library: labs.searchPath(data)) }
-        let store = try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: data.url) }
+        let location: StoreLocation = try data.location()
+        let store = try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: location) }
         let labs = LabProvider(try labs.searchPath(data), store: store)
         SiteWorker(labs: labs, addsLearners: role == .singleUser, memory: plan.workerBudget).run()
     }

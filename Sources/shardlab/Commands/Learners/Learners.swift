@@ -5,7 +5,7 @@ import Progress
 import SystemIO
 import Wording
 
-/// Manages the people in a data folder.
+/// Manages the people in a store.
 struct Learners: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "List, rename and merge learners, print their links, and export or delete their data.",

@@ -30,10 +30,13 @@ struct LinkLearner: ParsableCommand {
     }
 
     func run() throws {
-        if instructor, try data.existingStore() == nil {
+        let existing: ProgressStore? = try data.existingStore()
+        if instructor, existing == nil {
+            let location: StoreLocation = try data.location()
+            if case .postgres = location { throw Problem(location.missingStoreMessage) }
             throw Problem("\(data.url.path) has no progress file. Pass the server's folder with --data-dir.")
         }
-        let store = try data.storeToRead()
+        let store = try existing ?? data.storeToRead()
         let link = try Problem.wrapping { () throws(ProgressError) -> String in
             let clock = PersistedSession.now()
             let person: Person

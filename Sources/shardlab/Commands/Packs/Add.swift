@@ -65,8 +65,9 @@ struct Add: ParsableCommand {
 
     private func start(_ pack: Pack) -> [String] {
         let course = pack.folder.coursesInOrder().first?.id
-        let run = RunCall(lab: course == nil ? pack.folder.ids().first : nil, course: course ?? "", dataPath: data.path)
-        let serve = ["shardlab", "serve"] + (data.path.map { ["--data-dir", RunCall.quoted($0)] } ?? [])
+        let run = RunCall(
+            lab: course == nil ? pack.folder.ids().first : nil, course: course ?? "", dataOptions: data.arguments)
+        let serve = ["shardlab", "serve"] + data.arguments.map(RunCall.quoted)
         return ["Start with: \(run.text)", "Or in a browser: \(serve.joined(separator: " "))"]
     }
 

@@ -1,0 +1,92 @@
+import Foundation
+package import Postgres
+import SQLCore
+
+/// Where a store is. Its description has no password.
+package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
+    /// A data folder with an SQLite file, as the user spelled it.
+    case folder(String)
+    case postgres(PostgresURL)
+
+    /// The environment variable with the URL of a store.
+    package static let variable = "SHARDLAB_STORE"
+    /// Starts an argument that names an environment variable instead of a URL.
+    package static let variablePrefix = "env:"
+
+    package var description: String {
+        switch self {
+        case .folder(let path): path
+        case .postgres(let url): url.description
+        }
+    }
+
+    /// Names it to a child process that has `childEnvironment`. Any user of a machine can read a process's arguments.
+    package var childArgument: String {
+        switch self {
+        case .folder(let path): Self.url(ofFolder: path).path
+        case .postgres: Self.variablePrefix + Self.variable
+        }
+    }
+
+    package var childEnvironment: [String: String] {
+        guard case .postgres(let url) = self else { return [:] }
+        return [Self.variable: url.textWithPassword]
+    }
+
+    /// Whether it has a progress file or ShardLab's tables. Nothing is created.
+    package func hasStore() throws(ProgressError) -> Bool {
+        switch self {
+        case .folder(let path):
+            return FileManager.default.fileExists(atPath: Self.file(inFolder: path))
+        case .postgres(let url):
+            do {
+                return try PostgresSchema.exists(in: Database(PostgresConnection(url)))
+            } catch {
+                throw translated(error)
+            }
+        }
+    }
+
+    /// For a command that needs a store where `hasStore` has found none.
+    package var missingStoreMessage: String {
+        switch self {
+        case .folder: "\(self) has no progress file."
+        case .postgres: "\(self) has no ShardLab tables. Check the name of the database."
+        }
+    }
+
+    static func url(ofFolder path: String) -> URL { URL(filePath: path, directoryHint: .isDirectory) }
+
+    static func file(inFolder path: String) -> String {
+        url(ofFolder: path).appending(path: ProgressStore.fileName).path
+    }
+
+    /// For an error of a connection that is not part of a `ProgressStore`.
+    func translated(_ error: any Error) -> ProgressError {
+        if case .folder(let path) = self { return ProgressError(sqlite: error, path: Self.file(inFolder: path)) }
+        guard let error = error as? PostgresError else { return ProgressError(any: error, path: description) }
+        return ProgressError(error, store: description)
+    }
+}
+
+extension PostgresSchema {
+    static func exists(in db: Database) throws -> Bool {
+        let query = "SELECT COUNT(*) FROM pg_tables WHERE schemaname = current_schema() AND tablename = ?"
+        return try Int.fetchOne(db, sql: query, arguments: [versionTable]) == 1
+    }
+}
+
+extension ProgressStore {
+    /// Opens a store that `StoreLocation.hasStore` has found, or that a parent process has open.
+    package init(existing location: StoreLocation) throws(ProgressError) {
+        switch location {
+        case .folder(let path): try self.init(existing: StoreLocation.url(ofFolder: path))
+        case .postgres(let url): try self.init(postgres: url)
+        }
+    }
+
+    /// Nil for a store in memory.
+    package var location: StoreLocation? {
+        (backend as? PostgresBackend).map { .postgres($0.url) } ?? folder.map { .folder($0.path) }
+    }
+}

@@ -1,0 +1,88 @@
+import Foundation
+import Postgres
+import Progress
+import Synchronization
+import SystemIO
+
+/// Reads an argument that names a database: a URL, or `env:NAME` for the URL in an environment variable.
+///
+/// Its errors never quote the text, which may contain a password.
+enum StoreArgument {
+    static let example = "postgres://user@host/database"
+    /// So that a password is asked for only once.
+    private static let completed = Mutex<[PostgresURL: PostgresURL]>([:])
+
+    /// Whether the variable `SHARDLAB_STORE` is set and not empty.
+    static var isInEnvironment: Bool { variable(StoreLocation.variable) != nil }
+
+    /// The URL of `SHARDLAB_STORE`.
+    static func environmentURL() throws(Problem) -> PostgresURL? {
+        guard let text = variable(StoreLocation.variable) else { return nil }
+        return completing(try parsed(text, from: StoreLocation.variable))
+    }
+
+    /// - Parameter option: What to call the argument in an error.
+    static func url(_ text: String, option: String) throws(Problem) -> PostgresURL {
+        completing(try check(text, option: option))
+    }
+
+    /// Does not connect, or ask for a password.
+    @discardableResult
+    static func check(_ text: String, option: String) throws(Problem) -> PostgresURL {
+        guard text.hasPrefix(StoreLocation.variablePrefix) else {
+            return try parsed(Passwords.original(of: text) ?? text, from: option)
+        }
+        let name = String(text.dropFirst(StoreLocation.variablePrefix.count))
+        guard !name.isEmpty, name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") }) else {
+            throw Problem("\(option) needs the name of a variable after env:, such as env:\(StoreLocation.variable).")
+        }
+        guard let value = variable(name) else { throw Problem("The environment variable \(name) is not set.") }
+        return try parsed(value, from: name)
+    }
+
+    /// For an argument that can also be a data folder.
+    static func location(_ text: String, option: String) throws(Problem) -> StoreLocation {
+        namesDatabase(text) ? .postgres(try url(text, option: option)) : .folder(text)
+    }
+
+    /// Whether an argument that can also be a path is meant as a database, even if it is malformed.
+    static func namesDatabase(_ text: String) -> Bool {
+        if PostgresURL(text) != nil || Passwords.original(of: text) != nil { return true }
+        return text.hasPrefix(StoreLocation.variablePrefix) && FileFacts(text) == nil
+    }
+
+    private static func variable(_ name: String) -> String? {
+        ProcessInfo.processInfo.environment[name].flatMap { $0.isEmpty ? nil : $0 }
+    }
+
+    private static func parsed(_ text: String, from source: String) throws(Problem) -> PostgresURL {
+        guard let url = PostgresURL(text) else { throw Problem("\(source) must be a URL such as \(example).") }
+        guard url.isWellFormed else {
+            throw Problem(
+                "\(source) is not a valid URL such as \(example). Percent-encode @, /, ? and % in a user name or password."
+            )
+        }
+        return url
+    }
+
+    private static func completing(_ url: PostgresURL) -> PostgresURL {
+        completed.withLock { known in
+            if known[url] == nil { known[url] = askingForPassword(url) }
+            return known[url] ?? url
+        }
+    }
+
+    /// At a terminal, a missing password is asked for, as psql does. Suggested commands rely on this.
+    private static func askingForPassword(_ url: PostgresURL) -> PostgresURL {
+        guard url.textWithoutPassword == url.textWithPassword, isatty(STDIN_FILENO) == 1, isatty(STDERR_FILENO) == 1
+        else { return url }
+        do throws(ProgressError) {
+            _ = try StoreLocation.postgres(url).hasStore()
+            return url
+        } catch {
+            guard error.description.contains("no password supplied"), let typed = getpass("Password for \(url): ")
+            else { return url }
+            return url.with(password: String(cString: typed)) ?? url
+        }
+    }
+}
