@@ -13,7 +13,7 @@ struct ShardLab: ParsableCommand {
         subcommands: [
             Run.self, Serve.self, List.self, Show.self, ShellCommand.self, New.self, Preview.self, Lint.self, Test.self,
             Schema.self, Export.self, PackCommand.self, Add.self, Remove.self, ProgressCommand.self,
-            Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, Bench.self,
+            Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, StoreCommand.self, Bench.self,
             Version.self,
         ])
 

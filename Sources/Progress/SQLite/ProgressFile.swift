@@ -64,6 +64,11 @@ enum ProgressFile {
         let database = try DatabaseQueue(path: new)
         try SQLiteSchema.migrator.migrate(database)
         try database.close()
+        try install(new, as: path, in: folder)
+    }
+
+    /// Renames a complete file, and waits until its new name is on disk.
+    static func install(_ new: String, as path: String, in folder: URL) throws {
         guard rename(new, path) == 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
         let descriptor = Foundation.open(folder.path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard descriptor >= 0 else { return }
@@ -76,7 +81,7 @@ enum ProgressFile {
     /// It ends when the rollback journal is truncated, and SQLite waits for that with `synchronous` FULL; the deletion of a
     /// journal would need EXTRA, which also waits for the folder. A write-ahead log would be faster, but needs shared memory,
     /// which network file systems don't have.
-    private static var configuration: Configuration {
+    static var configuration: Configuration {
         var configuration = Configuration()
         configuration.busyMode = .timeout(30)
         configuration.prepareDatabase { db in
@@ -85,7 +90,7 @@ enum ProgressFile {
         return configuration
     }
 
-    private static func migrate(_ database: DatabaseQueue, path: String) throws {
+    static func migrate(_ database: DatabaseQueue, path: String) throws {
         let migrator = SQLiteSchema.migrator
         let (applied, isSuperseded, isComplete) = try database.read { db in
             (

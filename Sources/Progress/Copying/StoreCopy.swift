@@ -1,0 +1,90 @@
+import Foundation
+import Postgres
+import SQLCore
+
+/// Copies a whole store as of one moment, between SQLite and PostgreSQL in any direction. The source is not changed.
+package struct StoreCopy: Sendable, Encodable {
+    /// Without passwords.
+    package let from: String
+    package let to: String
+    /// The number of rows in each table.
+    package let tables: [String: Int]
+    package let rows: Int
+
+    /// Their rows belong to the processes that use the source.
+    static let transientTables: Set<String> = ["lease"]
+
+    /// The destination gets everything or nothing.
+    package static func run(from source: StoreLocation, to destination: StoreLocation) throws(ProgressError)
+        -> StoreCopy
+    {
+        guard resolved(source) != resolved(destination) else {
+            throw .rejected("The source and the destination are the same store, \(source).")
+        }
+        guard try source.hasStore() else { throw .rejected(source.missingStoreMessage) }
+        // The tables of this version. A schema in PostgreSQL can have those of other programs too.
+        let all: [Table] = try ProgressStore().read { try $0.tables() }
+        let tables: [Table] = parentsFirst(all.filter { !transientTables.contains($0.name) })
+        let counts: [String: Int]
+        switch destination {
+        case .folder(let path):
+            let file = try NewProgressFile(in: path)
+            let snapshot = try StoreSnapshot(source)
+            counts = try file.create { try copy(tables, from: snapshot, to: $0, at: destination) }
+        case .postgres(let url):
+            let snapshot = try StoreSnapshot(source)
+            counts = try ProgressStore(postgres: url).write { db in
+                try db.execute(sql: StoreSnapshot.withoutTimeouts)
+                let counts: [String: Int] = try copy(tables, from: snapshot, to: db, at: destination)
+                // Otherwise the first queries are planned for empty tables.
+                try db.execute(sql: "ANALYZE " + tables.map(\.name).joined(separator: ", "))
+                return counts
+            }
+        }
+        return StoreCopy(
+            from: source.description, to: destination.description, tables: counts, rows: counts.values.reduce(0, +))
+    }
+
+    private static func copy(
+        _ tables: [Table], from snapshot: StoreSnapshot, to db: Database, at destination: StoreLocation
+    ) throws -> [String: Int] {
+        for table in tables where try Int.fetchOne(db, sql: "SELECT 1 FROM \(table.name) LIMIT 1") != nil {
+            throw ProgressError.rejected("\(destination) is not empty. Create a new database for the copy.")
+        }
+        var counts: [String: Int] = [:]
+        for table in tables {
+            var reader = TableReader(table)
+            while let rows = try snapshot.read({ try reader.next($0) }) { try TableWriter(table).insert(rows, db) }
+            let query = "SELECT COUNT(*) FROM \(table.name)"
+            let expected: Int = try snapshot.read { try Int.fetchOne($0, sql: query) } ?? 0
+            let copied: Int = try Int.fetchOne(db, sql: query) ?? 0
+            guard copied == expected else {
+                throw ProgressError.rejected(
+                    "The table \(table.name) has \(expected) rows, but its copy has \(copied). The copy was discarded.")
+            }
+            counts[table.name] = copied
+        }
+        try GeneratedIDs.advance(to: snapshot.read(GeneratedIDs.highest), of: tables, db)
+        return counts
+    }
+
+    /// So that every foreign key can be checked when its row is inserted.
+    private static func parentsFirst(_ tables: [Table]) -> [Table] {
+        var (sorted, seen): ([Table], Set<String>) = ([], [])
+        func visit(_ name: String) {
+            guard seen.insert(name).inserted, let table = tables.first(where: { $0.name == name }) else { return }
+            for key in table.foreignKeys { visit(key.parent) }
+            sorted.append(table)
+        }
+        for table in tables { visit(table.name) }
+        return sorted
+    }
+
+    /// A database can have other URLs too. Then it is refused because it is not empty.
+    private static func resolved(_ location: StoreLocation) -> String? {
+        switch location {
+        case .folder(let path): StoreLocation.url(ofFolder: path).resolvingSymlinksInPath().path
+        case .postgres(let url): url.textWithoutPassword ?? url.textWithPassword
+        }
+    }
+}
