@@ -62,6 +62,7 @@ package struct HTTPClient: Sendable {
         shardlab_curl_set_number(curl, handle, CURLOPT_NOSIGNAL, 1)
         shardlab_curl_set_number(curl, handle, CURLOPT_TIMEOUT, timeoutSeconds)
         if origin.isLoopback { shardlab_curl_set_pointer(curl, handle, CURLOPT_PROXY, "") }
+        if let file = CertificateAuthorities.file { shardlab_curl_set_pointer(curl, handle, CURLOPT_CAINFO, file) }
         if let body {
             shardlab_curl_set_number(curl, handle, CURLOPT_POSTFIELDSIZE, body.count)
             shardlab_curl_set_pointer(curl, handle, CURLOPT_COPYPOSTFIELDS, Array(body) + [0])
