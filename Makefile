@@ -35,9 +35,11 @@ $(FRONTEND): .ci/swift-frontend
 	@install -D $< $@
 	@ln -sfn "$$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/swift".*|\1|p')" $(@D)/../lib
 
-# Write a Debian package into this folder.
+# Write a Debian package, and an archive for other Linux systems, into this folder.
 package: build
+	@.ci/setup package
 	@.ci/package/debian $(PROGRAM) .
+	@.ci/package/archive $(PROGRAM) .
 
 # The installation prefix. DESTDIR is prepended to it, and is only set by packagers.
 PREFIX ?= /usr/local
@@ -78,4 +80,4 @@ format:
 	swift format --in-place --recursive --parallel Package.swift Sources Tests
 
 clean:
-	rm -rf .build shardlab_*.deb
+	rm -rf .build shardlab_*.deb shardlab-*.tar.gz

@@ -4,8 +4,9 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 from pathlib import Path
+
+from using import fail, output
 
 
 def installed(package: str, field: str) -> str:
@@ -29,17 +30,17 @@ def with_dependencies(relations: str) -> list[str]:
 
 
 class Root:
-    def __init__(self, path: Path, package: Path):
-        """Holds the libraries of the packages that `package` depends on, as far as they are installed here."""
+    def __init__(self, path: Path, relations: str):
+        """Holds the libraries of the packages that `relations` asks for, as far as they are installed here."""
         self.path = path
         for name in ["usr/lib", "usr/lib64", "usr/bin", "usr/sbin", "home", "var/lib/dpkg/info", "var/lib/dpkg/updates"]:
             (path / name).mkdir(parents=True)
         for name in ["lib", "lib64", "bin", "sbin"]:
             (path / name).symlink_to(f"usr/{name}")
 
-        names = with_dependencies(self.output("dpkg-deb", "-f", package, "Depends"))
-        (path / "var/lib/dpkg/status").write_text(self.output("dpkg-query", "-s", *names))
-        for file in self.output("dpkg-query", "-L", *names).splitlines():
+        names = with_dependencies(relations)
+        (path / "var/lib/dpkg/status").write_text(output("dpkg-query", "-s", *names))
+        for file in output("dpkg-query", "-L", *names).splitlines():
             if re.search(r"/lib.*\.so[.0-9]*$", file) and os.path.isfile(file):
                 target = path / file.lstrip("/")
                 target.parent.mkdir(parents=True, exist_ok=True)
@@ -47,22 +48,14 @@ class Root:
 
     def dpkg(self, *arguments):
         """dpkg refuses a package whose dependencies the root does not have."""
-        self.output("dpkg", f"--root={self.path}", "--force-not-root", *arguments)
+        output("dpkg", f"--root={self.path}", "--force-not-root", "--force-script-chrootless", *arguments)
 
     def run(self, *command: str, typed: str = "") -> str:
         """What a program of the root prints. It runs in the root's folder /home, with the root's libraries."""
         program = self.path / "usr/bin" / command[0]
         folders = {str(file.parent) for file in self.path.glob("usr/lib/**/*.so*")}
         environment = {"HOME": str(self.path / "home"), "LC_ALL": "C.UTF-8", "LD_LIBRARY_PATH": ":".join(folders)}
-        for library, file in re.findall(r"(\S+) => (.*?)(?: \(|$)", self.output("ldd", program, env=environment), re.M):
+        for library, file in re.findall(r"(\S+) => (.*?)(?: \(|$)", output("ldd", program, env=environment), re.M):
             if not file.startswith(str(self.path)):
-                sys.exit(f"package: FAILED, no package that it depends on has {library}.")
-        return self.output(program, *command[1:], env=environment, input=typed, cwd=self.path / "home")
-
-    def output(self, *command, **options) -> str:
-        words = [str(word) for word in command]
-        result = subprocess.run(words, capture_output=True, text=True, **options)
-        if result.returncode != 0:
-            said = result.stdout[-2000:] + result.stderr[-2000:]
-            sys.exit(f"package: FAILED, {' '.join(words)} ends with {result.returncode}:\n{said}")
-        return result.stdout
+                fail(f"no package that it depends on has {library}.")
+        return output(program, *command[1:], env=environment, input=typed, cwd=self.path / "home")

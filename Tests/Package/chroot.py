@@ -1,0 +1,44 @@
+"""Runs programs inside a folder as the root of the file system."""
+
+import os
+import subprocess
+from pathlib import Path
+
+from using import output
+
+# The mounts exist only in the command's own namespace.
+UNSHARE = ["unshare", "--mount", *([] if os.geteuid() == 0 else ["--map-root-user"])]
+MOUNTS = 'mount --rbind /proc "$0/proc" && mount --rbind /dev "$0/dev"'
+
+
+def is_possible() -> bool:
+    return subprocess.run([*UNSHARE, "true"], capture_output=True).returncode == 0
+
+
+def bootstrap(path: Path) -> "Chroot":
+    """A minimal Debian 12, from the mirror that apt uses here. This needs root."""
+    sites = output("apt-get", "indextargets", "--format", "$(REPO_URI)", "Origin: Debian", "Codename: bookworm")
+    output("debootstrap", "--variant=minbase", "bookworm", path, *sites.split()[:1])
+    return Chroot(path)
+
+
+class Chroot:
+    def __init__(self, path: Path):
+        self.path, self.user, self.folder = path, "0", "/home"
+        self.environment = {"HOME": "/home", "PATH": "/usr/local/bin:/usr/bin:/usr/sbin:/bin:/sbin", "LC_ALL": "C.UTF-8"}
+        for name in ["proc", "dev", "tmp", "home"]:
+            (path / name).mkdir(exist_ok=True)
+
+    def command(self, *words: str, writable: list[str] | None = None, **variables: str) -> list[str]:
+        """With `writable`, all other folders are read-only."""
+        mounts = [MOUNTS]
+        if writable is not None:
+            mounts += [f'mount --bind "$0{folder}" "$0{folder}"' for folder in writable]
+            mounts += ['mount --rbind "$0" "$0"', 'mount -o remount,bind,ro "$0"']
+        environment = [f"{name}={value}" for name, value in (self.environment | variables).items()]
+        user = [] if self.user == "0" else [f"--setuid={self.user}", f"--setgid={self.user}"]
+        enter = ["env", "-i", *environment, "unshare", f"--root={self.path}", f"--wd={self.folder}", *user]
+        return [*UNSHARE, "sh", "-c", " && ".join([*mounts, 'exec "$@"']), str(self.path), *enter, *words]
+
+    def run(self, *words: str, typed: str = "") -> str:
+        return output(*self.command(*words), input=typed)
