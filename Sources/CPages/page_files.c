@@ -72,6 +72,9 @@ static const struct page_file files[] = {
     {"live.js", JS, (text){
         #embed "scripts/live.js" suffix(, 0)
     }},
+    {"lti.js", JS, (text){
+        #embed "scripts/lti.js" suffix(, 0)
+    }},
     {"managing.js", JS, (text){
         #embed "scripts/managing.js" suffix(, 0)
     }},

@@ -22,6 +22,8 @@ package struct Member: Sendable, Hashable {
 package struct Membership: Sendable, Hashable {
     package let labClass: LabClass
     package let role: Role
+    /// When the person last came from the class's course in a platform; 0 if never.
+    var lastLaunch: Int64 = 0
 }
 
 extension ClassStore {
@@ -45,10 +47,15 @@ extension ClassStore {
     package func memberships(of person: Person) throws(ProgressError) -> [Membership] {
         if person.isAdministrator { return try classes().map { Membership(labClass: $0, role: .administrator) } }
         return try progress.read { db in
-            let query = "SELECT class.*, role FROM member JOIN class ON class.id = class WHERE person = ? ORDER BY id"
+            let query = """
+                SELECT class.*, role, COALESCE(launched, 0) AS launched
+                FROM member LEFT JOIN platform_member USING (class, person) JOIN class ON class.id = member.class
+                WHERE member.person = ? ORDER BY id
+                """
             return try Row.fetchAll(db, sql: query, arguments: [person.id]).map { row in
                 Membership(
-                    labClass: try LabClass(row), role: Role(rawValue: try row.decode(forColumn: "role")) ?? .learner)
+                    labClass: try LabClass(row), role: Role(rawValue: try row.decode(forColumn: "role")) ?? .learner,
+                    lastLaunch: try row.decode(forColumn: "launched"))
             }
         }
     }

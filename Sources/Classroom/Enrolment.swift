@@ -22,9 +22,11 @@ package struct ScheduledClass: Sendable {
 }
 
 extension Enrolment {
-    /// In the last of the classes that has the lab, preferably one that they do not teach; nil if there is none.
+    /// In the last of the classes that has the lab, preferably one that they do not teach; nil if there is none. A class that
+    /// they have launched from a platform more recently counts as later.
     package init?(of person: Person, lab: String, in classes: [ScheduledClass]) {
         let candidates = classes.filter { $0.schedule.contains(lab) }
+            .sorted { $0.membership.lastLaunch < $1.membership.lastLaunch }
         guard let found = candidates.last(where: { $0.membership.role == .learner }) ?? candidates.last else {
             return nil
         }
@@ -46,7 +48,7 @@ extension ClassStore {
         return classes
     }
 
-    /// Of the classes that have the lab, the one that was created last; nil if there is none.
+    /// Nil if none of the person's classes has the lab.
     package func enrolment(of person: Person, lab: String) throws(ProgressError) -> Enrolment? {
         Enrolment(of: person, lab: lab, in: try scheduledClasses(of: person))
     }

@@ -11,6 +11,11 @@ package struct Platform: Sendable, Hashable {
     package var deployments: [String]
     /// Further origins of its services. A hosted Canvas has them on the school's own host.
     package var serviceOrigins: [String]
+    /// What requests for access tokens name as their audience, if it is not `tokenURL`. Brightspace has its own.
+    package var audience: String?
+
+    package static let maxFieldBytes = 1_000
+    package static let maxListLength = 1_000
 
     package init(
         name: String, issuer: String, clientID: String, authURL: String, tokenURL: String, jwksURL: String,
@@ -21,8 +26,36 @@ package struct Platform: Sendable, Hashable {
         (self.deployments, self.serviceOrigins) = (deployments, serviceOrigins)
     }
 
+    package var origins: [Origin] { ([issuer, authURL, tokenURL, jwksURL] + serviceOrigins).compactMap(Origin.init) }
+
     /// A client that calls only this platform's addresses.
-    package var client: HTTPClient {
-        HTTPClient(origins: Set(([issuer, authURL, tokenURL, jwksURL] + serviceOrigins).compactMap(Origin.init)))
+    package var client: HTTPClient { HTTPClient(origins: Set(origins)) }
+
+    /// The same settings without repeated entries, and with service origins reduced to scheme, host and port.
+    package func validated() throws(LTIError) -> Platform {
+        let addresses: [(String, String)] =
+            [("authentication URL", authURL), ("token URL", tokenURL), ("key set URL", jwksURL)]
+            + serviceOrigins.map { ("service origin", $0) }
+        let texts: [(String, String)] =
+            [("name", name), ("issuer", issuer), ("client ID", clientID), ("audience", audience ?? "-")]
+            + deployments.map { ("deployment ID", $0) }
+        for (label, text) in texts + addresses where !text.isPlainLine(maxBytes: Self.maxFieldBytes) {
+            throw LTIError("The \(label) must be one line of 1 to 1,000 bytes.")
+        }
+        for (label, url) in addresses where Origin(url) == nil || url.contains("#") {
+            throw LTIError("The \(label) \(url.quoted) is not a valid HTTPS URL.")
+        }
+        var platform: Platform = self
+        platform.deployments = Self.distinct(deployments)
+        platform.serviceOrigins = Self.distinct(serviceOrigins.compactMap { Origin($0)?.description })
+        guard max(platform.deployments.count, platform.serviceOrigins.count) <= Self.maxListLength else {
+            throw LTIError("A platform can have at most 1,000 deployments and 1,000 service origins.")
+        }
+        return platform
+    }
+
+    private static func distinct(_ texts: [String]) -> [String] {
+        var seen: Set<String> = []
+        return texts.filter { seen.insert($0).inserted }
     }
 }

@@ -51,6 +51,7 @@ package struct LabSite: Sendable {
             monitoring.addMetrics(to: router)
             ClassRoutes(services: services, labs: labs, grader: grader).add(to: router)
             PackRoutes(authenticator: authenticator, labs: labs, checker: packChecker).add(to: router)
+            LTIRoutes(authenticator: authenticator, labs: labs).add(to: router)
         }
         // Middleware applies only to the routes that are added after it.
         if let workers { router.add(middleware: WorkerMiddleware(workers: workers, forms: forms)) }

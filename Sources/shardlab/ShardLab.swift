@@ -13,8 +13,8 @@ struct ShardLab: ParsableCommand {
         subcommands: [
             Run.self, Serve.self, List.self, Show.self, ShellCommand.self, New.self, Preview.self, Lint.self, Test.self,
             Schema.self, Export.self, PackCommand.self, Add.self, Remove.self, ProgressCommand.self,
-            Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, StoreCommand.self, Bench.self,
-            Version.self,
+            Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, StoreCommand.self,
+            LTICommand.self, Bench.self, Version.self,
         ])
 
     /// Parses the arguments, runs the command and ends the process with its exit code.

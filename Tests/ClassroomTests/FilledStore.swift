@@ -1,5 +1,6 @@
 import Classroom
 import Foundation
+import LTI
 import LabEngine
 import LabLibrary
 import Progress
@@ -15,6 +16,11 @@ final class FilledStore {
     init() throws {
         store = try ProgressStore(folder: folder)
         classes = ClassStore(store)
+        let url = "https://lms.example.org"
+        try classes.register(
+            Platform(
+                name: "LMS", issuer: url, clientID: "1", authURL: url, tokenURL: url, jwksURL: url, deployments: []),
+            clock: 1)
     }
 
     deinit { try? FileManager.default.removeItem(at: folder) }
@@ -27,7 +33,8 @@ final class FilledStore {
         try execute(
             """
             INSERT INTO replay_run (class, total) VALUES (:class, 1);
-            INSERT INTO grade_column (class, lab, target) VALUES (:class, 't/base', :text)
+            INSERT INTO grade_column (class, lab, target) VALUES (:class, 't/base', :text);
+            INSERT INTO platform_context (class, platform, deployment, context) SELECT :class, id, '1', :text FROM platform
             """,
             ["class": labClass.id, "text": name])
         _ = try addPack("p\(labClass.id)", lab: "p\(labClass.id)/lab", to: labClass, clock: 1)
@@ -81,10 +88,13 @@ final class FilledStore {
             INSERT INTO upload (class, person, file_name, digest, uploaded, is_pending, content)
                 VALUES (:class, :person, 'work', :text, 1, 0, CAST(:text AS BLOB));
             INSERT INTO replaced_grade (class, person, lab, old_grade) VALUES (:class, :person, 't/base', :text);
+            INSERT INTO platform_user (platform, subject, person, name)
+                SELECT id, :subject, :person, :subject FROM platform WHERE TRUE ON CONFLICT DO NOTHING;
+            INSERT INTO platform_member (class, person, subject) VALUES (:class, :person, :text);
             INSERT INTO attempt_check (class, attempt, is_pending, problem)
                 SELECT :class, attempt.id, 0, :text FROM attempt JOIN learner ON learner = learner.id WHERE person = :person
             """,
-            ["class": labClass.id, "person": person, "text": text])
+            ["class": labClass.id, "person": person, "text": text, "subject": "user \(person)"])
     }
 
     func execute(_ sql: String, _ arguments: StatementArguments = []) throws {

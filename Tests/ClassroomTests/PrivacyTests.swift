@@ -10,8 +10,11 @@ struct PrivacyTests {
     /// Tables that hold nothing about a single person. Every other table must be covered by export and deletion.
     private static let classTables: Set<String> = [
         "class", "assignment", "roster", "grade_column", "replay_run", "pack", "pack_item",
+        "platform_context",
     ]
-    private static let serverTables: Set<String> = ["setting", "logic", "lab_file", "logic_file"]
+    private static let serverTables: Set<String> = [
+        "setting", "logic", "lab_file", "logic_file", "platform", "tool_key", "used_nonce", "registration_code",
+    ]
     /// Packs are downloaded as files.
     private static let packTables: Set<String> = ["pack_part", "private_lab"]
     /// They are exported as `attempts`, or derived from exported names.
@@ -87,7 +90,8 @@ struct PrivacyTests {
         // As on systems where SQLite keeps deleted rows, or after it has moved them.
         try filled.execute("PRAGMA secure_delete = OFF")
         #expect(try classes.deleteMember(person.id, of: labClass.id))
-        #expect(try Set(filled.counts().filter { $0.value > 0 }.keys) == Self.classTables.union(Self.packTables))
+        let remaining = Set(try filled.counts().filter { $0.value > 0 }.keys).subtracting(["platform"])
+        #expect(remaining == Self.classTables.union(Self.packTables))
         #expect(try !filled.contains("Learner 07"))
     }
 

@@ -1,4 +1,3 @@
-import Foundation
 package import LTI
 package import Progress
 import SQLCore
@@ -7,6 +6,8 @@ import SQLCore
 package struct RegisteredPlatform: Sendable, Hashable {
     package let id: Int64
     package var platform: Platform
+    /// Its secret is the same on all servers.
+    package let tickets: TicketSigner
 
     init(_ row: Row) throws {
         let lines: (String) throws -> [String] = {
@@ -18,6 +19,8 @@ package struct RegisteredPlatform: Sendable, Hashable {
             clientID: try row.decode(forColumn: "client_id"), authURL: try row.decode(forColumn: "auth_url"),
             tokenURL: try row.decode(forColumn: "token_url"), jwksURL: try row.decode(forColumn: "jwks_url"),
             deployments: try lines("deployments"), serviceOrigins: try lines("service_origins"))
+        platform.audience = try row.decode(forColumn: "audience")
+        tickets = TicketSigner(secret: try row.decode(forColumn: "secret"))
     }
 }
 
@@ -37,42 +40,99 @@ extension ClassStore {
         }
     }
 
-    /// Adds a platform, or replaces the settings of the one with the same issuer and client id.
+    package func platform(id: Int64) throws(ProgressError) -> RegisteredPlatform? {
+        try progress.read { db in try Self.platform(id: id, db) }
+    }
+
+    /// The number of classes that came from each platform, by its id.
+    package func platformClassCounts() throws(ProgressError) -> [Int64: Int] {
+        try progress.read { db in
+            var counts: [Int64: Int] = [:]
+            for row in try Row.fetchAll(db, sql: "SELECT platform, COUNT(*) FROM platform_context GROUP BY platform") {
+                counts[try row.decode(Int64.self, atIndex: 0)] = try row.decode(Int.self, atIndex: 1)
+            }
+            return counts
+        }
+    }
+
+    /// - Throws: `ProgressError.rejected` if a setting is not valid, or the issuer and client id are registered already.
     @discardableResult
     package func register(_ platform: Platform, clock: Int64) throws(ProgressError) -> RegisteredPlatform {
-        try progress.write { db in
+        let platform: Platform = try Self.validated(platform)
+        return try progress.write { db in
+            let key: StatementArguments = [platform.issuer, platform.clientID]
+            let existing = "SELECT id FROM platform WHERE issuer = ? AND client_id = ?"
+            if let id = try Int64.fetchOne(db, sql: existing, arguments: key) {
+                throw ProgressError.rejected("This issuer and client ID are already registered as platform \(id).")
+            }
             let rows: [Row] = try Row.fetchAll(
                 db,
                 sql: """
-                    INSERT INTO platform
-                        (name, issuer, client_id, auth_url, token_url, jwks_url, deployments, service_origins, created)
-                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
-                    ON CONFLICT (issuer, client_id) DO UPDATE SET name = excluded.name, auth_url = excluded.auth_url,
-                        token_url = excluded.token_url, jwks_url = excluded.jwks_url,
-                        deployments = excluded.deployments, service_origins = excluded.service_origins
-                    RETURNING *
+                    INSERT INTO platform (name, issuer, client_id, auth_url, token_url, jwks_url, deployments,
+                        service_origins, audience, secret, created)
+                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) RETURNING *
                     """,
                 arguments: [
                     platform.name, platform.issuer, platform.clientID, platform.authURL, platform.tokenURL,
                     platform.jwksURL, platform.deployments.joined(separator: "\n"),
-                    platform.serviceOrigins.joined(separator: "\n"), clock,
+                    platform.serviceOrigins.joined(separator: "\n"), platform.audience, Token.random() + Token.random(),
+                    clock,
                 ])
             return try RegisteredPlatform(rows[0])
         }
     }
 
-    /// The key that all servers on this store sign with. It is generated on first use.
-    package func signingKey(clock: Int64) throws -> SigningKey {
-        let query = "SELECT private_key FROM tool_key ORDER BY created DESC, id LIMIT 1"
-        if let der = try progress.read({ try Data.fetchOne($0, sql: query) }) { return try SigningKey(der: der) }
-        let key: SigningKey = try SigningKey.generate()
-        let stored: Data = try progress.write { db in
-            if let der = try Data.fetchOne(db, sql: query) { return der }
-            try db.execute(
-                sql: "INSERT INTO tool_key (id, private_key, created) VALUES (?, ?, ?)",
-                arguments: [key.id, key.der, clock])
-            return key.der
+    /// Changes any setting but the issuer and the client id, to which people's identities belong.
+    @discardableResult
+    package func changePlatform(
+        _ id: Int64, _ change: (inout Platform) -> Void
+    ) throws(ProgressError) -> RegisteredPlatform {
+        try progress.write { db in
+            guard var stored = try Self.platform(id: id, db) else { throw Self.unknownPlatform(id) }
+            change(&stored.platform)
+            let platform: Platform = try Self.validated(stored.platform)
+            let rows: [Row] = try Row.fetchAll(
+                db,
+                sql: """
+                    UPDATE platform SET name = ?, auth_url = ?, token_url = ?, jwks_url = ?, deployments = ?,
+                        service_origins = ?, audience = ?
+                    WHERE id = ? RETURNING *
+                    """,
+                arguments: [
+                    platform.name, platform.authURL, platform.tokenURL, platform.jwksURL,
+                    platform.deployments.joined(separator: "\n"), platform.serviceOrigins.joined(separator: "\n"),
+                    platform.audience, id,
+                ])
+            return try RegisteredPlatform(rows[0])
         }
-        return try SigningKey(der: stored)
+    }
+
+    /// Its classes and people stay, but are no longer linked to it.
+    @discardableResult
+    package func removePlatform(_ id: Int64) throws(ProgressError) -> RegisteredPlatform {
+        try progress.write { db in
+            guard let stored = try Self.platform(id: id, db) else { throw Self.unknownPlatform(id) }
+            try db.execute(
+                sql: """
+                    DELETE FROM platform_member WHERE class IN (SELECT class FROM platform_context WHERE platform = :id);
+                    DELETE FROM platform WHERE id = :id
+                    """,
+                arguments: ["id": id])
+            return stored
+        }
+    }
+
+    package static func unknownPlatform(_ id: Int64) -> ProgressError { .rejected("There is no platform \(id).") }
+
+    private static func platform(id: Int64, _ db: Database) throws -> RegisteredPlatform? {
+        try Row.fetchOne(db, sql: "SELECT * FROM platform WHERE id = ?", arguments: [id]).map(RegisteredPlatform.init)
+    }
+
+    private static func validated(_ platform: Platform) throws(ProgressError) -> Platform {
+        do {
+            return try platform.validated()
+        } catch {
+            throw .rejected(error.description)
+        }
     }
 }

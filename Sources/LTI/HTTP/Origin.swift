@@ -1,6 +1,7 @@
 /// The scheme, host and port of an address that the server may call: HTTPS, or HTTP on loopback.
 package struct Origin: Sendable, Hashable, CustomStringConvertible {
     package let description: String
+    package let host: String
     let isLoopback: Bool
 
     /// Nil for other addresses, and for those that two parsers might read differently, such as one with a user name.
@@ -12,6 +13,7 @@ package struct Origin: Sendable, Hashable, CustomStringConvertible {
         guard scheme == "https" || isLoopback else { return nil }
         let defaultPort: Int = scheme == "https" ? 443 : 80
         let port: Int = match.3.flatMap { Int($0) } ?? defaultPort
+        self.host = String(host)
         description = "\(scheme)://\(host)" + (port == defaultPort ? "" : ":\(port)")
     }
 }

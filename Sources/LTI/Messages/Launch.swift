@@ -1,5 +1,13 @@
 /// The claims of a launch that has been verified.
 package struct Launch: Sendable {
+    package enum Message: String, Sendable {
+        case resourceLink = "LtiResourceLinkRequest"
+        case deepLinking = "LtiDeepLinkingRequest"
+    }
+
+    /// The specification's limit for the ids of subjects, contexts and deployments.
+    static let maxIDBytes = 255
+
     package let claims: JSON
 
     package init(verified claims: JSON) {
@@ -8,4 +16,35 @@ package struct Launch: Sendable {
 
     /// A claim of the core specification, such as `context`.
     package subscript(core name: String) -> JSON { claims["https://purl.imsglobal.org/spec/lti/claim/\(name)"] }
+
+    package var message: Message { self[core: "message_type"].string.flatMap(Message.init) ?? .resourceLink }
+
+    package var deployment: String { self[core: "deployment_id"].identifier ?? "" }
+
+    /// The id of the platform's course.
+    package var contextID: String { self[core: "context"]["id"].identifier ?? "" }
+
+    package var contextTitle: String? {
+        ["title", "label"].compactMap { self[core: "context"][$0].string }.first { !$0.isEmpty }
+    }
+
+    package var member: PlatformMember {
+        PlatformMember(subject: claims["sub"].identifier ?? "", fields: claims, roles: self[core: "roles"])
+    }
+
+    /// The id of the lab that the link opens.
+    package var lab: String? { custom("lab") }
+
+    /// The id of the course of labs that the link opens.
+    package var course: String? { custom("course") }
+
+    /// A custom parameter of the link; nil if it is missing or empty.
+    package func custom(_ name: String) -> String? {
+        self[core: "custom"][name].string.flatMap { $0.isEmpty ? nil : $0 }
+    }
+}
+
+extension JSON {
+    /// Ids are strings by the specification, but some platforms send numbers.
+    var identifier: String? { string ?? number.flatMap { Int64(exactly: $0) }.map { String($0) } }
 }

@@ -23,11 +23,15 @@ package struct JWT: Sendable {
         (message, signature) = (Data("\(parts[0]).\(parts[1])".utf8), bytes[2])
     }
 
-    /// - Parameter jwk: An entry of the sender's key set.
-    package func verify(with jwk: JSON) throws(LTIError) {
+    package func checkAlgorithm() throws(LTIError) {
         guard header["alg"].string == Self.algorithm else {
             throw LTIError("The token's algorithm is not \(Self.algorithm).")
         }
+    }
+
+    /// - Parameter jwk: An entry of the sender's key set.
+    package func verify(with jwk: JSON) throws(LTIError) {
+        try checkAlgorithm()
         let numbers: [Data] = ["n", "e"].map { jwk[$0].string.flatMap(Data.init(base64URL:)) ?? Data() }
         guard try RSAKey(modulus: numbers[0], exponent: numbers[1]).isValid(signature, of: message) else {
             throw LTIError("The token's signature is not valid.")

@@ -30,6 +30,11 @@ enum RouteTable {
             GET /healthz
             GET /readyz
             GET /labs/:topic/:name/thumbnail.svg
+            GET /lti/jwks
+            POST /lti/launch
+            GET /lti/login
+            POST /lti/login
+            GET /lti/register
             GET /preview
             POST /preview
             GET /preview/version
@@ -132,6 +137,8 @@ enum RouteTable {
             """
             POST /classes
             GET /metrics
+            GET /platforms
+            POST /platforms
             """
         ),
     ]

@@ -38,9 +38,11 @@ struct LearnerView: Sendable, Codable {
                 return .seeOther(
                     next.pathOrHome, setting: context.siteURL.cookie(cookieName, value: String(address.id)))
             }
-            return .seeOther(address.path(), setting: context.siteURL.cookie(cookieName, value: "", maxAge: 0))
+            return .seeOther(address.path(), setting: leaving(context))
         }
     }
+
+    static func leaving(_ context: SiteContext) -> Cookie { context.siteURL.cookie(cookieName, value: "", maxAge: 0) }
 }
 
 extension Visitor {

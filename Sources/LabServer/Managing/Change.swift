@@ -5,6 +5,7 @@ enum Change: String, FormOutcome {
     case packChosen, packRemoved, packDiscarded
     case added, renamed, role, merged, revoked, removed, deleted
     case roster, rosterRemoved, matched
+    case platformAdded, platformRemoved
 
     var text: String {
         switch self {
@@ -29,6 +30,8 @@ enum Change: String, FormOutcome {
         case .roster: "Roster uploaded."
         case .rosterRemoved: "Roster removed."
         case .matched: "Roster entry saved."
+        case .platformAdded: "Platform added."
+        case .platformRemoved: "Platform removed. Its classes are kept."
         }
     }
 }

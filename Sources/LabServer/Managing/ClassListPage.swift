@@ -38,7 +38,11 @@ struct ClassListPage {
                 </div>
                 """
         }
-        return Self.frame("Classes", notice: notice, "<div class=\"page-head\"><h1>Classes</h1></div>\(body)")
+        let platforms: Markup = """
+            <p class="buttons"><a class="button" href="\(PlatformsPage.path)">Learning platforms</a></p>
+            """
+        let head: Markup = "<div class=\"page-head\"><h1>Classes</h1>\(if: isAdministrator, platforms)</div>"
+        return Self.frame("Classes", notice: notice, "\(head)\(body)")
     }
 
     /// Only staff see the size.

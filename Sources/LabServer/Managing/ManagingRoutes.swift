@@ -25,6 +25,11 @@ struct ManagingRoutes: Sendable {
         } form: {
             try ClassListForm(request: $0).perform()
         }
+        add(PlatformsPage.path, to: router) {
+            try PlatformsPage(request: $0).html(notice: $1)
+        } form: {
+            try PlatformsForm(request: $0).perform()
+        }
         add("\(base)/people", to: router, page: people) { try PeopleForm(request: ClassRequest($0)).perform() }
         add("\(base)/people/:person", to: router) {
             try PersonPage(ClassRequest($0)).html(notice: $1)

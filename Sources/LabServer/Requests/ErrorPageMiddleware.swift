@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LTI
 import LabHosting
 import Logging
 import Progress
@@ -16,6 +17,8 @@ struct ErrorPageMiddleware: RouterMiddleware {
         var response: Response
         do {
             response = try await next(request, context)
+        } catch let error as LTIError where context.isLTI {
+            response = LTIPage.refusal(error, context)
         } catch {
             response = Self.page(for: error, isForm: !request.isReadOnly, logger: context.logger)
         }

@@ -6,9 +6,7 @@ struct SecurityHeadersMiddleware: RouterMiddleware {
     typealias Context = SiteContext
 
     private static let headers: HTTPFields = [
-        .contentSecurityPolicy:
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
-            + "form-action 'self'; frame-src 'self'; frame-ancestors 'self'; base-uri 'none'",
+        .contentSecurityPolicy: ContentPolicy().header,
         .xContentTypeOptions: "nosniff",
         HTTPField.Name("Referrer-Policy")!: "same-origin",
         .crossOriginResourcePolicy: "same-origin",
@@ -18,6 +16,8 @@ struct SecurityHeadersMiddleware: RouterMiddleware {
         _ request: Request, context: Context, next: (Request, Context) async throws -> Response
     ) async throws -> Response {
         var response = try await next(request, context)
+        // An error page has nothing to click on, and a platform's frame would otherwise stay blank.
+        if context.isLTI, response.status.code >= 400 { response = response.allowing(frames: .any) }
         for field in Self.headers where !response.headers.contains(field.name) { response.headers.append(field) }
         if response.headers[.cacheControl] == nil { response.headers[.cacheControl] = "no-store" }
         return response

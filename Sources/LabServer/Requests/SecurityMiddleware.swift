@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LTI
 
 /// Rejects requests for unknown host names, forms from other sites, and proxied requests to a single-user site.
 struct SecurityMiddleware: RouterMiddleware {
@@ -7,6 +8,8 @@ struct SecurityMiddleware: RouterMiddleware {
 
     let hosts: HostRule
 
+    /// Platforms post to these. A login changes nothing, and a launch is signed and bound to the browser.
+    private static let crossSitePaths: Set<String?> = [ToolURLs.loginPath, ToolURLs.launchPath]
     private static let fetchSite = HTTPField.Name("Sec-Fetch-Site")!
     private static let proxyHeaders = [
         "Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP",
@@ -29,7 +32,9 @@ struct SecurityMiddleware: RouterMiddleware {
                 "This server was started for a single user and cannot be used through a proxy. Start it with --public-url, or with --name and its public host name."
             )
         }
-        if !request.isReadOnly { try Self.checkOrigin(of: request, publicURL: context.publicURL) }
+        if !request.isReadOnly, !Self.crossSitePaths.contains(context.endpointPath) {
+            try Self.checkOrigin(of: request, publicURL: context.publicURL)
+        }
         return try await next(request, context)
     }
 

@@ -1,0 +1,79 @@
+package import LTI
+package import Progress
+import SQLCore
+
+/// Who has launched, and into which class.
+package struct Arrival: Sendable {
+    package let person: Person
+    package let labClass: LabClass
+    /// Never that of administrator.
+    package let role: Role
+}
+
+extension ClassStore {
+    /// Uses up the launch's nonce, and creates or updates its class, person and membership.
+    ///
+    /// - Parameter expires: When the login that the nonce belongs to expires.
+    /// - Throws: `LTIError` if the nonce has been used, or the person has no role in the course.
+    package func accept(_ launch: Launch, from platform: Int64, expires: Int64, clock: Int64) throws -> Arrival {
+        guard let role = Role(platformRoles: launch.member.roles) else {
+            throw LTIError("The user has no role as a learner, assistant or instructor in this course.")
+        }
+        let arrival: Arrival? = try progress.write { db in
+            guard try Self.takeNonce(launch.claims["nonce"].string ?? "", expires: expires, clock: clock, db) else {
+                return nil
+            }
+            let labClass: LabClass = try Self.labClass(for: launch, from: platform, clock: clock, db)
+            let person = try Self.enrol(launch.member, as: role, from: platform, in: labClass.id, clock: clock, db)
+            try Self.noteLaunch(by: person.id, in: labClass.id, clock: clock, db)
+            return Arrival(person: person, labClass: labClass, role: role)
+        }
+        guard let arrival else { throw LTIError("The launch was replayed: its nonce has been used already.") }
+        return arrival
+    }
+
+    /// A nonce is kept for as long as a server with a slow clock would accept its login.
+    private static func takeNonce(_ nonce: String, expires: Int64, clock: Int64, _ db: Database) throws -> Bool {
+        try db.execute(sql: "DELETE FROM used_nonce WHERE expires < ?", arguments: [clock - Launch.maxSkewSeconds])
+        try db.execute(
+            sql: "INSERT INTO used_nonce (nonce, expires) VALUES (?, ?) ON CONFLICT DO NOTHING",
+            arguments: [nonce, expires])
+        return db.changesCount == 1
+    }
+
+    /// A new class has only the labs that are linked, unless its first launch is a link to the whole catalogue.
+    private static func labClass(for launch: Launch, from platform: Int64, clock: Int64, _ db: Database) throws
+        -> LabClass
+    {
+        let query = """
+            SELECT class.* FROM platform_context JOIN class ON class.id = platform_context.class
+            WHERE platform = ? AND deployment = ? AND context = ?
+            """
+        if let row = try Row.fetchOne(db, sql: query, arguments: [platform, launch.deployment, launch.contextID]) {
+            return try LabClass(row)
+        }
+        let name: String = launch.contextTitle.flatMap(usableName) ?? "Untitled course"
+        var labClass: LabClass = try addClass(named: name, admission: .closed, clock: clock, db)
+        labClass.hasAllLabs = launch.message == .resourceLink && launch.lab == nil && launch.course == nil
+        try db.execute(
+            sql: """
+                UPDATE class SET has_all_labs = :all WHERE id = :class;
+                INSERT INTO platform_context (class, platform, deployment, context)
+                    VALUES (:class, :platform, :deployment, :context)
+                """,
+            arguments: [
+                "all": labClass.hasAllLabs, "class": labClass.id, "platform": platform,
+                "deployment": launch.deployment, "context": launch.contextID,
+            ])
+        return labClass
+    }
+
+    /// A person's launches stay in order, also within one second and across servers.
+    private static func noteLaunch(by person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
+        let others = "SELECT COALESCE(MAX(launched), 0) FROM platform_member WHERE person = ? AND class <> ?"
+        let latest: Int64 = try Int64.fetchOne(db, sql: others, arguments: [person, classID]) ?? 0
+        try db.execute(
+            sql: "UPDATE platform_member SET launched = ? WHERE class = ? AND person = ?",
+            arguments: [max(clock, latest + 1), classID, person])
+    }
+}

@@ -1,0 +1,43 @@
+import Classroom
+import Foundation
+import HTTPTypes
+import Hummingbird
+import LTI
+import LabHosting
+import Progress
+
+/// The routes that learning platforms use. An `LTIError` that one of them throws is shown and logged as a refusal.
+struct LTIRoutes: Sendable {
+    let authenticator: Authenticator
+    let labs: LabProvider
+
+    func add(to router: Router<SiteContext>) {
+        let services: SiteServices = authenticator.services
+        LoginRoutes(services: services).add(to: router)
+        LaunchRoutes(authenticator: authenticator, labs: labs).add(to: router)
+        RegistrationRoutes(services: services).add(to: router)
+        router.get(RouterPath(ToolURLs.jwksPath)) { request, context -> Response in
+            let keys: [SigningKey] = try await services.query(for: context.anonymousOwner(of: request)) {
+                try $0.publishedKeys(clock: PersistedSession.now())
+            }
+            let set: JSON = ["keys": .array(keys.map(\.jwk))]
+            return .text(String(decoding: set.data, as: UTF8.self), type: "application/json")
+        }
+    }
+}
+
+extension SiteContext {
+    var toolURLs: ToolURLs { ToolURLs(base: absoluteURL("")) }
+
+    var isLTI: Bool { endpointPath?.hasPrefix("/lti/") ?? false }
+
+    /// Requests without a session take turns at the store by their address, so a flood delays only its sender.
+    func anonymousOwner(of request: Request) -> String { "\n\(clientAddress(of: request))" }
+}
+
+extension Request {
+    /// Browsers only say so over HTTPS and to loopback.
+    var isFramed: Bool {
+        HTTPField.Name("Sec-Fetch-Dest").flatMap { headers[$0] }.map(["iframe", "frame"].contains) ?? false
+    }
+}

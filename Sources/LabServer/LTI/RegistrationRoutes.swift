@@ -1,0 +1,69 @@
+import Classroom
+import HTTPTypes
+import Hummingbird
+import LTI
+import LabViews
+import Progress
+
+/// Dynamic registration. The platform opens it in a frame without our cookies, so a one-time code authorizes it.
+struct RegistrationRoutes: Sendable {
+    let services: SiteServices
+
+    func add(to router: Router<SiteContext>) {
+        router.get(RouterPath(ToolURLs.registrationPath)) { try await register($0, $1) }
+    }
+
+    private func register(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let query: FormFields = request.query
+        guard let address = query["openid_configuration"] else {
+            let content: Markup = """
+                <p class="lead">This is a registration link. Enter it in your learning platform as the URL for dynamic
+                  registration, instead of opening it.</p>
+                """
+            return .page(LTIPage.page("Register ShardLab", content: content), status: .badRequest)
+        }
+        let registration = try DynamicRegistration(
+            configurationURL: address, token: query["registration_token"], urls: context.toolURLs)
+        let code: String = query["code"] ?? ""
+        let taken: Int64? = try await services.query(for: context.anonymousOwner(of: request)) {
+            try $0.takeRegistrationCode(code, clock: PersistedSession.now())
+        }
+        guard let expires = taken else {
+            throw LTIError("The registration link is not valid. It has expired, or has been used already.")
+        }
+        do {
+            return Self.finished(try await perform(registration))
+        } catch {
+            try await services.query {
+                try $0.restoreRegistrationCode(code, expires: expires, clock: PersistedSession.now())
+            }
+            throw error
+        }
+    }
+
+    private func perform(_ registration: DynamicRegistration) async throws -> Platform {
+        let platform: Platform = try await PlatformThreads.shared.run(for: "registration") {
+            try registration.perform()
+        }
+        do {
+            return try await services.query { try $0.register(platform, clock: PersistedSession.now()).platform }
+        } catch ProgressError.rejected(let reason) {
+            throw LTIError(reason)
+        }
+    }
+
+    private static func finished(_ platform: Platform) -> Response {
+        let deployment: Markup = """
+            <p class="notice">The platform has not sent a deployment ID. After you have installed the tool, add the ID on
+              ShardLab's page "Learning platforms". Launches are refused until then.</p>
+            """
+        let content: Markup = """
+            <p class="lead">ShardLab now knows <b>\(platform.name)</b>. Finish here, and then turn the tool on in the
+              platform.</p>
+            \(if: platform.deployments.isEmpty, deployment)
+            <p class="buttons"><button class="main" id="close" type="button">Finish</button></p>
+            """
+        return Response.page(LTIPage.page("ShardLab is registered", content: content))
+            .allowing(frames: .any)
+    }
+}

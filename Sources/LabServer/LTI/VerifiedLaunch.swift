@@ -1,0 +1,68 @@
+import Classroom
+import HTTPTypes
+import Hummingbird
+import LTI
+import LabFormat
+import LabHosting
+import LabViews
+import Logging
+import Progress
+
+/// A launch that has been accepted, with the person, the class and the labs that it stands for.
+struct VerifiedLaunch: Sendable {
+    let launch: Launch
+    let platform: RegisteredPlatform
+    let person: Person
+    let labClass: LabClass
+    let role: Role
+    /// The linked lab and course. Each is nil if the class cannot have it.
+    private(set) var lab: String?
+    private(set) var course: String?
+    /// The page that the link opens for a learner; nil for the catalogue.
+    private(set) var path: String?
+
+    /// Adds the linked labs to the class. It blocks.
+    init(_ launch: Launch, from platform: RegisteredPlatform, _ arrival: Arrival, labs: LabProvider) throws {
+        (self.launch, self.platform) = (launch, platform)
+        (person, labClass, role) = (arrival.person, arrival.labClass, arrival.role)
+        guard launch.message == .resourceLink, launch.lab != nil || launch.course != nil else { return }
+        let classes = ClassStore(labs.store)
+        let schedule: Schedule = try classes.schedule(of: labClass)
+        let catalogue: Catalogue = try labs.including(schedule.packs.map { [$0] } ?? []).catalogue()
+        let linkedCourse: Course? = launch.course.flatMap(catalogue.course)
+        var linked: [String] = []
+        if let id = launch.lab {
+            guard let found = catalogue.labs[id] else { return }
+            let parent: Course? = linkedCourse.flatMap { $0.labs.contains { $0.lab.name == id } ? $0 : nil }
+            (lab, course, path, linked) = (id, parent?.id, LabAddress(found, in: parent).path(), [id])
+        } else if let linkedCourse {
+            (course, path) = (linkedCourse.id, linkedCourse.pagePath())
+            linked = linkedCourse.labs.map(\.lab.name).filter { catalogue.labs[$0] != nil }
+        }
+        if !schedule.labs.isSuperset(of: linked) { try classes.assign(linked, to: labClass.id) }
+    }
+
+    /// Where the browser goes once it is signed in. The staff see a lab as its learners do, or else the dashboard.
+    func destination(_ context: SiteContext) -> Response {
+        if path == nil, let missing = launch.lab ?? launch.course { return notFound(missing, context) }
+        guard role > .learner else { return .seeOther(path ?? "/", setting: LearnerView.leaving(context)) }
+        let address = ClassAddress(labClass)
+        return .seeOther(path.map { address.path(LearnerView.part, [(ReturnPath.field, $0)]) } ?? address.path())
+    }
+
+    /// A copied course keeps its links, but its new class does not have the uploaded packs.
+    private func notFound(_ id: String, _ context: SiteContext) -> Response {
+        let kind: String = launch.lab == nil ? "course" : "lab"
+        context.logger.warning("LTI launch into class \(labClass.id) links to the unknown \(kind) \(id.quoted).")
+        let isInstructor: Bool = role >= .instructor
+        let advice: String =
+            isInstructor ? "Upload its pack to the class, or change the link." : "Please tell your instructor."
+        let (target, label): (String, String) =
+            isInstructor ? (ClassAddress(labClass).path("labs"), "Labs and deadlines") : ("/", "All labs")
+        let content: Markup = """
+            <p class="lead" role="alert">This link opens the \(kind) \(id.quoted), which the class does not have. \(advice)</p>
+            <p class="buttons"><a class="button main" href="\(target)">\(label)</a></p>
+            """
+        return .page(LTIPage.page("The \(kind) is not available", content: content), status: .notFound)
+    }
+}
