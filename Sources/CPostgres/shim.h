@@ -10,8 +10,10 @@
 
 /* libpq is loaded on first use. Linking it would slow down every start of the program. */
 #define SHARDLAB_CPOSTGRES_FUNCTIONS(F) \
-    F(PQconnectdbParams) F(PQstatus) F(PQtransactionStatus) F(PQerrorMessage) F(PQfinish) F(PQsetNoticeProcessor) \
-    F(PQprepare) F(PQexecPrepared) F(PQresultStatus) F(PQresultErrorField) F(PQclear) F(PQntuples) F(PQnfields) \
+    F(PQconnectdbParams) F(PQpingParams) F(PQconninfoParse) F(PQconninfoFree) F(PQstatus) F(PQerrorMessage) \
+    F(PQfinish) F(PQsetNoticeProcessor) F(PQparameterStatus) F(PQsetnonblocking) F(PQsocket) F(PQenterPipelineMode) \
+    F(PQsendPrepare) F(PQsendQueryPrepared) F(PQsendQueryParams) F(PQpipelineSync) F(PQflush) F(PQconsumeInput) \
+    F(PQisBusy) F(PQgetResult) F(PQresultStatus) F(PQresultErrorField) F(PQclear) F(PQntuples) F(PQnfields) \
     F(PQfname) F(PQftype) F(PQgetisnull) F(PQgetvalue) F(PQgetlength) F(PQcmdTuples)
 
 typedef struct {

@@ -1,27 +1,112 @@
 import Dispatch
+package import SQLCore
 import Synchronization
 
-/// A bounded number of connections, which are opened when they are needed.
+/// Runs transactions on a bounded number of connections, which are opened when they are needed.
 package final class PostgresPool: Sendable {
-    private static let waitSeconds = 30
-
-    private let url: PostgresURL
-    private let idle = Mutex<[PostgresConnection]>([])
-    private let permits: DispatchSemaphore
-
-    package init(_ url: PostgresURL, size: Int) {
-        self.url = url
-        permits = DispatchSemaphore(value: size)
+    private struct State {
+        var idle: [PostgresConnection] = []
+        var statistics = PoolStatistics()
     }
 
-    /// A connection that `body` leaves broken or within a transaction is closed.
-    package func withConnection<T>(_ body: (PostgresConnection) throws -> T) throws -> T {
-        guard permits.wait(timeout: .now() + .seconds(Self.waitSeconds)) == .success else {
-            throw PostgresError.poolExhausted
+    private let timeouts: PostgresTimeouts
+    private let connector: PostgresConnector
+    private let state = Mutex(State())
+    private let permits: DispatchSemaphore
+    /// One fewer, so that pages can be read while writers wait for a lock.
+    private let writingPermits: DispatchSemaphore
+
+    package init(_ url: PostgresURL, size: Int, timeouts: PostgresTimeouts) {
+        (self.timeouts, connector) = (timeouts, PostgresConnector(url, timeouts))
+        (permits, writingPermits) = (DispatchSemaphore(value: size), DispatchSemaphore(value: max(1, size - 1)))
+        state.withLock { $0.statistics.size = size }
+    }
+
+    package var statistics: PoolStatistics {
+        var (statistics, idle): (PoolStatistics, Int) = state.withLock { ($0.statistics, $0.idle.count) }
+        (statistics.open, statistics.isReachable) = (idle + statistics.inUse, connector.isReachable)
+        return statistics
+    }
+
+    /// `observer` gets the error when an outage starts, and nil when it ends. It must not use the pool.
+    package func observeOutages(_ observer: @escaping @Sendable (PostgresError?) -> Void) {
+        connector.observe(observer)
+    }
+
+    /// Commits when `body` returns, and rolls back when it throws. `body` runs at most once.
+    ///
+    /// - Parameter start: BEGIN, and any statements that follow it.
+    package func transaction<T>(start: [String], isReadOnly: Bool, _ body: (Database) throws -> T) throws -> T {
+        let requested: DispatchTime = .now()
+        let deadline: DispatchTime = requested + .seconds(timeouts.pool)
+        state.withLock { $0.statistics.transactions += 1 }
+        do {
+            if !isReadOnly, writingPermits.wait(timeout: deadline) == .timedOut { throw PostgresError.poolExhausted }
+            defer { if !isReadOnly { writingPermits.signal() } }
+            if permits.wait(timeout: deadline) == .timedOut { throw PostgresError.poolExhausted }
+            defer { permits.signal() }
+            let transaction = PostgresTransaction(on: try take(since: requested), start: start, reconnect: reconnect)
+            let started: DispatchTime = .now()
+            defer { release(transaction, since: started) }
+            return try Self.run(transaction, isReadOnly: isReadOnly, body)
+        } catch let error as PostgresError {
+            state.withLock { $0.statistics.failedTransactions += 1 }
+            throw error
         }
-        defer { permits.signal() }
-        let connection: PostgresConnection = try idle.withLock { $0.popLast() } ?? PostgresConnection(url)
-        defer { if connection.isIdle { idle.withLock { $0.append(connection) } } }
-        return try body(connection)
+    }
+
+    private static func run<T>(
+        _ transaction: PostgresTransaction, isReadOnly: Bool, _ body: (Database) throws -> T
+    ) throws -> T {
+        let result: T
+        do {
+            result = try body(Database(transaction))
+        } catch {
+            transaction.rollBack()
+            throw transaction.failure ?? error
+        }
+        try transaction.commit(isReadOnly: isReadOnly)
+        return result
+    }
+
+    private func take(since requested: DispatchTime) throws -> PostgresConnection {
+        defer { state.withLock { $0.statistics.waitSeconds += Self.seconds(since: requested) } }
+        try connector.checkReachable()
+        let connection: PostgresConnection = try state.withLock { $0.idle.popLast() } ?? connector.connect()
+        state.withLock { $0.statistics.inUse += 1 }
+        return connection
+    }
+
+    private func release(_ transaction: PostgresTransaction, since started: DispatchTime) {
+        if let failure = transaction.failure {
+            if case .unreachable = failure {
+                connector.setOutage(failure)
+                closeIdleConnections()
+            }
+            if failure.isDueToStaleConnection { closeIdleConnections() }
+        }
+        let connection: PostgresConnection = transaction.connection
+        let (roundTrips, seconds): (Int, Double) = (transaction.roundTrips, Self.seconds(since: started))
+        state.withLock { state in
+            if connection.isOpen { state.idle.append(connection) }
+            state.statistics.inUse -= 1
+            state.statistics.roundTrips += roundTrips
+            state.statistics.transactionSeconds += seconds
+        }
+    }
+
+    /// What has ended one idle connection has probably ended the others.
+    private func reconnect() throws -> PostgresConnection {
+        closeIdleConnections()
+        try connector.checkReachable()
+        return try connector.connect()
+    }
+
+    private func closeIdleConnections() {
+        _ = state.withLock { exchange(&$0.idle, with: []) }
+    }
+
+    private static func seconds(since start: DispatchTime) -> Double {
+        Double(DispatchTime.now().uptimeNanoseconds - start.uptimeNanoseconds) / 1e9
     }
 }

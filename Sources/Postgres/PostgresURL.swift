@@ -1,5 +1,3 @@
-import Foundation
-
 /// A connection URL such as `postgres://shardlab:secret@db.example.org/shardlab`. It is printed without its password.
 package struct PostgresURL: Sendable, Hashable, CustomStringConvertible, CustomReflectable {
     /// Only for libpq, and for the environment of a child process.
@@ -11,17 +9,17 @@ package struct PostgresURL: Sendable, Hashable, CustomStringConvertible, CustomR
         textWithPassword = text
     }
 
-    /// Without the password and the parameters, which may contain one too.
+    /// Without the password and the parameters, which may contain one too. Of a malformed URL, only the scheme is safe.
     package var description: String {
-        let scheme: Substring = textWithPassword.prefix { $0 != ":" }
-        var rest: Substring = textWithPassword.dropFirst(scheme.count + 3)
-        var user = ""
-        if let end = rest.lastIndex(of: "@") {
-            user = rest[..<end].prefix { !":/?".contains($0) } + "@"
-            rest = rest[rest.index(after: end)...]
+        let text: String? = textWithoutPassword.map {
+            String(String.UnicodeScalarView($0.unicodeScalars.prefix { $0 != "?" }))
         }
-        return "\(scheme)://\(user)\(rest.prefix { $0 != "?" })"
+        guard let text, !text.unicodeScalars.contains("=") else { return "postgres://\u{2026}" }
+        return text
     }
+
+    /// Whether libpq can get it without quoting a part of the password in an error.
+    var isSafeToOpen: Bool { isWellFormed && !description.hasSuffix("//\u{2026}") }
 
     package var customMirror: Mirror { Mirror(self, children: [:]) }
 }

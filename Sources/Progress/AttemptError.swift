@@ -16,13 +16,13 @@ package enum AttemptError: Error, Sendable, Hashable, CustomStringConvertible {
         case .progress(let error): error.description
         case .session(let error): error.description
         case .replay(.differs(let line, let what)):
-            "Cannot replay your saved work: line \(line), \(what). Unless the progress file was edited, this is a bug in shardlab. Please report it with the output of shardlab learners export."
+            "Cannot replay your saved work: line \(line), \(what). Unless the stored work was edited, this is a bug in shardlab. Please report it with the output of shardlab learners export."
         case .replay(let error):
             "Cannot replay your saved work. \(error)"
         case .offersReplay(let offer): "\(offer) Nothing has changed yet."
         case .interrupted: "Interrupted. Nothing was changed."
         case .logicLost(let lab):
-            "The edition of \(lab) that you started with is missing from the progress file. Restore a backup, or start over with another --data-dir."
+            "The edition of \(lab) that you started with is missing from the store. Restore a backup, or start over with another --data-dir or --store."
         }
     }
 

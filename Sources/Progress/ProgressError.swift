@@ -1,4 +1,5 @@
 import Foundation
+import Postgres
 import SQLCore
 
 /// Why the store cannot be used. Each text says what to do, and stored work is never lost.
@@ -25,16 +26,24 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     case missing(path: String)
     /// Another file took its place during a transaction.
     case replaced(path: String)
-    /// The database server does not answer. A write may or may not have been committed.
-    case unreachable(store: String, detail: String)
+    /// The database server does not answer.
+    case unreachable(store: String, detail: String, outcome: WriteOutcome = .notWritten)
     /// The database server has refused a request.
-    case databaseFailed(store: String, detail: String)
+    case databaseFailed(store: String, detail: String, outcome: WriteOutcome = .notWritten)
+    /// The database does not have our tables, and they were not to be created.
+    case uninitialized(store: String)
     case unknownLearner(String)
     /// A request that cannot be carried out, such as a name that is taken. The message can be shown to any user.
     case rejected(String)
 
     package var description: String {
         switch self {
+        case .damaged(let store, let detail) where PostgresURL(store) != nil:
+            "The data in \(store) is damaged (\(detail)). Restore a backup."
+        case .newer(let store) where PostgresURL(store) != nil:
+            "\(store) was written by a newer version of shardlab. Use that version, or another --store."
+        case .unusable(let store, let detail) where PostgresURL(store) != nil:
+            "Cannot use the database \(store) (\(detail))."
         case .damaged(let path, let detail):
             "\(path) is damaged or is not a progress file (\(detail)). Delete \(ProgressFile.journal(ProgressStore.fileName)) and restore a backup, or move both files away to start over."
         case .newer(let path):
@@ -61,9 +70,14 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
             "\(path) was moved or deleted, so nothing can be saved. Put it back, or restore a backup."
         case .replaced(let path):
             "\(path) was moved, deleted or replaced while it was open; your last input was not saved or counted. Open the lab again to continue from the saved state."
-        case .unreachable(let store, let detail):
+        case .unreachable(let store, let detail, .notWritten):
             "Cannot reach the database \(store) (\(detail)). Check that it is running, and try again."
-        case .databaseFailed(let store, let detail): "Cannot use the database \(store) (\(detail))."
+        case .unreachable(let store, let detail, let outcome):
+            "Cannot reach the database \(store) (\(detail)). \(outcome.advice)"
+        case .databaseFailed(let store, let detail, let outcome):
+            "Cannot use the database \(store) (\(detail))."
+                + (outcome == .inputNotSaved ? " Your last input was not saved or counted." : "")
+        case .uninitialized(let store): "\(store) has no ShardLab tables. Check the name of the database."
         case .unknownLearner(let id):
             "There is no learner \"\(id)\". Run shardlab learners list to see all learners."
         case .rejected(let message): message

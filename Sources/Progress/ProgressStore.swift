@@ -37,12 +37,17 @@ package struct ProgressStore: Sendable {
         (folder, backend) = (nil, try SQLiteBackend.inMemory())
     }
 
-    /// Connects to a database, and creates or migrates its tables.
-    package init(postgres url: PostgresURL) throws(ProgressError) {
-        (folder, backend) = (nil, try PostgresBackend(url))
+    /// Connects to a database, and migrates its tables. Missing tables are created, or without `creates` are an error.
+    package init(
+        postgres url: PostgresURL, creates: Bool = true, timeouts: PostgresTimeouts = PostgresTimeouts()
+    ) throws(ProgressError) {
+        (folder, backend) = (nil, try PostgresBackend(url, creates: creates, timeouts: timeouts))
     }
 
-    /// `report` gets a line for the log when the database had to be opened again. It must not use the store.
+    /// Of this process. Nil for SQLite.
+    package var statistics: PoolStatistics? { (backend as? PostgresBackend)?.pool.statistics }
+
+    /// `report` gets a line for the log when the database is lost or opened again. It must not use the store.
     package func onReopening(_ report: @escaping @Sendable (String) -> Void) {
         backend.onReopening(report)
     }

@@ -51,7 +51,7 @@ package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
     package var missingStoreMessage: String {
         switch self {
         case .folder: "\(self) has no progress file."
-        case .postgres: "\(self) has no ShardLab tables. Check the name of the database."
+        case .postgres: ProgressError.uninitialized(store: description).description
         }
     }
 
@@ -69,19 +69,12 @@ package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {
     }
 }
 
-extension PostgresSchema {
-    static func exists(in db: Database) throws -> Bool {
-        let query = "SELECT COUNT(*) FROM pg_tables WHERE schemaname = current_schema() AND tablename = ?"
-        return try Int.fetchOne(db, sql: query, arguments: [versionTable]) == 1
-    }
-}
-
 extension ProgressStore {
     /// Opens a store that `StoreLocation.hasStore` has found, or that a parent process has open.
     package init(existing location: StoreLocation) throws(ProgressError) {
         switch location {
         case .folder(let path): try self.init(existing: StoreLocation.url(ofFolder: path))
-        case .postgres(let url): try self.init(postgres: url)
+        case .postgres(let url): try self.init(postgres: url, creates: false)
         }
     }
 

@@ -17,8 +17,6 @@ package final class Database {
     private static let parsed = Mutex<[Key: [ParsedStatement]]>([:])
 
     private let connection: any SQLConnection
-    /// The number of rows that the last INSERT, UPDATE or DELETE has changed.
-    package private(set) var changesCount = 0
 
     package init(_ connection: any SQLConnection) {
         self.connection = connection
@@ -28,23 +26,34 @@ package final class Database {
 
     package func tables() throws -> [Table] { try connection.tables() }
 
-    /// Runs one or more statements.
+    /// The number of rows that the last INSERT, UPDATE or DELETE has changed.
+    package var changesCount: Int { connection.changesCount }
+
+    /// For a migration or a copy, whose statements can take as long as the store is large.
+    package func removeTimeLimits() throws { try connection.removeTimeLimits() }
+
+    /// Runs one or more statements. An error fails the transaction, but a later call may be the one that throws it.
     package func execute(sql: String, arguments: StatementArguments = []) throws {
-        _ = try rows(sql, arguments)
+        try forEachStatement(in: sql, arguments) { try connection.execute($0, $1) }
     }
 
     /// The rows of the last statement.
     fileprivate func rows(_ sql: String, _ arguments: StatementArguments) throws -> [Row] {
         var rows: [Row] = []
+        try forEachStatement(in: sql, arguments) { rows = try connection.run($0, $1) }
+        return rows
+    }
+
+    private func forEachStatement(
+        in sql: String, _ arguments: StatementArguments, _ body: (String, [SQLValue]) throws -> Void
+    ) throws {
         for statement in statements(in: sql) {
             let values: [SQLValue] = try statement.placeholders.map {
                 guard let value = arguments.value(for: $0) else { throw MissingArgument(sql: sql) }
                 return value
             }
-            let result: QueryResult = try connection.run(statement.text, values)
-            (rows, changesCount) = (result.rows, result.changesCount)
+            try body(statement.text, values)
         }
-        return rows
     }
 
     private func statements(in sql: String) -> [ParsedStatement] {

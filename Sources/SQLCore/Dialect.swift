@@ -21,7 +21,11 @@ package enum Dialect: Sendable, Hashable {
 
     /// A field of the JSON object in a text column.
     package func field(_ name: String, ofJSON column: String) -> String {
-        self == .postgres ? "(CAST(\(column) AS json) ->> '\(name)')" : "json_extract(\(column), '$.\(name)')"
+        switch self {
+        case .sqlite: "json_extract(\(column), '$.\(name)')"
+        // An escaped U+0000 anywhere in the object would be an error.
+        case .postgres: #"(CAST(replace(\#(column), '\u0000', '\ufffd') AS json) ->> '\#(name)')"#
+        }
     }
 
     /// A condition on a column of ids. PostgreSQL does not accept an empty list.

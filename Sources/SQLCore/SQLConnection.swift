@@ -3,20 +3,23 @@ package protocol SQLConnection: AnyObject {
     var dialect: Dialect { get }
 
     /// Runs one statement, whose placeholders are in the dialect's notation.
-    func run(_ statement: String, _ arguments: [SQLValue]) throws -> QueryResult
+    func run(_ statement: String, _ arguments: [SQLValue]) throws -> [Row]
+
+    /// Like `run`, but the statement may wait to be sent with a later one, which then throws its error.
+    func execute(_ statement: String, _ arguments: [SQLValue]) throws
+
+    /// The number of rows that the last INSERT, UPDATE or DELETE has changed.
+    var changesCount: Int { get }
+
+    /// Lets the rest of the transaction take as long as it needs.
+    func removeTimeLimits() throws
 
     /// Sorted by name, without the database's own tables.
     func tables() throws -> [Table]
 }
 
-package struct QueryResult: Sendable {
-    package let rows: [Row]
-    /// The number of rows that an INSERT, UPDATE or DELETE has changed.
-    package let changesCount: Int
-
-    package init(rows: [Row], changesCount: Int) {
-        (self.rows, self.changesCount) = (rows, changesCount)
-    }
+extension SQLConnection {
+    package func execute(_ statement: String, _ arguments: [SQLValue]) throws { _ = try run(statement, arguments) }
 }
 
 /// A table as the database describes it.

@@ -63,6 +63,13 @@ import Testing
         #expect(files.count == 1, "\(files)")
     }
 
+    /// Queries elsewhere must also work in PostgreSQL.
+    @Test func onlyTheSQLiteBackendImportsGRDB() throws {
+        let files = try Manifest.loaded.get().modules.flatMap { try imports(of: $0.name) }
+            .filter { $0.module.hasPrefix("GRDB") }
+        #expect(!files.isEmpty && files.filter { !$0.file.hasPrefix("Progress/SQLite/") } == [])
+    }
+
     @Test func readsImportsInEveryForm() {
         #expect(importedModule("import Testing") == "Testing")
         #expect(importedModule("@testable import SimKernel") == "SimKernel")

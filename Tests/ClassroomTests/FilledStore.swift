@@ -5,16 +5,17 @@ import LabEngine
 import LabLibrary
 import Progress
 import SQLCore
+import TestStores
 import Testing
 
-/// A data folder in which a person can be given a row in every table.
+/// A store in which a person can be given a row in every table.
 final class FilledStore {
     let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
     let store: ProgressStore
     let classes: ClassStore
 
     init() throws {
-        store = try ProgressStore(folder: folder)
+        store = try TestStore.open(folder: folder)
         classes = ClassStore(store)
         let url = "https://lms.example.org"
         try classes.register(
@@ -86,15 +87,18 @@ final class FilledStore {
             """
             INSERT INTO help_request (class, person, lab, step, text, asked) VALUES (:class, :person, 't/base', 1, :text, 1);
             INSERT INTO upload (class, person, file_name, digest, uploaded, is_pending, content)
-                VALUES (:class, :person, 'work', :text, 1, 0, CAST(:text AS BLOB));
+                VALUES (:class, :person, 'work', :text, 1, FALSE, :bytes);
             INSERT INTO replaced_grade (class, person, lab, old_grade) VALUES (:class, :person, 't/base', :text);
             INSERT INTO platform_user (platform, subject, person, name)
                 SELECT id, :subject, :person, :subject FROM platform WHERE TRUE ON CONFLICT DO NOTHING;
             INSERT INTO platform_member (class, person, subject) VALUES (:class, :person, :text);
             INSERT INTO attempt_check (class, attempt, is_pending, problem)
-                SELECT :class, attempt.id, 0, :text FROM attempt JOIN learner ON learner = learner.id WHERE person = :person
+                SELECT :class, attempt.id, FALSE, :text FROM attempt JOIN learner ON learner = learner.id WHERE person = :person
             """,
-            ["class": labClass.id, "person": person, "text": text, "subject": "user \(person)"])
+            [
+                "class": labClass.id, "person": person, "text": text, "subject": "user \(person)",
+                "bytes": Data(text.utf8),
+            ])
     }
 
     func execute(_ sql: String, _ arguments: StatementArguments = []) throws {
@@ -105,17 +109,21 @@ final class FilledStore {
     func counts() throws -> [String: Int] {
         try store.read { db in
             var counts: [String: Int] = [:]
-            for table in try String.fetchAll(db, sql: "SELECT name FROM sqlite_master WHERE type = 'table'")
-            where !table.hasPrefix("sqlite_") && !table.hasPrefix("grdb_") {
+            for table in try db.tables().map(\.name) {
                 counts[table] = try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM \(table)")
             }
             return counts
         }
     }
 
-    /// Whether any file in the folder contains the text.
+    /// Whether any row, or any file in the folder, contains the text.
     func contains(_ text: String) throws -> Bool {
-        try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
+        let values: [Data] = try store.read { db in
+            try db.tables().flatMap { try Row.fetchAll(db, sql: "SELECT * FROM \($0.name)") }
+                .flatMap(\.values).compactMap(Data.init(sqlValue:))
+        }
+        if values.contains(where: { $0.range(of: Data(text.utf8)) != nil }) { return true }
+        return try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
             .contains { try Data(contentsOf: $0).range(of: Data(text.utf8)) != nil }
     }
 }

@@ -1,5 +1,6 @@
 import Classroom
 import Progress
+import TestStores
 import Testing
 
 @Suite struct MemberTests {
@@ -9,7 +10,7 @@ import Testing
             "Ada\u{FE0F}", "Ada\u{3164}", "A\u{34F}da", "Ada\u{E0100}", "Ada\u{2800}", "me", "ME", "me\u{FE0F}",
         ])
     func taken(name: String) throws {
-        let classes = ClassStore(try ProgressStore())
+        let classes = ClassStore(try TestStore.open())
         let id = try classes.addClass(named: "Databases", clock: 1).id
         #expect(try classes.addMember(named: "Ada", to: id, clock: 1) != nil)
         #expect(try classes.addMember(named: name, to: id, clock: 1) == nil)

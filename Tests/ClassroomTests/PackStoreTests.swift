@@ -1,8 +1,9 @@
 import Classroom
 import Foundation
-import GRDB
 import LabLibrary
 import Progress
+import SQLCore
+import TestStores
 import Testing
 
 @Suite("The packs of a class in the store")
@@ -49,7 +50,9 @@ struct PackStoreTests {
         #expect(try classes.schedule(of: other).contains("t/lab"))
     }
 
-    @Test("A data folder from somebody else adds no editions to a bundled lab")
+    @Test(
+        "A data folder from somebody else adds no editions to a bundled lab",
+        .disabled(if: TestStore.isPostgres, "It needs a data folder."))
     func trust() throws {
         let lab = "scale-out/overview"
         _ = (try add("t", lab: lab), try add("t", lab: lab, clock: 2))

@@ -1,5 +1,6 @@
 import Classroom
 import Progress
+import TestStores
 import Testing
 
 @Suite("Finding, renaming and merging people")
@@ -10,7 +11,7 @@ struct PeopleTests {
     private let second: LabClass
 
     init() throws {
-        store = try ProgressStore()
+        store = try TestStore.open()
         classes = ClassStore(store)
         first = try classes.addClass(named: "First", clock: 1)
         second = try classes.addClass(named: "Second", clock: 1)

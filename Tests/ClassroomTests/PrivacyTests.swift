@@ -3,6 +3,7 @@ import Foundation
 import LabEngine
 import Progress
 import SQLCore
+import TestStores
 import Testing
 
 @Suite("Export and deletion")
@@ -88,7 +89,7 @@ struct PrivacyTests {
     func deletion() throws {
         try filled.store.remember(name: person.learner)
         // As on systems where SQLite keeps deleted rows, or after it has moved them.
-        try filled.execute("PRAGMA secure_delete = OFF")
+        if !TestStore.isPostgres { try filled.execute("PRAGMA secure_delete = OFF") }
         #expect(try classes.deleteMember(person.id, of: labClass.id))
         let remaining = Set(try filled.counts().filter { $0.value > 0 }.keys).subtracting(["platform"])
         #expect(remaining == Self.classTables.union(Self.packTables))

@@ -1,5 +1,6 @@
 import Classroom
 import Progress
+import TestStores
 import Testing
 
 @Suite struct ScheduleTests {
@@ -8,7 +9,7 @@ import Testing
     private let ada: Person
 
     init() throws {
-        classes = ClassStore(try ProgressStore())
+        classes = ClassStore(try TestStore.open())
         id = try classes.addClass(named: "Databases", clock: 1).id
         ada = try #require(try classes.addMember(named: "Ada", to: id, clock: 1))
     }

@@ -1,11 +1,12 @@
 import Classroom
 import Progress
+import TestStores
 import Testing
 
 @Suite struct SetUpTests {
     private let classes: ClassStore
 
-    init() throws { classes = ClassStore(try ProgressStore()) }
+    init() throws { classes = ClassStore(try TestStore.open()) }
 
     @Test("The first start makes one open class of the named learners, and later starts change nothing")
     func firstStart() throws {

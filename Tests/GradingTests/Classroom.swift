@@ -4,6 +4,7 @@ import LabEngine
 import LabFormat
 import LabLibrary
 import Progress
+import TestStores
 import Testing
 
 /// A temporary folder with the labs `t/base` and `t/more`, worth 3 points each, a course of both, and a progress store.
@@ -44,7 +45,7 @@ final class Classroom {
 
     /// With `isOnDisk`, the store is in the folder `data`.
     init(isOnDisk: Bool = false) throws {
-        store = try isOnDisk ? ProgressStore(folder: root.appending(path: "data")) : ProgressStore()
+        store = try isOnDisk ? ProgressStore(folder: root.appending(path: "data")) : TestStore.open()
         for name in ["base", "more"] { try write(Self.lab, to: "labs/t/\(name).md") }
         try write(
             "---\ntitle: Both\nlabs: [t/base, t/more]\nmodes: [lab]\naudience: All.\nstory: None.\n---\n",

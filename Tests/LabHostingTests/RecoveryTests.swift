@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import Progress
+import TestStores
 import Testing
 
 @testable import LabHosting
@@ -44,7 +45,7 @@ struct RecoveryTests {
 
     @Test("A learner's oldest scratch work is dropped at the limit")
     func bounded() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let all = (0...Scratch.maxPerLearner).map { Scratch(learner: "ann", lab: "a/b", variant: "\($0)") }
         _ = try store.apply(all.map { ($0, .start(origin: "", addsLearner: true)) }, clock: 0)
         #expect(try all.filter { try store.length(of: $0) == nil } == [all[0]])

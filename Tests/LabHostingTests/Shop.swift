@@ -4,6 +4,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import Progress
+import TestStores
 
 /// A host with one lab, `sample/shop`, and a data folder of its own.
 struct Shop {
@@ -12,7 +13,7 @@ struct Shop {
 
     init(text: String = Shop.text) throws {
         folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
-        store = try ProgressStore(folder: folder)
+        store = try TestStore.open(folder: folder)
         let topic = folder.appending(path: "labs/sample")
         try FileManager.default.createDirectory(at: topic, withIntermediateDirectories: true)
         try text.write(to: topic.appending(path: "shop.md"), atomically: false, encoding: .utf8)

@@ -11,6 +11,7 @@ import Logging
 import NIOCore
 import NIOEmbedded
 import Progress
+import TestStores
 
 @testable import LabServer
 
@@ -41,7 +42,7 @@ struct Site {
         text: String = Site.lab, files: [String: String] = [:], publicURL: String? = nil, listsShippedLabs: Bool = false
     ) throws {
         folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
-        let store = try ProgressStore(folder: folder)
+        let store = try TestStore.open(folder: folder)
         if let learner { try store.remember(name: learner) }
         if access != .owner { try ClassStore(store).setUp(clock: 0) }
         for (path, text) in files.merging(["sample/shop.md": text], uniquingKeysWith: { own, _ in own }) {

@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import SQLCore
+import TestStores
 import Testing
 
 @testable import Progress
@@ -66,7 +67,7 @@ struct AttemptStatusTests {
     private var clock: Int64 = 1_000
 
     init() throws {
-        store = try ProgressStore()
+        store = try TestStore.open()
         attempt = try Attempt(
             #require(Self.texts.edition), texts: Self.texts,
             identity: SessionIdentity(course: "", lab: "t/two", learner: "ann"), mode: .lab, store: store, clock: 1)

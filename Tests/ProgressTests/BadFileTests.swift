@@ -45,7 +45,7 @@ struct BadFileTests {
         try store.write { db in
             try db.execute(sql: "INSERT INTO grdb_migrations (identifier) VALUES ('from the future')")
         }
-        #expect(error(opening: folder) == .newer(path: store.path))
+        #expect(error(opening: folder) == .newer(path: store.name))
     }
 
     @Test("A page overwritten with noise is damaged, not a trap")
@@ -138,7 +138,7 @@ struct BadFileTests {
         let pages = try store.read { try Int.fetchOne($0, sql: "PRAGMA page_count") ?? 0 }
         try store.sqlite!.write { try $0.execute(sql: "PRAGMA max_page_count = \(pages)") }
         let long = String(repeating: "x", count: 60_000)
-        #expect(throws: ProgressError.full(path: store.path)) {
+        #expect(throws: ProgressError.full(path: store.name)) {
             try store.append(Samples.line(2, input: .command(long)), after: Samples.line(1), to: attempt)
         }
         #expect(try store.lines(of: attempt) == [Samples.line(1)])

@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import SQLCore
+import TestStores
 import Testing
 
 @testable import Progress
@@ -10,7 +11,7 @@ import Testing
 struct CurrentAttemptTests {
     private let store: ProgressStore
 
-    init() throws { store = try ProgressStore() }
+    init() throws { store = try TestStore.open() }
 
     private func identity(_ course: String, again: Bool = false) throws -> SessionIdentity {
         try store.identity(
@@ -56,7 +57,7 @@ struct CurrentAttemptTests {
         try begin("autumn", inputAt: 5)
         try begin("autumn", number: 2)
         try begin("scale-out")
-        try store.write { try $0.execute(sql: "UPDATE attempt SET selected = 0") }
+        try store.write { try $0.execute(sql: "UPDATE attempt SET selected = FALSE") }
         #expect(try identity("").course == "")
         #expect(try identity("autumn").course == "autumn" && identity("autumn").attempt == 2)
         #expect(try identity("scale-out").course == "", "an attempt without inputs does not hide one with work")

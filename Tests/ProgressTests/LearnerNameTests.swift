@@ -1,4 +1,5 @@
 import Progress
+import TestStores
 import Testing
 
 @Suite("Names of learners")
@@ -32,7 +33,7 @@ struct LearnerNameTests {
 
     @Test("Learners who are already stored with invisible characters keep their own work")
     func storedInvisible() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let names = ["Ada", "Ada\u{FE0F}", "\u{3164}"]
         for name in names { _ = try store.begin(Samples.header(learner: name), texts: Samples.texts, clock: 1) }
         #expect(try names.map(store.existing) == names)
@@ -40,7 +41,7 @@ struct LearnerNameTests {
 
     @Test("Work without a name is claimed once, until the claimant is deleted")
     func claimed() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         #expect(try store.claimUnnamedWork(for: "Ada", clock: 1) == "Ada")
         #expect(try store.claimUnnamedWork(for: "Bo", clock: 1) == "Ada")
         try store.remember(name: "Ada")
@@ -50,7 +51,7 @@ struct LearnerNameTests {
 
     @Test("A stored learner keeps the first spelling; a name given at a terminal is remembered")
     func stored() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         _ = try store.begin(Samples.header(learner: "Ada L."), texts: Samples.texts, clock: 1)
         #expect(try store.knownName("ada l.") == "Ada L.")
         #expect(try store.knownName("Bo") == "Bo")

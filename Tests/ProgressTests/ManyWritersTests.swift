@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import Synchronization
+import TestStores
 import Testing
 
 @testable import Progress
@@ -15,7 +16,7 @@ struct ManyWritersTests {
         DispatchQueue.concurrentPerform(iterations: learners) { number in
             do {
                 // Each opens the file by itself, as a program does.
-                let store = try ProgressStore(folder: folder)
+                let store = try TestStore.open(folder: folder)
                 let attempt = try store.begin(
                     Samples.header(learner: "learner \(number)"), texts: Samples.texts, clock: 1)
                 for n in 1...inputs {
@@ -26,7 +27,7 @@ struct ManyWritersTests {
             }
         }
         #expect(errors.withLock { $0 } == [])
-        let store = try ProgressStore(folder: folder)
+        let store = try TestStore.open(folder: folder)
         #expect(try store.summaries().map(\.inputs) == Array(repeating: inputs, count: learners))
     }
 }

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import TestStores
 import Testing
 
 @testable import Progress
@@ -12,7 +13,7 @@ final class MergeTests {
 
     init() throws {
         folder = try Samples.folder()
-        store = try ProgressStore(folder: folder)
+        store = try TestStore.open(folder: folder)
     }
 
     deinit { try? FileManager.default.removeItem(at: folder) }

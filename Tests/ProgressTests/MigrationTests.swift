@@ -23,8 +23,8 @@ final class MigrationTests {
         return try Data(contentsOf: tests.appending(path: "CommandLineTests/Released/\(version)/progress.sqlite"))
     }
 
-    private func rows(_ sql: String) throws -> [Row] {
-        try DatabaseQueue(path: file.path).read { try Row.fetchAll($0, sql: sql) }
+    private func rows(_ sql: String) throws -> [GRDB.Row] {
+        try DatabaseQueue(path: file.path).read { try GRDB.Row.fetchAll($0, sql: sql) }
     }
 
     /// The tokens of version 0.2.0, by learner.

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import SQLCore
+import TestStores
 import Testing
 
 @testable import Progress
@@ -15,7 +16,7 @@ struct SameAttemptTests {
 
     @Test("The id of a deleted attempt is not given out again")
     func ids() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let ann = try begin("ann", in: store)
         try store.forget(learner: "ann")
         let bob = try begin("bob", in: store)
@@ -27,7 +28,7 @@ struct SameAttemptTests {
 
     @Test("Another learner's attempt with the same id, as the released version gave it out, is not written to")
     func sameID() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let ann = try begin("ann", in: store)
         try store.forget(learner: "ann")
         let bob = try begin("bob", in: store)
@@ -57,7 +58,7 @@ struct SameAttemptTests {
     func open() throws {
         let folder = try Samples.folder()
         defer { try? FileManager.default.removeItem(at: folder) }
-        let store = try ProgressStore(folder: folder)
+        let store = try TestStore.open(folder: folder)
         let header = Samples.header()
         let (ann, lock) = try store.lockedAttempt(header, texts: Samples.texts, clock: 1)
         let busy = #expect(throws: ProgressError.self) { try store.forget(learner: "ann") }

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import Progress
+import Synchronization
 
 /// Values that several tests start from.
 enum Samples {
@@ -26,5 +27,21 @@ enum Samples {
         let url = FileManager.default.temporaryDirectory.appendingPathComponent("shardlab-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
         return url
+    }
+
+    /// Runs `body` on several threads at once, however few cores there are, and returns the errors.
+    static func onThreads(_ count: Int, _ body: @escaping @Sendable (Int) throws -> Void) -> [String] {
+        let errors = Mutex<[String]>([])
+        let group = DispatchGroup()
+        let record: @Sendable (any Error) -> Void = { error in errors.withLock { $0.append("\(error)") } }
+        for number in 0..<count {
+            group.enter()
+            Thread.detachNewThread {
+                do { try body(number) } catch { record(error) }
+                group.leave()
+            }
+        }
+        group.wait()
+        return errors.withLock { $0 }
     }
 }

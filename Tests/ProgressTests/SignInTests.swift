@@ -1,4 +1,5 @@
 import SQLCore
+import TestStores
 import Testing
 
 @testable import Progress
@@ -9,7 +10,7 @@ struct SignInTests {
     private let ann: Person
 
     init() throws {
-        store = try ProgressStore()
+        store = try TestStore.open()
         ann = try store.addedPerson(learner: "ann", clock: 1)
     }
 

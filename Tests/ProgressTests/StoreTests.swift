@@ -2,13 +2,14 @@ import Foundation
 import LabEngine
 import Progress
 import Synchronization
+import TestStores
 import Testing
 
 @Suite("The store keeps what it acknowledged")
 struct StoreTests {
     @Test("Lines come back in order, and a line out of order is refused without a trace")
     func lines() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 100)
         let first = Samples.line(1, input: .command("sh.status()"))
         try store.append(first, after: nil, to: attempt)
@@ -22,7 +23,7 @@ struct StoreTests {
 
     @Test("An attempt is found again by learner, course, lab, mode and seed, and by nothing less")
     func attempts() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 100)
         #expect(try store.attempt(like: Samples.header()) == attempt)
         #expect(try store.attempt(like: Samples.header(learner: "bob")) == nil)
@@ -34,34 +35,34 @@ struct StoreTests {
     @Test("Learners who begin at the same time in a new folder all find its tables")
     func beginningAtOnce() throws {
         let errors = Mutex<[any Error]>([])
-        for _ in 0..<20 {
+        for _ in 0..<(TestStore.isPostgres ? 3 : 20) {
             let folder = try Samples.folder()
             defer { try? FileManager.default.removeItem(at: folder) }
             DispatchQueue.concurrentPerform(iterations: 8) { number in
                 do {
-                    let store = try ProgressStore(folder: folder)
+                    let store = try TestStore.open(folder: folder)
                     _ = try store.begin(Samples.header(learner: "\(number)"), texts: Samples.texts, clock: 1)
                 } catch {
                     errors.withLock { $0.append(error) }
                 }
             }
-            #expect(try ProgressStore(folder: folder).learners().count == 8)
+            #expect(try TestStore.open(folder: folder).learners().count == 8)
         }
         #expect(errors.withLock { $0.map { "\($0)" } } == [])
     }
 
-    @Test("What was committed survives the process's store; another store of the same file reads it")
+    @Test("What was committed survives the process's store; another store on the same data reads it")
     func reopening() throws {
         let folder = try Samples.folder()
         defer { try? FileManager.default.removeItem(at: folder) }
-        let attempt = try ProgressStore(folder: folder).begin(Samples.header(), texts: Samples.texts, clock: 1)
-        try ProgressStore(folder: folder).append(Samples.line(1), after: nil, to: attempt)
-        #expect(try ProgressStore(folder: folder).lines(of: attempt) == [Samples.line(1)])
+        let attempt = try TestStore.open(folder: folder).begin(Samples.header(), texts: Samples.texts, clock: 1)
+        try TestStore.open(folder: folder).append(Samples.line(1), after: nil, to: attempt)
+        #expect(try TestStore.open(folder: folder).lines(of: attempt) == [Samples.line(1)])
     }
 
     @Test("Summaries have each attempt's last line, for all learners or one")
     func summaries() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let ann = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         _ = try store.begin(Samples.header(learner: "bob"), texts: Samples.texts, clock: 2)
         try store.append(Samples.line(1, points: 3), after: nil, to: ann)
@@ -75,7 +76,7 @@ struct StoreTests {
 
     @Test("Forgetting a learner deletes attempts and journals, and nobody else's")
     func forgetting() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let ann = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         let bob = try store.begin(Samples.header(learner: "bob"), texts: Samples.texts, clock: 2)
         try store.append(Samples.line(1), after: nil, to: ann)

@@ -15,6 +15,9 @@ protocol StoreBackend: Sendable {
     /// - Throws: `ProgressError.attemptTaken` if the attempt is locked already.
     func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)?
 
+    /// An SQL condition on a row of `attempt`. If it is true, `holder` would be nil, so that query can be skipped.
+    var isUnlocked: String { get }
+
     /// The process that has the attempt locked; nil if none has.
     func holder(of attempt: SavedAttempt, _ db: Database) throws -> String?
 
@@ -24,7 +27,7 @@ protocol StoreBackend: Sendable {
     /// Finds out whether writing is possible, without changing anything.
     func checkWritable() throws(ProgressError)
 
-    /// `report` gets a line for the log when the database had to be opened again. It must not use the store.
+    /// `report` gets a line for the log when the database is lost or opened again. It must not use the store.
     func onReopening(_ report: @escaping @Sendable (String) -> Void)
 }
 
@@ -34,7 +37,7 @@ package enum TransactionKind: Sendable {
     /// Writes while no other transaction does, so that what it has read stays true.
     case exclusive
     /// Writes, possibly while other transactions of this kind do. It locks the rows that it depends on with
-    /// `Dialect.forUpdate`, or uses single statements.
+    /// `Dialect.forUpdate`, or uses single statements. After a deadlock it is run again.
     case concurrent
 }
 

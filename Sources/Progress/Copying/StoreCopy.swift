@@ -22,7 +22,7 @@ package struct StoreCopy: Sendable, Encodable {
             throw .rejected("The source and the destination are the same store, \(source).")
         }
         guard try source.hasStore() else { throw .rejected(source.missingStoreMessage) }
-        // The tables of this version. A schema in PostgreSQL can have those of other programs too.
+        // The tables of this version. Others may have been added to a schema in PostgreSQL.
         let all: [Table] = try ProgressStore().read { try $0.tables() }
         let tables: [Table] = parentsFirst(all.filter { !transientTables.contains($0.name) })
         let counts: [String: Int]
@@ -34,7 +34,7 @@ package struct StoreCopy: Sendable, Encodable {
         case .postgres(let url):
             let snapshot = try StoreSnapshot(source)
             counts = try ProgressStore(postgres: url).write { db in
-                try db.execute(sql: StoreSnapshot.withoutTimeouts)
+                try db.removeTimeLimits()
                 let counts: [String: Int] = try copy(tables, from: snapshot, to: db, at: destination)
                 // Otherwise the first queries are planned for empty tables.
                 try db.execute(sql: "ANALYZE " + tables.map(\.name).joined(separator: ", "))

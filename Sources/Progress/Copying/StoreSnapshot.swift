@@ -12,9 +12,6 @@ struct StoreSnapshot {
         case postgres(PostgresConnection)
     }
 
-    /// For the rest of a transaction in PostgreSQL, which takes as long as the copy.
-    static let withoutTimeouts = "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"
-
     private let location: StoreLocation
     private let source: Source
 
@@ -65,7 +62,8 @@ struct StoreSnapshot {
     private static func transaction(in url: PostgresURL) throws -> PostgresConnection {
         let connection = try PostgresConnection(url)
         let db = SQLCore.Database(connection)
-        try db.execute(sql: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; " + withoutTimeouts)
+        try db.execute(sql: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
+        try db.removeTimeLimits()
         let version: Int = try Int.fetchOne(db, sql: "SELECT MAX(version) FROM \(PostgresSchema.versionTable)") ?? 0
         guard version == ProgressStore.schemaVersion else {
             let age: String = version > ProgressStore.schemaVersion ? "a newer" : "an older"

@@ -5,67 +5,99 @@ import SQLCore
 final class PostgresBackend: StoreBackend {
     /// For each process.
     static let poolSize = 4
-    /// The key of the advisory lock that writing transactions take. It includes the schema, which may be one of several.
-    private static let writeLock = "1936223596, hashtext(current_schema())"
+    private static let maxRunsAfterDeadlock = 3
 
-    let name: String
     let url: PostgresURL
-    private let pool: PostgresPool
+    let name: String
+    let timeouts: PostgresTimeouts
+    let pool: PostgresPool
+    private let starts: [TransactionKind: [String]]
 
-    init(_ url: PostgresURL) throws(ProgressError) {
-        self.url = url
-        (name, pool) = (url.description, PostgresPool(url, size: Self.poolSize))
-        try transaction(.exclusive, savesInput: false) { try PostgresSchema.migrate($0, name: name) }
+    /// Connects, and migrates the tables. With `creates`, they are created if they are missing.
+    init(_ url: PostgresURL, creates: Bool, timeouts: PostgresTimeouts) throws(ProgressError) {
+        (self.url, name, self.timeouts) = (url, url.description, timeouts)
+        pool = PostgresPool(url, size: Self.poolSize, timeouts: timeouts)
+        starts = Self.starts(timeouts)
+        do {
+            let isCurrent: Bool = try run(.reading) { try PostgresSchema.isCurrent($0, name: name, creates: creates) }
+            if !isCurrent { try migrate() }
+        } catch PostgresError.refused(let detail) {
+            throw .databaseFailed(store: name, detail: detail)
+        } catch {
+            throw ProgressError(postgres: error, store: name)
+        }
+    }
+
+    /// Another server may be migrating, and for longer than a lock is usually waited for.
+    private func migrate() throws {
+        let start: [String] = ["BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE", "SET LOCAL lock_timeout = 0"]
+        try pool.transaction(start: start, isReadOnly: false) { db in
+            try db.removeTimeLimits()
+            try db.execute(sql: Self.lock("pg_advisory_xact_lock", timeouts))
+            try PostgresSchema.migrate(db, name: name)
+        }
     }
 
     func transaction<T>(
         _ kind: TransactionKind, savesInput: Bool, _ body: (Database) throws -> T
     ) throws(ProgressError) -> T {
         do {
-            return try pool.withConnection { connection in
-                let db = Database(connection)
-                defer { if !connection.isIdle { try? db.execute(sql: "ROLLBACK") } }
-                try db.execute(sql: Self.start(kind))
-                let result: T = try body(db)
-                try db.execute(sql: "COMMIT")
-                return result
+            // Only these can deadlock: an exclusive transaction runs alone, and a reading one locks no rows.
+            for _ in 1..<Self.maxRunsAfterDeadlock where kind == .concurrent {
+                do {
+                    return try run(kind, body)
+                } catch PostgresError.statement(.deadlockDetected, _) {
+                    continue
+                }
             }
-        } catch let error as PostgresError {
-            throw ProgressError(error, store: name)
+            return try run(kind, body)
         } catch {
-            throw ProgressError(any: error, path: name)
+            throw ProgressError(postgres: error, store: name, savesInput: savesInput)
         }
+    }
+
+    private func run<T>(_ kind: TransactionKind, _ body: (Database) throws -> T) throws -> T {
+        try pool.transaction(start: starts[kind] ?? [], isReadOnly: kind == .reading, body)
     }
 
     /// A writing transaction must see what was committed while it waited for the lock, so it has no snapshot.
-    private static func start(_ kind: TransactionKind) -> String {
-        switch kind {
-        case .reading: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
-        case .exclusive: "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(\(writeLock))"
-        case .concurrent: "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock_shared(\(writeLock))"
-        }
+    private static func starts(_ timeouts: PostgresTimeouts) -> [TransactionKind: [String]] {
+        let writing = "BEGIN ISOLATION LEVEL READ COMMITTED"
+        return [
+            .reading: ["BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"],
+            .exclusive: [writing, lock("pg_advisory_xact_lock", timeouts)],
+            .concurrent: [writing, lock("pg_advisory_xact_lock_shared", timeouts)],
+        ]
     }
 
-    func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? { nil }
+    /// Takes the write lock of this schema, and makes the database release it if this process stalls.
+    private static func lock(_ function: String, _ timeouts: PostgresTimeouts) -> String {
+        """
+        SELECT set_config('idle_in_transaction_session_timeout', '\(timeouts.idleWriting)s', TRUE),
+            \(function)(1936223596, hashtext(current_schema()))
+        """
+    }
 
-    func holder(of attempt: SavedAttempt, _ db: Database) throws -> String? { nil }
+    func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {
+        try AdvisoryAttemptLock(attempt, url: url, timeouts: timeouts)
+    }
 
+    var isUnlocked: String { AdvisoryAttemptLock.isFree(id: "attempt.id") }
+
+    func holder(of attempt: SavedAttempt, _ db: Database) throws -> String? {
+        try AdvisoryAttemptLock.holder(of: attempt, db)
+    }
+
+    /// Autovacuum reclaims deleted rows.
     func cleanUp(afterDeleting attempts: [SavedAttempt]) {}
 
     func checkWritable() throws(ProgressError) {
         try transaction(.concurrent, savesInput: false) { try $0.execute(sql: "DELETE FROM lease WHERE FALSE") }
     }
 
-    func onReopening(_ report: @escaping @Sendable (String) -> Void) {}
-}
-
-extension ProgressError {
-    init(_ error: PostgresError, store: String) {
-        switch error {
-        case .libraryMissing: self = .databaseFailed(store: store, detail: "libpq is not installed")
-        case .unreachable(let detail): self = .unreachable(store: store, detail: detail)
-        case .poolExhausted: self = .unreachable(store: store, detail: "all connections are in use")
-        case .statement(_, let message): self = .databaseFailed(store: store, detail: message)
+    func onReopening(_ report: @escaping @Sendable (String) -> Void) {
+        pool.observeOutages { [name] outage in
+            report(outage.map { "Lost the database \(name) (\($0.detail))." } ?? "The database \(name) is back.")
         }
     }
 }

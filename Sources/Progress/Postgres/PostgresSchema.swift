@@ -1,15 +1,52 @@
 import Foundation
+import Postgres
 import SQLCore
 
 /// Creates and migrates the tables in PostgreSQL.
 enum PostgresSchema {
+    static let versionTable: String = PostgresCatalog.versionTable
+
+    static func exists(in db: Database) throws -> Bool {
+        let query = "SELECT COUNT(*) FROM pg_tables WHERE schemaname = current_schema() AND tablename = ?"
+        return try Int.fetchOne(db, sql: query, arguments: [versionTable]) == 1
+    }
+
+    /// Only reads, so that opening a store neither waits for writers nor needs the right to create tables.
+    static func isCurrent(_ db: Database, name: String, creates: Bool) throws -> Bool {
+        let stored: Int? = try storedVersion(db, name: name)
+        guard stored != nil || creates else { throw ProgressError.uninitialized(store: name) }
+        return stored == ProgressStore.schemaVersion
+    }
+
+    /// Nil if there are no tables.
+    private static func storedVersion(_ db: Database, name: String) throws -> Int? {
+        guard try exists(in: db) else { return nil }
+        let version: Int = try Int.fetchOne(db, sql: "SELECT MAX(version) FROM \(versionTable)") ?? 0
+        guard version <= ProgressStore.schemaVersion else { throw ProgressError.newer(path: name) }
+        guard version >= Schema.baselineVersion else {
+            throw ProgressError.damaged(path: name, detail: "\(versionTable) has no valid version")
+        }
+        return version
+    }
+
+    /// Merge, export and copy treat all tables of the schema as ours, so it must have no others.
+    private static func createVersionTable(_ db: Database, name: String) throws {
+        guard try String.fetchOne(db, sql: "SELECT current_schema()") != nil else {
+            throw ProgressError.databaseFailed(store: name, detail: "search_path has no schema that this role may use")
+        }
+        if let other = try db.tables().first {
+            throw ProgressError.databaseFailed(
+                store: name, detail: "it has other tables, such as \(other.name); use an empty database or schema")
+        }
+        try db.execute(sql: "CREATE TABLE \(versionTable) (version BIGINT PRIMARY KEY)")
+    }
+
     /// The caller holds the exclusive lock, so that two servers can start at the same time.
     static func migrate(_ db: Database, name: String) throws {
-        try db.execute(sql: "CREATE TABLE IF NOT EXISTS \(versionTable) (version BIGINT PRIMARY KEY)")
-        let stored: Int? = try Int.fetchOne(db, sql: "SELECT MAX(version) FROM \(versionTable)")
+        let stored: Int? = try storedVersion(db, name: name)
         let version: Int = stored ?? Schema.baselineVersion
-        guard version <= ProgressStore.schemaVersion else { throw ProgressError.newer(path: name) }
         guard stored != ProgressStore.schemaVersion else { return }
+        if stored == nil { try createVersionTable(db, name: name) }
         if stored == nil { try db.execute(sql: translated(baseline)) }
         for migration in Schema.migrations.dropFirst(version - Schema.baselineVersion) {
             try db.execute(sql: translated(migration.sql) + "\n" + migration.triggers(.postgres))
@@ -17,8 +54,6 @@ enum PostgresSchema {
         }
         try db.execute(sql: "INSERT INTO \(versionTable) VALUES (?)", arguments: [ProgressStore.schemaVersion])
     }
-
-    static let versionTable = "shardlab_version"
 
     /// Turns SQLite's notation for tables into PostgreSQL's. Text is compared by its bytes in both.
     static func translated(_ sql: String) -> String {

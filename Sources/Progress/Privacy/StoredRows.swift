@@ -38,7 +38,8 @@ package struct StoredRows: Sendable, Hashable, Encodable {
     package init(
         from table: String, where condition: String, _ db: Database, filter: (Table) throws -> String? = { _ in nil }
     ) throws {
-        let keys: [(Table, Table.ForeignKey)] = try db.tables().flatMap { table in
+        let known: [Table] = try db.tables()
+        let keys: [(Table, Table.ForeignKey)] = known.flatMap { table in
             table.foreignKeys.filter(\.cascades).map { (table, $0) }
         }
         var conditions: [String: [String]] = [:]
@@ -52,7 +53,10 @@ package struct StoredRows: Sendable, Hashable, Encodable {
             }
         }
         for (table, conditions) in conditions where !Self.omittedTables.contains(table) {
-            let rows = try Row.fetchAll(db, sql: "SELECT * FROM \(table) WHERE \(conditions.joined(separator: " OR "))")
+            let key: [String] = known.first { $0.name == table }?.primaryKey ?? []
+            let order: String = key.isEmpty ? "" : " ORDER BY " + key.joined(separator: ", ")
+            let rows = try Row.fetchAll(
+                db, sql: "SELECT * FROM \(table) WHERE \(conditions.joined(separator: " OR "))\(order)")
             if !rows.isEmpty { tables[table] = rows.map { Self.values(of: $0, in: table) } }
         }
     }

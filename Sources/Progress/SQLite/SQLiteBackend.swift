@@ -30,6 +30,8 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     private var report: @Sendable (String) -> Void = { _ in }
 
     var name: String { path }
+    /// Only the lock file can tell.
+    var isUnlocked: String { "FALSE" }
 
     /// Opens the file in `folder`, and migrates its tables.
     static func open(in folder: URL, creates: Bool) throws(ProgressError) -> SQLiteBackend {

@@ -12,7 +12,7 @@ final class SQLiteConnection: SQLConnection {
         self.db = db
     }
 
-    func run(_ text: String, _ arguments: [SQLValue]) throws -> QueryResult {
+    func run(_ text: String, _ arguments: [SQLValue]) throws -> [SQLCore.Row] {
         let statement: Statement = try db.cachedStatement(sql: text)
         let cursor: RowCursor = try GRDB.Row.fetchCursor(
             statement, arguments: GRDB.StatementArguments(arguments.map(Self.argument)))
@@ -24,8 +24,12 @@ final class SQLiteConnection: SQLConnection {
             let values: [SQLValue] = (0..<sqlite3_column_count(handle)).map { Self.value(handle, $0) }
             rows.append(SQLCore.Row(columns: columns, values: values))
         }
-        return QueryResult(rows: rows, changesCount: db.changesCount)
+        return rows
     }
+
+    var changesCount: Int { db.changesCount }
+
+    func removeTimeLimits() {}
 
     func tables() throws -> [SQLCore.Table] {
         let query = """

@@ -1,9 +1,15 @@
-package import SQLCore
+import SQLCore
 
-extension PostgresConnection {
-    package func tables() throws -> [Table] {
-        let db = Database(self)
-        let own = "relnamespace = CAST(quote_ident(current_schema()) AS regnamespace) AND relkind = 'r'"
+/// Describes the tables of the current schema.
+package enum PostgresCatalog {
+    /// Has a row for each migration. Like SQLite's counterpart, it is not listed.
+    package static let versionTable = "shardlab_version"
+
+    static func tables(_ db: Database) throws -> [Table] {
+        let own = """
+            relnamespace = CAST(quote_ident(current_schema()) AS regnamespace) AND relkind = 'r'
+            AND relname <> '\(versionTable)'
+            """
         var tables: [String: Table] = [:]
         let columns = """
             SELECT relname, attname FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid

@@ -1,0 +1,18 @@
+/// The state of one process's pool, and totals since it was created.
+package struct PoolStatistics: Sendable, Hashable, Codable {
+    /// The most connections that it opens.
+    package var size = 0
+    package var open = 0
+    package var inUse = 0
+    package var isReachable = true
+    package var transactions = 0
+    /// Those that failed because of the database.
+    package var failedTransactions = 0
+    package var roundTrips = 0
+    /// With a connection.
+    package var transactionSeconds: Double = 0
+    /// Waiting for a connection.
+    package var waitSeconds: Double = 0
+
+    package init() {}
+}

@@ -1,0 +1,45 @@
+import Postgres
+
+extension ProgressError {
+    /// Translates an error from a transaction.
+    init(postgres error: any Error, store: String, savesInput: Bool = false) {
+        guard let error = error as? PostgresError else {
+            self.init(any: error, path: store)
+            return
+        }
+        let outcome: WriteOutcome = savesInput ? .inputNotSaved : .notWritten
+        switch error {
+        case .commitUnconfirmed:
+            self = .unreachable(
+                store: store, detail: error.detail, outcome: savesInput ? .inputUnconfirmed : .unconfirmed)
+        case .refused, .unreachable, .connectionLost, .poolExhausted, .statement(.lockNotAvailable, _),
+            .statement(.queryCanceled, _), .statement(.featureNotSupported, _):
+            self = .unreachable(store: store, detail: error.detail, outcome: outcome)
+        case .statement:
+            self = .databaseFailed(store: store, detail: error.detail, outcome: outcome)
+        }
+    }
+
+    /// Translates an error from opening a connection for one command, which cannot wait for a refusal to end.
+    init(_ error: PostgresError, store: String) {
+        guard case .refused(let detail) = error else {
+            self.init(postgres: error, store: store)
+            return
+        }
+        self = .databaseFailed(store: store, detail: detail)
+    }
+}
+
+extension PostgresError {
+    var detail: String {
+        switch self {
+        case .refused(let detail), .unreachable(let detail), .connectionLost(let detail),
+            .commitUnconfirmed(let detail):
+            detail
+        case .poolExhausted: "all connections are in use"
+        case .statement(.insufficientPrivilege, let message):
+            "\(message); make this role the owner of the database, or grant it the missing privilege"
+        case .statement(_, let message): message
+        }
+    }
+}

@@ -1,0 +1,87 @@
+import Foundation
+import Postgres
+import SQLCore
+import Synchronization
+import TestStores
+import Testing
+
+@testable import Progress
+
+@Suite("Connections to PostgreSQL fail and recover", .needsPostgres)
+final class PostgresOutageTests: Sendable {
+    private let direct: ProgressStore
+    private let proxy: FaultyProxy
+    private let store: ProgressStore
+    private let log = Mutex<[String]>([])
+
+    init() throws {
+        let url: PostgresURL = try TestStore.emptySchema()
+        direct = try ProgressStore(postgres: url)
+        let port: Int? = try direct.read { try Int.fetchOne($0, sql: "SELECT inet_server_port()") }
+        proxy = try FaultyProxy(to: UInt16(#require(port)))
+        var timeouts = PostgresTimeouts()
+        timeouts.silence = 1
+        store = try ProgressStore(postgres: url.adding("port=\(proxy.port)&sslmode=disable"), timeouts: timeouts)
+        store.onReopening { [weak self] line in self?.log.withLock { $0.append(String(line.prefix(17))) } }
+    }
+
+    deinit { proxy.stop() }
+
+    private func insert(_ db: Database) throws { try db.execute(sql: "INSERT INTO lease VALUES ('a', '', 1)") }
+
+    private func count(in store: ProgressStore) throws -> Int? {
+        try store.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") }
+    }
+
+    private func recover() throws {
+        proxy.mode = .relaying
+        for _ in 0..<600 where (try? count(in: store)) == nil { Thread.sleep(forTimeInterval: 0.1) }
+        #expect(try count(in: store) == 0)
+    }
+
+    @Test("A connection that died while idle is replaced without an error", arguments: [false, true])
+    func idle(writes: Bool) throws {
+        let id: Int? = try store.write { try Int.fetchOne($0, sql: "SELECT pg_backend_pid()") }
+        try direct.read { try $0.execute(sql: "SELECT pg_terminate_backend(?, 60000)", arguments: [id]) }
+        if writes { try store.write(insert) }
+        #expect(try count(in: store) == (writes ? 1 : 0))
+        #expect(log.withLock { $0 } == [])
+    }
+
+    @Test("An outage is an error, is logged once, and ends by itself", arguments: [FaultyProxy.Mode.down, .frozen])
+    func outage(mode: FaultyProxy.Mode) throws {
+        proxy.mode = mode
+        for _ in 1...3 {
+            let error = #expect(throws: ProgressError.self) { try store.write(.concurrent, savesInput: true, insert) }
+            guard case .unreachable(_, _, .inputNotSaved) = error else { throw try #require(error) }
+        }
+        #expect(store.statistics?.isReachable == false)
+        try recover()
+        #expect(log.withLock { $0 } == ["Lost the database", "The database post"])
+    }
+
+    @Test("A slow statement is not taken for an outage")
+    func slow() throws {
+        try store.read { try $0.execute(sql: "SELECT pg_sleep(1.5)") }
+    }
+
+    @Test("A transaction that loses its connection is not repeated, and says whether it may be saved")
+    func lost() throws {
+        func failure(readsAfterwards: Bool) -> ProgressError? {
+            defer { proxy.mode = .relaying }
+            return #expect(throws: ProgressError.self) {
+                try store.write(.concurrent, savesInput: true) { db in
+                    _ = try Int.fetchOne(db, sql: "SELECT 1")
+                    proxy.mode = .losingAnswers
+                    try insert(db)
+                    if readsAfterwards { _ = try Int.fetchOne(db, sql: "SELECT 1") }
+                }
+            }
+        }
+        #expect(failure(readsAfterwards: true)?.description.contains("input was not saved") == true)
+        #expect(try count(in: store) == 0)
+        let error: ProgressError? = failure(readsAfterwards: false)
+        #expect(error?.mayHaveCommitted == true && error?.description.contains("may or may not") == true)
+        #expect(try direct.write { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") } == 1)
+    }
+}
