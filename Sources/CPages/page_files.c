@@ -42,6 +42,9 @@ static const struct page_file files[] = {
         #embed "styles/handout.css" suffix(,)
         #embed "styles/handout-print.css" suffix(,)
     0}},
+    {"lab-picker.css", CSS, (text){
+        #embed "styles/lab-picker.css" suffix(, 0)
+    }},
     {"preview.css", CSS, (text){
         #embed "styles/preview.css" suffix(, 0)
     }},
@@ -68,6 +71,9 @@ static const struct page_file files[] = {
     }},
     {"lab.js", JS, (text){
         #embed "scripts/lab.js" suffix(, 0)
+    }},
+    {"lab-picker.js", JS, (text){
+        #embed "scripts/lab-picker.js" suffix(, 0)
     }},
     {"live.js", JS, (text){
         #embed "scripts/live.js" suffix(, 0)

@@ -24,6 +24,7 @@ struct RoleTests {
             "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{name}", "GET /files/{version}/{name}",
             "GET /labs/{topic}/{name}/thumbnail.svg", "GET /healthz", "GET /readyz",
             "GET /lti/login", "POST /lti/login", "POST /lti/launch", "GET /lti/jwks", "GET /lti/register",
+            "POST /lti/deep-link",
         ]
         /// The routes below these only concern the caller's own work and account.
         static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join"]

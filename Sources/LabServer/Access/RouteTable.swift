@@ -32,6 +32,7 @@ enum RouteTable {
             GET /labs/:topic/:name/thumbnail.svg
             GET /lti/jwks
             POST /lti/launch
+            POST /lti/deep-link
             GET /lti/login
             POST /lti/login
             GET /lti/register

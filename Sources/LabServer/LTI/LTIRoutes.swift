@@ -15,6 +15,7 @@ struct LTIRoutes: Sendable {
         let services: SiteServices = authenticator.services
         LoginRoutes(services: services).add(to: router)
         LaunchRoutes(authenticator: authenticator, labs: labs).add(to: router)
+        DeepLinkRoutes(services: services, labs: labs).add(to: router)
         RegistrationRoutes(services: services).add(to: router)
         router.get(RouterPath(ToolURLs.jwksPath)) { request, context -> Response in
             let keys: [SigningKey] = try await services.query(for: context.anonymousOwner(of: request)) {

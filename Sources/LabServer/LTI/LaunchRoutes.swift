@@ -24,7 +24,7 @@ struct LaunchRoutes: Sendable {
     {
         switch launch.launch.message {
         case .deepLinking:
-            throw LTIError("Deep linking is not supported.")
+            return try await DeepLinkRoutes(services: services, labs: labs).picker(for: launch)
         case .resourceLink:
             let token: String = try await services.query(for: launch.person.learner) {
                 try $0.progress.startSession(for: launch.person.id, clock: PersistedSession.now())

@@ -1,0 +1,29 @@
+/// A link to a lab that a platform adds to its course.
+package struct DeepLink: Sendable, Hashable {
+    static let type: JSON = "ltiResourceLink"
+    /// Platforms store titles in columns of this many code points.
+    private static let maxTitleLength = 255
+
+    private let lab: String
+    private let title: String
+    private let points: Int
+    private let url: String
+
+    /// - Parameter url: The launch URL. It names neither the lab nor the class, because a copied course keeps it.
+    package init(lab: String, title: String, points: Int, url: String) {
+        (self.lab, self.points, self.url) = (lab, points, url)
+        self.title = String(String.UnicodeScalarView(title.unicodeScalars.prefix(Self.maxTitleLength)))
+    }
+
+    /// A line item needs a positive maximum. Its resource id finds it before anybody has launched the link.
+    func item(hasLineItem: Bool, opensWindow: Bool) -> JSON {
+        let lineItem: JSON = [
+            "scoreMaximum": .number(Double(points)), "label": .string(title), "resourceId": .string(lab),
+        ]
+        return [
+            "type": Self.type, "title": .string(title), "url": .string(url), "custom": ["lab": .string(lab)],
+            "lineItem": hasLineItem && points > 0 ? lineItem : .null,
+            "window": opensWindow ? ["targetName": "_blank"] : .null,
+        ]
+    }
+}
