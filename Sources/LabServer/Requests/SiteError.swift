@@ -67,11 +67,10 @@ struct SiteError: Error {
         case .rejected(let message): self.init(.conflict, message)
         case .learnerBusy(let name, let lab, _):
             self.init(.conflict, "\(name) is working on \(lab) right now, so nothing was deleted. Try again later.")
-        // The write may have been committed, so this must not claim that nothing was saved.
-        case .unreachable:
+        case .unreachable(_, _, let outcome):
             self.init(
                 .serviceUnavailable,
-                "The server cannot reach its database right now. Your earlier work is safe. Try again in a moment.",
+                "The server cannot reach its database right now. Your earlier work is safe. \(outcome.advice)",
                 cause: error.description)
         default:
             self.init(

@@ -9,15 +9,17 @@ final class PostgresBackend: StoreBackend {
 
     let url: PostgresURL
     let name: String
-    let timeouts: PostgresTimeouts
     let pool: PostgresPool
+    private let timeouts: PostgresTimeouts
+    private let writeLock: WriteLock
     private let starts: [TransactionKind: [String]]
 
     /// Connects, and migrates the tables. With `creates`, they are created if they are missing.
     init(_ url: PostgresURL, creates: Bool, timeouts: PostgresTimeouts) throws(ProgressError) {
         (self.url, name, self.timeouts) = (url, url.description, timeouts)
         pool = PostgresPool(url, size: Self.poolSize, timeouts: timeouts)
-        starts = Self.starts(timeouts)
+        writeLock = WriteLock(timeouts: timeouts)
+        starts = Self.starts(writeLock)
         do {
             let isCurrent: Bool = try run(.reading) { try PostgresSchema.isCurrent($0, name: name, creates: creates) }
             if !isCurrent { try migrate() }
@@ -33,7 +35,7 @@ final class PostgresBackend: StoreBackend {
         let start: [String] = ["BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE", "SET LOCAL lock_timeout = 0"]
         try pool.transaction(start: start, isReadOnly: false) { db in
             try db.removeTimeLimits()
-            try db.execute(sql: Self.lock("pg_advisory_xact_lock", timeouts))
+            try db.execute(sql: writeLock.statement(isShared: false))
             try PostgresSchema.migrate(db, name: name)
         }
     }
@@ -52,6 +54,9 @@ final class PostgresBackend: StoreBackend {
             }
             return try run(kind, body)
         } catch {
+            if case PostgresError.statement(.lockNotAvailable, _) = error {
+                try? run(.reading, writeLock.terminateStalledHolders)
+            }
             throw ProgressError(postgres: error, store: name, savesInput: savesInput)
         }
     }
@@ -61,21 +66,13 @@ final class PostgresBackend: StoreBackend {
     }
 
     /// A writing transaction must see what was committed while it waited for the lock, so it has no snapshot.
-    private static func starts(_ timeouts: PostgresTimeouts) -> [TransactionKind: [String]] {
+    private static func starts(_ lock: WriteLock) -> [TransactionKind: [String]] {
         let writing = "BEGIN ISOLATION LEVEL READ COMMITTED"
         return [
             .reading: ["BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"],
-            .exclusive: [writing, lock("pg_advisory_xact_lock", timeouts)],
-            .concurrent: [writing, lock("pg_advisory_xact_lock_shared", timeouts)],
+            .exclusive: [writing, lock.statement(isShared: false)],
+            .concurrent: [writing, lock.statement(isShared: true)],
         ]
-    }
-
-    /// Takes the write lock of this schema, and makes the database release it if this process stalls.
-    private static func lock(_ function: String, _ timeouts: PostgresTimeouts) -> String {
-        """
-        SELECT set_config('idle_in_transaction_session_timeout', '\(timeouts.idleWriting)s', TRUE),
-            \(function)(1936223596, hashtext(current_schema()))
-        """
     }
 
     func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {

@@ -11,7 +11,11 @@ final class FaultyProxy: Sendable {
         case frozen
         /// Closes a connection instead of relaying the server's answer.
         case losingAnswers
+        /// Becomes `frozen` at the first request that contains `marker`, after relaying the part before it.
+        case freezingAtMarker
     }
+
+    static let marker = "freeze here"
 
     let port: UInt16
     private let listener: Int32
@@ -48,9 +52,12 @@ final class FaultyProxy: Sendable {
         var buffer = [UInt8](repeating: 0, count: 1 << 16)
         while poll(&sockets, 2, -1) >= 0 || errno == EINTR {
             for source in sockets where source.revents != 0 {
-                let count: Int = read(source.fd, &buffer, buffer.count)
+                var count: Int = read(source.fd, &buffer, buffer.count)
                 let mode: Mode = mode
                 if count <= 0 || mode == .down || (mode == .losingAnswers && source.fd == server) { return }
+                if mode == .freezingAtMarker, let found = buffer[..<count].firstRange(of: Self.marker.utf8) {
+                    (count, self.mode) = (found.lowerBound, .frozen)
+                }
                 if mode != .frozen { send(source.fd == client ? server : client, buffer, count, Int32(MSG_NOSIGNAL)) }
             }
         }

@@ -9,6 +9,7 @@ import Testing
 
 @Suite("Connections to PostgreSQL fail and recover", .needsPostgres)
 final class PostgresOutageTests: Sendable {
+    private let url: PostgresURL
     private let direct: ProgressStore
     private let proxy: FaultyProxy
     private let store: ProgressStore
@@ -16,7 +17,7 @@ final class PostgresOutageTests: Sendable {
 
     init() throws {
         let url: PostgresURL = try TestStore.emptySchema()
-        direct = try ProgressStore(postgres: url)
+        (self.url, direct) = (url, try ProgressStore(postgres: url))
         let port: Int? = try direct.read { try Int.fetchOne($0, sql: "SELECT inet_server_port()") }
         proxy = try FaultyProxy(to: UInt16(#require(port)))
         var timeouts = PostgresTimeouts()
@@ -33,9 +34,17 @@ final class PostgresOutageTests: Sendable {
         try store.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") }
     }
 
+    private func wait(until isDone: () throws -> Bool) throws {
+        for _ in 0..<600 {
+            if try isDone() { return }
+            Thread.sleep(forTimeInterval: 0.1)
+        }
+        Issue.record("Timed out.")
+    }
+
     private func recover() throws {
         proxy.mode = .relaying
-        for _ in 0..<600 where (try? count(in: store)) == nil { Thread.sleep(forTimeInterval: 0.1) }
+        try wait { (try? count(in: store)) != nil }
         #expect(try count(in: store) == 0)
     }
 
@@ -58,6 +67,24 @@ final class PostgresOutageTests: Sendable {
         #expect(store.statistics?.isReachable == false)
         try recover()
         #expect(log.withLock { $0 } == ["Lost the database", "The database post"])
+    }
+
+    @Test("A server that stalls in the middle of a statement loses the write lock")
+    func stalledInTransit() throws {
+        var timeouts = PostgresTimeouts()
+        (timeouts.lock, timeouts.idleWriting) = (1, 1)
+        let other = try ProgressStore(postgres: url, timeouts: timeouts)
+        // It waits for its answer as a stalled process would, without giving up.
+        (timeouts.silence, timeouts.idleWriting) = (60, 60)
+        let stalling = try ProgressStore(postgres: url.adding("port=\(proxy.port)&sslmode=disable"), timeouts: timeouts)
+        proxy.mode = .freezingAtMarker
+        Thread.detachNewThread {
+            try? stalling.write { try $0.execute(sql: "SELECT CAST(? AS TEXT)", arguments: [FaultyProxy.marker]) }
+        }
+        let query = "SELECT COUNT(*) FROM pg_locks WHERE objid = CAST(hashtext(current_schema()) AS oid)"
+        try wait { try direct.read { try Int.fetchOne($0, sql: query) } == 1 }
+        #expect(throws: ProgressError.self) { try other.write(insert) }
+        #expect((1...10).contains { _ in (try? other.write(insert)) != nil })
     }
 
     @Test("A slow statement is not taken for an outage")
