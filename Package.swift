@@ -107,11 +107,12 @@ let package = Package(
         module("LabTerminal", ["LabLibrary", "LabScenes", "CEditLine"]),
         module("Classroom", ["LabLibrary", "LTI"]),
         module("Grading", ["Classroom", "LabViews"]),
+        module("Passback", ["Grading"]),
         module("Evidence", ["Grading", "LabMarkup"]),
         module("LabHosting", ["Classroom", "LabScenes"]),
         module("Handouts", ["LabLibrary", "LabMarkup"]),
         module(
-            "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
+            "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Passback", "CZlib"] + web),
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
             name: "shardlab",
@@ -146,6 +147,7 @@ let package = Package(
         tests("AuthoringTests", ["Authoring"]),
         tests("LabTerminalTests", ["LabTerminal"]),
         tests("GradingTests", ["Grading", "TestStores", grdb]),
+        tests("PassbackTests", ["Passback", "TestStores"]),
         tests("EvidenceTests", ["Evidence"]),
         tests("HandoutsTests", ["Handouts"]),
         tests("LabHostingTests", ["LabHosting", "TestStores", grdb]),

@@ -29,11 +29,11 @@ package struct Membership: Sendable, Hashable {
 extension ClassStore {
     private static let members = "SELECT * FROM member JOIN learner USING (person) WHERE class = ?"
 
-    /// Sorted by name.
-    package func members(of classID: Int64) throws(ProgressError) -> [Member] {
+    /// All, or some of them. Sorted by name.
+    package func members(of classID: Int64, people: [Int64]? = nil) throws(ProgressError) -> [Member] {
         try progress.read { db in
-            try Row.fetchAll(db, sql: Self.members + " ORDER BY lower(name), person", arguments: [classID])
-                .map(Member.init)
+            let query = "\(Self.members) AND \(db.dialect.isAmong("person", people)) ORDER BY lower(name), person"
+            return try Row.fetchAll(db, sql: query, arguments: [classID]).map(Member.init)
         }
     }
 
@@ -109,5 +109,6 @@ extension ClassStore {
                 ON CONFLICT (class, person) DO UPDATE SET role = excluded.role
                 """,
             arguments: [classID, person, min(role, .instructor).rawValue, clock])
+        try ProgressStore.noteGradeChange(of: person, in: classID, db)
     }
 }

@@ -33,10 +33,15 @@ extension ClassStore {
     /// The attempts of the class's learners, oldest first, on one lab or on all. Practice is included.
     ///
     /// An attempt whose journal is damaged and that has no status is left out.
-    package func attempts(in classID: Int64, lab: String? = nil) throws(ProgressError) -> [MemberAttempt] {
+    package func attempts(in classID: Int64, lab: String? = nil, people: [Int64]? = nil) throws(ProgressError)
+        -> [MemberAttempt]
+    {
         let query =
             "SELECT member.person, attempt.* \(Self.learnersAttempts)" + (lab == nil ? "" : " AND attempt.lab = ?2")
-        let rows = try progress.read { db in try Row.fetchAll(db, sql: query, arguments: [classID, lab]) }
+        let rows = try progress.read { db in
+            let owners: String = db.dialect.isAmong("member.person", people)
+            return try Row.fetchAll(db, sql: "\(query) AND \(owners)", arguments: [classID, lab])
+        }
         // Rows are decoded after the transaction, so that inputs can be saved in the meantime.
         var attempts: [MemberAttempt] = []
         attempts.reserveCapacity(rows.count)

@@ -54,6 +54,7 @@ extension ClassStore {
             if let hasAllLabs {
                 try db.execute(sql: "UPDATE class SET has_all_labs = ? WHERE id = ?", arguments: [hasAllLabs, classID])
             }
+            try ProgressStore.noteGradeChange(in: classID, db)
             try db.execute(sql: "DELETE FROM assignment WHERE class = ?", arguments: [classID])
             for (lab, due) in deadlines {
                 try db.execute(
@@ -72,6 +73,7 @@ extension ClassStore {
             try db.execute(
                 sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 arguments: [classID, lab])
+            if db.changesCount > 0 { try ProgressStore.noteGradeChange(in: classID, db) }
         }
     }
 
@@ -84,6 +86,7 @@ extension ClassStore {
             try db.execute(
                 sql: "DELETE FROM extension WHERE class = ? AND person = ? AND lab = ?",
                 arguments: [classID, person, lab])
+            try ProgressStore.noteGradeChange(in: classID, db)
         }
     }
 
@@ -99,6 +102,7 @@ extension ClassStore {
             for person in people {
                 for (lab, due) in deadlines { try db.execute(sql: insert, arguments: [classID, person, lab, due]) }
             }
+            try ProgressStore.noteGradeChange(in: classID, db)
         }
     }
 }

@@ -21,7 +21,7 @@ package struct LabSite: Sendable {
     /// Replays uploads, and the attempts of a class that is verified.
     var grader: Grader
     var packChecker: PackChecker
-    private let labs: LabProvider
+    let labs: LabProvider
     private let access: Access
     private let forms: FormReader
     private let workers: WorkerPool?

@@ -6,8 +6,8 @@ package import LabEngine
 package struct AttemptScore: Sendable, Comparable {
     package let points: Int
     private let passedSteps: Int
-    /// When the points were reached, in seconds since 1970.
-    private let reached: Int64
+    /// When the points were reached, in seconds since 1970; `.max` if that is not known.
+    package let reached: Int64
 
     /// A stored attempt as it stands now.
     package init(_ summary: AttemptSummary) {

@@ -33,5 +33,8 @@ package enum Dialect: Sendable, Hashable {
         ids.isEmpty ? "FALSE" : "\(column) IN (\(ids.map(String.init).joined(separator: ", ")))"
     }
 
+    /// Like `isOneOf`; nil stands for all ids.
+    package func isAmong(_ column: String, _ ids: [Int64]?) -> String { ids.map { isOneOf(column, $0) } ?? "TRUE" }
+
     func placeholder(_ number: Int) -> String { (self == .postgres ? "$" : "?") + String(number) }
 }

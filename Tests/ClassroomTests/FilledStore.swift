@@ -35,7 +35,10 @@ final class FilledStore {
             """
             INSERT INTO replay_run (class, total) VALUES (:class, 1);
             INSERT INTO grade_column (class, lab, target) VALUES (:class, 't/base', :text);
-            INSERT INTO platform_context (class, platform, deployment, context) SELECT :class, id, '1', :text FROM platform
+            INSERT INTO platform_context (class, platform, deployment, context) SELECT :class, id, '1', :text FROM platform;
+            INSERT INTO platform_service (class, used) VALUES (:class, 1);
+            INSERT INTO platform_list (class, kind, url) VALUES (:class, 'roster', :text);
+            INSERT INTO line_item (class, url, lab) VALUES (:class, :text, 't/base')
             """,
             ["class": labClass.id, "text": name])
         _ = try addPack("p\(labClass.id)", lab: "p\(labClass.id)/lab", to: labClass, clock: 1)
@@ -92,6 +95,11 @@ final class FilledStore {
             INSERT INTO platform_user (platform, subject, person, name)
                 SELECT id, :subject, :person, :subject FROM platform WHERE TRUE ON CONFLICT DO NOTHING;
             INSERT INTO platform_member (class, person, subject) VALUES (:class, :person, :text);
+            INSERT INTO roster_entry (class, person) VALUES (:class, :person);
+            INSERT INTO score (line_item, subject, platform, class, person, points, max_points, stamp, offered, state)
+                SELECT id, :subject, 1, class, :person, 1, 3, 1, '', 'sent' FROM line_item WHERE class = :class;
+            INSERT INTO score_log (class, person, lab, logged, points, max_points, state, problem)
+                VALUES (:class, :person, 't/base', 1, 1, 3, 'refused', :text);
             INSERT INTO attempt_check (class, attempt, is_pending, problem)
                 SELECT :class, attempt.id, FALSE, :text FROM attempt JOIN learner ON learner = learner.id WHERE person = :person
             """,

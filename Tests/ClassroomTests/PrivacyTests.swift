@@ -11,10 +11,11 @@ struct PrivacyTests {
     /// Tables that hold nothing about a single person. Every other table must be covered by export and deletion.
     private static let classTables: Set<String> = [
         "class", "assignment", "roster", "grade_column", "replay_run", "pack", "pack_item",
-        "platform_context",
+        "platform_context", "platform_service", "platform_list", "line_item",
     ]
     private static let serverTables: Set<String> = [
         "setting", "logic", "lab_file", "logic_file", "platform", "tool_key", "used_nonce", "registration_code",
+        "platform_outage",
     ]
     /// Packs are downloaded as files.
     private static let packTables: Set<String> = ["pack_part", "private_lab"]
@@ -98,7 +99,9 @@ struct PrivacyTests {
 
     @Test("A merge keeps every row but scratch work")
     func merge() throws {
-        let before = try filled.counts()
+        var before = try filled.counts()
+        // Adding the target notes a change of their grades.
+        before["grade_change"]? += 1
         let target = try #require(try classes.addMember(named: "Learner 08", to: labClass.id, clock: 1))
         try filled.store.merge(person: person.id, into: target.id)
         let changed: [String: Int] = ["former_name": 2, "name_key": 3, "scratch": 0, "scratch_line": 0]

@@ -29,11 +29,12 @@ package struct ReplayProgress: Sendable, Hashable {
 /// The queue of replays is in the store, so that a run continues after a restart.
 extension ClassStore {
     /// By the attempt's id.
-    package func checks(in classID: Int64) throws(ProgressError) -> [Int64: AttemptCheck] {
+    package func checks(in classID: Int64, attempts: [Int64]? = nil) throws(ProgressError) -> [Int64: AttemptCheck] {
         try progress.read { db in
             var checks: [Int64: AttemptCheck] = [:]
             let query =
                 "SELECT attempt, inputs, points, problem FROM attempt_check WHERE class = ? AND inputs IS NOT NULL"
+                + " AND \(db.dialect.isAmong("attempt", attempts))"
             for row in try Row.fetchAll(db, sql: query, arguments: [classID]) {
                 checks[try row.decode(atIndex: 0)] = AttemptCheck(
                     inputs: try row.decode(atIndex: 1), points: try row.decode(atIndex: 2),
@@ -68,6 +69,7 @@ extension ClassStore {
                     WHERE class = ? AND attempt = ?
                     """,
                 arguments: [check?.inputs, check?.points, check?.problem, classID, id])
+            try ProgressStore.noteGradeChange(in: classID, db)
         }
     }
 

@@ -20,10 +20,11 @@ package struct NewUpload: Sendable {
 
 extension ClassStore {
     /// Oldest first.
-    package func uploads(in classID: Int64) throws(ProgressError) -> [Upload] {
+    package func uploads(in classID: Int64, people: [Int64]? = nil) throws(ProgressError) -> [Upload] {
         let rows = try progress.read { db in
-            try Row.fetchAll(
-                db, sql: "SELECT \(Upload.columns) FROM upload WHERE class = ? ORDER BY id", arguments: [classID])
+            let owners: String = db.dialect.isAmong("person", people)
+            let query = "SELECT \(Upload.columns) FROM upload WHERE class = ? AND \(owners) ORDER BY id"
+            return try Row.fetchAll(db, sql: query, arguments: [classID])
         }
         // Decoding takes longer than the query, and need not keep inputs from being saved.
         do {
@@ -74,6 +75,7 @@ extension ClassStore {
                     WHERE id = ?
                     """,
                 arguments: [try JSONLine.encode(result), person, upload.id])
+            try Self.noteGradeChange(by: upload, db)
         }
     }
 
@@ -82,6 +84,7 @@ extension ClassStore {
         try progress.write { db in
             for upload in uploads {
                 try db.execute(sql: "UPDATE upload SET person = ? WHERE id = ?", arguments: [person, upload.id])
+                try Self.noteGradeChange(by: upload, db)
             }
         }
     }
@@ -90,13 +93,21 @@ extension ClassStore {
     package func setDecision(_ counts: Bool?, of upload: Upload) throws(ProgressError) {
         try progress.write { db in
             try db.execute(sql: "UPDATE upload SET counts = ? WHERE id = ?", arguments: [counts, upload.id])
+            try Self.noteGradeChange(by: upload, db)
         }
     }
 
     package func delete(_ uploads: [Upload]) throws(ProgressError) {
         try progress.erase { db in
-            for upload in uploads { try db.execute(sql: "DELETE FROM upload WHERE id = ?", arguments: [upload.id]) }
+            for upload in uploads {
+                try Self.noteGradeChange(by: upload, db)
+                try db.execute(sql: "DELETE FROM upload WHERE id = ?", arguments: [upload.id])
+            }
             return []
         }
+    }
+
+    private static func noteGradeChange(by upload: Upload, _ db: Database) throws {
+        try ProgressStore.noteGradeChange(inClasses: "SELECT class FROM upload WHERE id = ?", of: upload.id, db)
     }
 }

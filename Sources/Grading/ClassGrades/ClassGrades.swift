@@ -53,21 +53,22 @@ package struct ClassGrades: Sendable {
 
     /// - Parameters:
     ///   - library: The labs in the order of the columns. Other labs follow, sorted by id.
+    ///   - people: Limits the result to these learners.
     ///   - deadline: Gets a lab, a member and their deadline in the class, and returns the one to apply.
     package init(
-        of labClass: LabClass, in classes: ClassStore, rules: CourseRules, library: [Lab] = [],
+        of labClass: LabClass, in classes: ClassStore, rules: CourseRules, library: [Lab] = [], people: [Int64]? = nil,
         deadline: (String, Member, Int64?) -> Int64? = { $2 }
     ) throws(ProgressError) {
         let schedule = try classes.schedule(of: labClass)
-        var work = try StoredWork(of: labClass, schedule, in: classes, rules: rules)
-        uploads = try classes.uploads(in: labClass.id)
+        var work = try StoredWork(of: labClass, schedule, in: classes, rules: rules, people: people)
+        uploads = try classes.uploads(in: labClass.id, people: people)
         differingAttempts =
             work.differingAttempts + uploads.compactMap(\.result).count { !$0.isRefused && $0.problem != nil }
         for upload in uploads {
             guard let person = upload.person, let lab = upload.result?.lab, schedule.contains(lab) else { continue }
             work.candidates[person, default: [:]][lab, default: GradeCandidates()].add(upload, in: labClass)
         }
-        rows = try classes.members(of: labClass.id).filter { $0.role == .learner }.map { member in
+        rows = try classes.members(of: labClass.id, people: people).filter { $0.role == .learner }.map { member in
             var grades: [String: LabGrade] = [:]
             for (lab, found) in work.candidates[member.person.id] ?? [:] {
                 let due = deadline(lab, member, schedule.deadline(of: lab, for: member.person.id))
@@ -109,10 +110,12 @@ private struct StoredWork {
     var labs: [String: Lab] = [:]
     var differingAttempts = 0
 
-    init(of labClass: LabClass, _ schedule: Schedule, in classes: ClassStore, rules: CourseRules) throws(ProgressError)
+    init(of labClass: LabClass, _ schedule: Schedule, in classes: ClassStore, rules: CourseRules, people: [Int64]?)
+        throws(ProgressError)
     {
-        let checks = try classes.checks(in: labClass.id)
-        for stored in try classes.attempts(in: labClass.id) where schedule.contains(stored.attempt.header.lab) {
+        let attempts: [MemberAttempt] = try classes.attempts(in: labClass.id, people: people)
+        let checks = try classes.checks(in: labClass.id, attempts: people == nil ? nil : attempts.map(\.attempt.id))
+        for stored in attempts where schedule.contains(stored.attempt.header.lab) {
             let header = stored.attempt.header
             var found = candidates[stored.person]?.removeValue(forKey: header.lab) ?? GradeCandidates()
             found.addHelp(of: stored)

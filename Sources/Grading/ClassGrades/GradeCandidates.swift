@@ -80,10 +80,11 @@ struct GradeCandidates {
         let help = storedHelp.merging(uploadedHelp) { $0.combined(with: $1, by: max) }
         grade.help = help.values.reduce(HelpCount()) { $0.combined(with: $1, by: +) }
         guard let best = candidates.best(by: { $0.score(deadline: deadline) }) else { return grade }
-        let points = best.score(deadline: deadline).points
+        let score: AttemptScore = best.score(deadline: deadline)
+        let points: Int = score.points
         grade.work = LabGrade.Work(
-            source: best.source, points: points, maxPoints: best.maxPoints, isFromHome: best.isFromHome,
-            state: best.state)
+            source: best.source, points: points, maxPoints: best.maxPoints,
+            reached: score.reached == .max ? nil : score.reached, isFromHome: best.isFromHome, state: best.state)
         grade.latePoints = candidates.reduce(0) { max($0, $1.score(deadline: nil).points - points) }
         return grade
     }

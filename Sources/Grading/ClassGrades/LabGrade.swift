@@ -14,6 +14,8 @@ package struct LabGrade: Sendable, Hashable {
         /// Reached before the learner's deadline.
         package let points: Int
         package let maxPoints: Int
+        /// When the points were reached, in seconds since 1970.
+        package let reached: Int64?
         /// It was uploaded, and its seed does not come from the class.
         package let isFromHome: Bool
         package let state: VerificationState

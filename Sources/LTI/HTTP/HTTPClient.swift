@@ -4,10 +4,14 @@ package import Foundation
 /// Sends requests through libcurl, only to the given origins. It blocks, and does not follow redirects.
 package struct HTTPClient: Sendable {
     package struct Response: Sendable {
-        package fileprivate(set) var status = 0
+        package fileprivate(set) var status: Int
         /// Names are in lower case.
-        package fileprivate(set) var headers: [(name: String, value: String)] = []
-        package fileprivate(set) var body = Data()
+        package fileprivate(set) var headers: [(name: String, value: String)]
+        package fileprivate(set) var body: Data
+
+        package init(status: Int = 0, headers: [(name: String, value: String)] = [], body: Data = Data()) {
+            (self.status, self.headers, self.body) = (status, headers, body)
+        }
 
         package var json: JSON { JSON(data: body) ?? .null }
     }

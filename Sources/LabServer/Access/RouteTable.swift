@@ -128,6 +128,9 @@ enum RouteTable {
             POST /classes/:class/people
             POST /classes/:class/people/:person
             GET /classes/:class/people/:person/export
+            GET /classes/:class/platform
+            POST /classes/:class/platform
+            GET /classes/:class/platform.json
             POST /classes/:class/roster
             GET /classes/:class/settings
             POST /classes/:class/settings

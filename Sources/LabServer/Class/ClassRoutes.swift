@@ -11,6 +11,7 @@ struct ClassRoutes: Sendable {
 
     func add(to router: Router<SiteContext>) {
         GradebookRoutes(services: services, labs: labs, grader: grader).add(to: router)
+        PassbackRoutes(services: services, labs: labs).add(to: router)
         LearnerView.addRoute(to: router)
         ManagingRoutes(services: services, labs: labs).add(to: router)
         HelpRoutes(services: services, labs: labs).add(to: router)

@@ -9,6 +9,7 @@ struct GradebookPage {
     let membership: Membership
     let grades: ClassGrades
     let progress: ReplayProgress
+    let passback: PassbackLink?
 
     private var address: ClassAddress { ClassAddress(membership.labClass) }
 
@@ -21,11 +22,13 @@ struct GradebookPage {
               <h1>Gradebook</h1>
               <p class="dim">\(summary)</p>
               <p class="buttons">
+                \(passback?.button)
                 <a class="button" href="\(address.path("uploads"))">Uploads</a>
                 <a class="button" href="\(address.path("verify"))">\(progress.isRunning ? "Verifying…" : "Verify")</a>
                 \(if: membership.canGrade && grades.labs.contains(where: \.hasWork), download)
               </p>
             </div>
+            \(passback?.warning)
             \(GradeWarnings(grades: grades, labClass: membership.labClass).markup)
             \(grades.rows.isEmpty || grades.labs.isEmpty ? empty : table)
             """)

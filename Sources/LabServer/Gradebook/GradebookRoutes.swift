@@ -38,7 +38,7 @@ struct GradebookRoutes: Sendable {
             let labClass = membership.labClass
             return GradebookPage(
                 membership: membership, grades: try labs.grades(of: labClass),
-                progress: try classes.replayProgress(in: labClass.id)
+                progress: try classes.replayProgress(in: labClass.id), passback: try PassbackLink(membership, classes)
             ).html
         }
         return .page(html)

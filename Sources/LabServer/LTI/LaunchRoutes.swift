@@ -22,6 +22,11 @@ struct LaunchRoutes: Sendable {
 
     private func respond(to launch: VerifiedLaunch, _ request: Request, _ context: SiteContext) async throws -> Response
     {
+        try await services.query(for: launch.person.learner) { classes in
+            try classes.recordServices(
+                of: launch.launch, lab: launch.lab, person: launch.person.id, role: launch.role, in: launch.labClass.id,
+                clock: classes.clock())
+        }
         switch launch.launch.message {
         case .deepLinking:
             return try await DeepLinkRoutes(services: services, labs: labs).picker(for: launch)

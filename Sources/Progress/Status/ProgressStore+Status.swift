@@ -13,7 +13,11 @@ extension ProgressStore {
         let query = "SELECT status FROM attempt WHERE id = ?"
         var status = try status(of: id, stored: String.fetchOne(db, sql: query, arguments: [id]), db)
         if status.lines != pending.line.n - 1 { status = AttemptStatus(try lines(of: id, db)) }
+        let before: (Int, Int, Bool) = (status.points, status.passedSteps, status.inputs > 0)
         status.add(pending.line, pending.outcome)
+        if pending.attempt.header.isGraded, before != (status.points, status.passedSteps, status.inputs > 0) {
+            try noteGradeChange(ofAttempt: id, db)
+        }
         try store(status, of: id, db)
     }
 

@@ -3,6 +3,7 @@ import Classroom
 import LabHosting
 import LabLibrary
 import LabServer
+import Passback
 import Progress
 import SystemIO
 
@@ -72,6 +73,9 @@ struct Serve: ParsableCommand {
         let server = SiteServer(
             router: site.router(), address: address.host, publicURL: address.publicURL, monitor: site.monitor,
             drainSeconds: operation.drainSeconds(store: store))
+        let passback: PassbackService? = address.access == .owner ? nil : site.passback
+        passback?.start()
+        defer { passback?.stop() }
         try port.run(server) { address.greeting(port: $0, store: store) }
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.

@@ -1,0 +1,84 @@
+package import LTI
+package import Progress
+import SQLCore
+
+extension ClassStore {
+    /// Keeps the write lock short.
+    private static let membersPerTransaction = 25
+
+    /// Adds members that the platform lists as active, with its names and roles. Returns those who have a role here.
+    package func addToRoster(_ members: [PlatformMember], of classID: Int64, now: Int64) throws(ProgressError)
+        -> [Int64]
+    {
+        var listed: [Int64] = []
+        for start in stride(from: 0, to: members.count, by: Self.membersPerTransaction) {
+            let batch = [PlatformMember](members[start...].prefix(Self.membersPerTransaction))
+            let people: [Int64] = try enrol(batch, in: classID, clock: now).compactMap { $0?.id }
+            try progress.write(.concurrent) { db in
+                for person in people {
+                    try db.execute(
+                        sql: """
+                            INSERT INTO roster_entry (class, person)
+                            SELECT class, person FROM member WHERE class = ? AND person = ?
+                            ON CONFLICT (class, person) DO UPDATE SET has_left = FALSE WHERE roster_entry.has_left
+                            """,
+                        arguments: [classID, person])
+                }
+            }
+            listed += people
+        }
+        return listed
+    }
+
+    /// Ends an update whose pages have all arrived. Members have left if the platform calls them inactive, or if an
+    /// earlier roster had them and this one does not. Those who have launched since `started` stay.
+    ///
+    /// Somebody who has left keeps their work, as a learner. Without any work, they are removed.
+    ///
+    /// - Parameter inactive: Subjects.
+    package func finishRoster(
+        of classID: Int64, active: Set<Int64>, inactive: Set<String>, started: Int64
+    ) throws(ProgressError) {
+        let left: [Int64] = try progress.read { db in
+            let query = """
+                SELECT person, subject, has_left FROM platform_member LEFT JOIN roster_entry USING (class, person)
+                WHERE class = ? AND COALESCE(launched, 0) < ?
+                """
+            return try Row.fetchAll(db, sql: query, arguments: [classID, started]).compactMap { row in
+                let (person, subject): (Int64, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+                let hasLeft: Bool? = try row.decode(Bool?.self, atIndex: 2)
+                let wasActive: Bool = hasLeft.map { !$0 } ?? inactive.contains(subject)
+                return wasActive && !active.contains(person) ? person : nil
+            }
+        }
+        for start in stride(from: 0, to: left.count, by: Self.membersPerTransaction) {
+            try progress.write { db in
+                for person in left[start...].prefix(Self.membersPerTransaction) {
+                    try Self.noteLeaving(of: person, from: classID, db)
+                }
+            }
+        }
+        try progress.write(.concurrent) { db in try ProgressStore.noteGradeChange(in: classID, db) }
+    }
+
+    private static func noteLeaving(of person: Int64, from classID: Int64, _ db: Database) throws {
+        let member = "class = :class AND person = :person"
+        let noAttempts = """
+            NOT EXISTS (SELECT 1 FROM learner AS worker JOIN attempt ON attempt.learner = worker.id
+                WHERE worker.person = :person)
+            """
+        let noRows: [String] = ["upload", "extension", "help_request"].map {
+            "NOT EXISTS (SELECT 1 FROM \($0) WHERE \(member))"
+        }
+        try db.execute(
+            sql: """
+                INSERT INTO roster_entry (class, person, has_left) SELECT class, person, TRUE FROM member WHERE \(member)
+                    ON CONFLICT (class, person) DO UPDATE SET has_left = TRUE;
+                UPDATE member SET role = '\(Role.learner.rawValue)' WHERE \(member);
+                DELETE FROM member WHERE \(member) AND \(noAttempts) AND \(noRows.joined(separator: " AND "));
+                DELETE FROM learner WHERE person = :person AND NOT administrator AND \(noAttempts)
+                    AND NOT EXISTS (SELECT 1 FROM member WHERE person = :person)
+                """,
+            arguments: ["class": classID, "person": person])
+    }
+}

@@ -1,0 +1,108 @@
+package import Progress
+import SQLCore
+
+extension ClassStore {
+    /// For each class.
+    package static let maxScoreLogEntries = 10_000
+    /// A refused score is tried again after about an hour, then two, up to a day; this often in all.
+    private static let maxRefusals = 12
+
+    /// Those that have been due longest.
+    package func dueScores(for platform: Int64, now: Int64, limit: Int) throws(ProgressError) -> [QueuedScore] {
+        try progress.read { db in
+            try Row.fetchAll(
+                db, sql: "\(QueuedScore.query) AND platform = ? AND score.due <= ? ORDER BY score.due LIMIT ?",
+                arguments: [platform, now, limit]
+            ).map(QueuedScore.init)
+        }
+    }
+
+    /// Stores and logs the outcome. If a newer score was queued in the meantime, that one stays waiting.
+    package func record(_ outcome: ScoreOutcome, of score: QueuedScore, now: Int64) throws(ProgressError) {
+        var (state, problem, delay): (ScoreState, String?, Int64?) = (.waiting, nil, nil)
+        var stamp: Int64 = score.stamp
+        switch outcome {
+        case .sent: state = .sent
+        case .kept(let reason): (state, problem) = (.kept, reason)
+        case .failed(let reason): problem = reason
+        case .refused(let reason): (state, problem) = (.refused, reason)
+        case .needsLaterTimestamp:
+            (stamp, problem) = (max(now, stamp + 1), "The platform asked for a later timestamp.")
+        }
+        let failures: Int = state == score.state ? score.failures + 1 : 1
+        if state == .waiting { delay = Backoff.seconds(after: failures) }
+        if state == .refused, failures < Self.maxRefusals {
+            delay = Backoff.seconds(after: failures + 11, limit: 86_400)
+        }
+        let values: StatementArguments = [
+            "item": score.lineItem, "subject": score.subject, "stamp": score.stamp, "next": stamp,
+            "state": state.rawValue, "problem": problem, "due": delay.map { now + $0 }, "failures": failures,
+            "offered": QueuedScore.entry(score.points, of: score.maxPoints), "lab": score.lab, "now": now,
+            "points": score.points, "max": score.maxPoints,
+        ]
+        let row = "line_item = :item AND subject = :subject"
+        let confirm = """
+            UPDATE score SET was_sent = TRUE WHERE \(row) AND NOT was_sent;
+            UPDATE score SET offered = :offered, replaces = FALSE WHERE \(row) AND stamp = :stamp
+            """
+        let update = """
+            UPDATE score SET state = :state, problem = :problem, due = :due, failures = :failures, stamp = :next
+            WHERE \(row) AND stamp = :stamp
+            """
+        let log = """
+            INSERT INTO score_log (class, person, lab, logged, points, max_points, state, problem)
+            SELECT class, person, :lab, :now, :points, :max, :state, :problem FROM score WHERE \(row)
+            """
+        try progress.write(.concurrent) { db in
+            if state == .sent { try db.execute(sql: confirm, arguments: values) }
+            try db.execute(sql: update, arguments: values)
+            // A retry that fails in the same way is not logged again.
+            if state != score.state || problem != score.problem { try db.execute(sql: log, arguments: values) }
+        }
+    }
+
+    package func trimScoreLog(of classID: Int64) throws(ProgressError) {
+        try progress.write(.concurrent) { db in
+            try db.execute(
+                sql: """
+                    DELETE FROM score_log WHERE class = ?1 AND id <= (
+                        SELECT id FROM score_log WHERE class = ?1 ORDER BY id DESC LIMIT 1 OFFSET ?2)
+                    """,
+                arguments: [classID, Self.maxScoreLogEntries])
+        }
+    }
+
+    /// Compares all scores of a class with the platform again, without waiting for a retry. It replaces no grade that
+    /// was given there.
+    package func sendAgain(in classID: Int64, now: Int64) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: """
+                    UPDATE score SET state = 'waiting', due = ?2, failures = 0, problem = NULL
+                    WHERE class = ?1 AND state <> 'suspended'
+                    """,
+                arguments: [classID, now])
+            try ProgressStore.noteGradeChange(in: classID, db)
+            try Self.request(.columns, of: classID, db)
+            try Self.endPause(for: classID, db)
+        }
+    }
+
+    /// Lets scores replace the grades that the platform has kept.
+    ///
+    /// - Parameter only: One learner's score in one column; nil for all.
+    package func replaceKeptGrades(
+        in classID: Int64, only: (lineItem: Int64, person: Int64)?, now: Int64
+    ) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(
+                sql: """
+                    UPDATE score SET state = 'waiting', replaces = TRUE, due = ?2, failures = 0, problem = NULL,
+                        stamp = CASE WHEN ?2 > stamp THEN ?2 ELSE stamp + 1 END
+                    WHERE class = ?1 AND state = 'kept' \(only == nil ? "" : "AND line_item = ?3 AND person = ?4")
+                    """,
+                arguments: [classID, now, only?.lineItem, only?.person])
+            try Self.endPause(for: classID, db)
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package import LTI
+import SQLCore
+
+package enum ScoreState: String, Sendable, CaseIterable {
+    case waiting
+    case sent
+    /// It is tried again with growing delays, after a launch, and on request.
+    case refused
+    /// The platform has a grade that we did not send, and keeps it.
+    case kept
+    /// Its learner has left or is staff now, or its column is gone.
+    case suspended
+}
+
+/// The newest score of a learner for a column of the platform.
+package struct QueuedScore: Sendable {
+    package let classID: Int64
+    package let person: Int64
+    package let subject: String
+    package let lineItem: Int64
+    package let lineItemURL: String
+    package let lab: String
+    package let scopes: Set<ServiceScope>
+    package let points: Int
+    package let maxPoints: Int
+    package let reached: Int64?
+    /// Its timestamp for the platform. It also identifies this version of the row.
+    package let stamp: Int64
+    /// The last score that the platform has confirmed, and all that were queued after it.
+    package let offered: [Score]
+    package let wasSent: Bool
+    /// The instructor wants it to replace whatever the platform has.
+    package let replaces: Bool
+    package let state: ScoreState
+    package let problem: String?
+    let failures: Int
+
+    package var score: Score { Score(Double(points), of: Double(maxPoints)) }
+
+    static let query = """
+        SELECT score.*, url, lab, scopes FROM score CROSS JOIN line_item CROSS JOIN platform_service
+        WHERE line_item.id = score.line_item AND platform_service.class = score.class
+        """
+
+    /// An entry of the column `offered`.
+    static func entry(_ points: Int, of maxPoints: Int) -> String { "\(points)/\(maxPoints);" }
+
+    init(_ row: Row) throws {
+        (classID, person) = (try row.decode(forColumn: "class"), try row.decode(forColumn: "person"))
+        (subject, lab) = (try row.decode(forColumn: "subject"), try row.decode(forColumn: "lab"))
+        (lineItem, lineItemURL) = (try row.decode(forColumn: "line_item"), try row.decode(forColumn: "url"))
+        scopes = ServiceScope.all(in: try row.decode(forColumn: "scopes"))
+        (points, maxPoints) = (try row.decode(forColumn: "points"), try row.decode(forColumn: "max_points"))
+        (reached, stamp) = (try row.decode(forColumn: "reached"), try row.decode(forColumn: "stamp"))
+        offered = try row.decode(String.self, forColumn: "offered").split(separator: ";").compactMap { entry in
+            let numbers: [Double] = entry.split(separator: "/").compactMap { Double($0) }
+            return numbers.count == 2 ? Score(numbers[0], of: numbers[1]) : nil
+        }
+        (wasSent, replaces) = (try row.decode(forColumn: "was_sent"), try row.decode(forColumn: "replaces"))
+        state = ScoreState(rawValue: try row.decode(forColumn: "state")) ?? .waiting
+        (problem, failures) = (try row.decode(forColumn: "problem"), try row.decode(forColumn: "failures"))
+    }
+}
+
+/// What became of an attempt to send a score.
+package enum ScoreOutcome: Sendable, Hashable {
+    case sent
+    case failed(String)
+    case refused(String)
+    case kept(String)
+    /// The platform has one of our earlier scores or none, but with a later timestamp.
+    case needsLaterTimestamp
+}

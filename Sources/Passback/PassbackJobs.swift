@@ -1,0 +1,120 @@
+package import Classroom
+package import Grading
+package import LTI
+import Progress
+import Synchronization
+
+/// The jobs that send grades to platforms and fetch their lists. They block, and are safe to run on several servers at
+/// once; `PassbackService` schedules them.
+package final class PassbackJobs: Sendable {
+    package enum Job: Sendable, Hashable {
+        /// Queues changed grades. It calls no platform.
+        case regrade
+        case sendScores(platform: Int64)
+        case fetchLists(platform: Int64)
+    }
+
+    /// The labs of a class, which include its uploaded packs.
+    package struct Labs: Sendable {
+        let grades: @Sendable (LabClass, _ people: [Int64]?) throws -> ClassGrades
+        let ids: @Sendable (LabClass) throws -> Set<String>
+
+        package init(
+            grades: @escaping @Sendable (LabClass, _ people: [Int64]?) throws -> ClassGrades,
+            ids: @escaping @Sendable (LabClass) throws -> Set<String>
+        ) {
+            (self.grades, self.ids) = (grades, ids)
+        }
+    }
+
+    /// Gets a fixed sentence and its details, without names or secrets.
+    package typealias Log = @Sendable (String, [String: String]) -> Void
+
+    let classes: ClassStore
+    let labs: Labs
+    let log: Log
+    let isStopping = Atomic<Bool>(false)
+    private let clock: @Sendable () throws -> Int64
+    private let transport: ServiceClient.Transport?
+    private let clients = Mutex<[Int64: ServiceClient]>([:])
+    private let lastTime = Atomic<Int64>(0)
+
+    /// Tests replace the database's clock and the network.
+    package init(
+        classes: ClassStore, labs: Labs, clock: (@Sendable () throws -> Int64)? = nil,
+        transport: ServiceClient.Transport? = nil, log: @escaping Log
+    ) {
+        (self.classes, self.labs, self.transport, self.log) = (classes, labs, transport, log)
+        self.clock = clock ?? { try classes.clock() }
+    }
+
+    package func dueJobs() throws -> [Job] {
+        let work: DueWork = try classes.dueWork(now: now())
+        let calls: [Job] = work.lists.map(Job.fetchLists) + work.scores.map(Job.sendScores)
+        return (work.hasRegrades ? [.regrade] : []) + calls
+    }
+
+    package func run(_ job: Job) throws {
+        switch job {
+        case .regrade: try regrade()
+        case .sendScores(let platform): try sendScores(to: platform)
+        case .fetchLists(let platform): try fetchLists(from: platform)
+        }
+    }
+
+    func now() throws -> Int64 {
+        let now: Int64 = try clock()
+        lastTime.store(now, ordering: .relaxed)
+        return now
+    }
+
+    var shouldStop: Bool { isStopping.load(ordering: .relaxed) }
+
+    /// Nil if the platform has been removed.
+    func client(for id: Int64) throws -> ServiceClient? {
+        let platform: Platform? = try classes.platform(id: id)?.platform
+        return clients.withLock { clients in
+            if clients[id]?.platform != platform { clients[id] = platform.map(makeClient) }
+            return clients[id]
+        }
+    }
+
+    private func makeClient(_ platform: Platform) -> ServiceClient {
+        let time: @Sendable () -> Int64 = { [weak self] in self?.lastTime.load(ordering: .relaxed) ?? 0 }
+        return ServiceClient(
+            platform, transport: transport, key: { [classes] in try classes.signingKey(clock: time()) }, now: time)
+    }
+
+    func noteOutage(of platform: Int64, _ error: ServiceError) throws {
+        guard try classes.noteOutage(of: platform, error, now: now()) else { return }
+        log("Cannot use an LTI platform's services.", ["platform": String(platform), "reason": error.description])
+    }
+
+    /// An error in one class does not hold up the others.
+    private func regrade() throws {
+        var failure: (any Error)?
+        for regrade in try classes.regrades(now: now()) where !shouldStop {
+            do {
+                guard let labClass = try classes.labClass(id: regrade.classID) else { continue }
+                let grades: ClassGrades = try labs.grades(labClass, regrade.people)
+                try classes.queue(grades.toSend, for: regrade, schedule: grades.schedule, now: now())
+            } catch {
+                failure = error
+            }
+        }
+        if let failure { throw failure }
+    }
+}
+
+extension ClassGrades {
+    /// By person and lab.
+    fileprivate var toSend: [Int64: [String: GradeToSend]] {
+        var all: [Int64: [String: GradeToSend]] = [:]
+        for row in rows {
+            all[row.member.person.id] = row.grades.compactMapValues { grade in
+                grade.work.map { GradeToSend(points: $0.points, maxPoints: $0.maxPoints, reached: $0.reached) }
+            }
+        }
+        return all
+    }
+}

@@ -1,0 +1,96 @@
+import Classroom
+import Grading
+import LTI
+import Synchronization
+
+/// Sends the scores of one batch, without replacing a grade that came from elsewhere.
+///
+/// Canvas's `prioritize_non_tool_grade` cannot do that alone, because it also protects our own earlier score. So the
+/// platform's grade is read first. That also finds a score that arrived although its request timed out, and one that
+/// is newer than a restored backup.
+final class ScoreDelivery: Sendable {
+    private enum Existing {
+        case unreadable
+        case nothing
+        case grade(Score)
+    }
+
+    private let client: ServiceClient
+    /// By line item, from a platform that answers with the grades of all learners.
+    private let wholeColumns = Mutex<[Int64: [String: Score]]>([:])
+
+    init(_ client: ServiceClient) {
+        self.client = client
+    }
+
+    /// - Throws: `ServiceError` if a later try may succeed.
+    func send(_ queued: QueuedScore) throws -> ScoreOutcome {
+        guard queued.scopes.contains(.scores) else { return .refused(ServiceError.withheld(.scores).description) }
+        let existing: Existing = try existingGrade(for: queued, mayBeCached: true)
+        // An earlier score that is still on its way must find a later timestamp, even if the points are right for now.
+        let outcome: ScoreOutcome? = Self.outcome(of: queued, given: existing)
+        if let outcome, outcome != .sent || queued.offered.count == 1 { return outcome }
+        if case .unreadable = existing, queued.wasSent, queued.offered.count == 1 { return .sent }
+        let isFirst: Bool =
+            switch existing {
+            case .nothing: !queued.wasSent
+            case .unreadable: !queued.wasSent && queued.offered.count == 1
+            case .grade: false
+            }
+        let message = ScoreMessage(
+            subject: queued.subject, score: queued.score, timestamp: queued.stamp,
+            submitted: queued.reached.map { min(max($0, 0), queued.stamp) }, isNewSubmission: isFirst,
+            keepsExistingGrade: isFirst && !queued.replaces)
+        do {
+            try client.send(message, to: queued.lineItemURL)
+            return .sent
+        } catch let error as ServiceError where error.isOutdatedScore {
+            let existing: Existing = try existingGrade(for: queued, mayBeCached: false)
+            if case .unreadable = existing, !queued.replaces {
+                return .kept("The platform already has this score or a later grade. ShardLab cannot read which.")
+            }
+            return Self.outcome(of: queued, given: existing) ?? .needsLaterTimestamp
+        } catch let error as ServiceError where error.isRefusal {
+            return .refused(Self.explanation(of: error))
+        }
+    }
+
+    /// Nil if the score has to be sent.
+    private static func outcome(of queued: QueuedScore, given existing: Existing) -> ScoreOutcome? {
+        guard case .grade(let grade) = existing else { return nil }
+        // A difference of one point is never rounding, even in a column with a small maximum.
+        let scaled: Double = grade.given / grade.maximum * Double(queued.maxPoints)
+        if grade.matches(queued.score), abs(scaled - Double(queued.points)) < 0.5 { return .sent }
+        if queued.replaces || queued.offered.contains(where: grade.matches) { return nil }
+        let points = "\(Points.text(grade.given)) of \(Points.text(grade.maximum))"
+        return .kept("The platform has \(points), which was entered there or is newer.")
+    }
+
+    private func existingGrade(for queued: QueuedScore, mayBeCached: Bool) throws -> Existing {
+        guard queued.scopes.contains(.results) else { return .unreadable }
+        do {
+            let cached: [String: Score]? = mayBeCached ? wholeColumns.withLock { $0[queued.lineItem] } : nil
+            let grades: [String: Score] = try cached ?? client.results(in: queued.lineItemURL, of: queued.subject)
+            if grades.count > 1 { wholeColumns.withLock { $0[queued.lineItem] = grades } }
+            return grades[queued.subject].map(Existing.grade) ?? .nothing
+        } catch let error as ServiceError where error.isRefusal {
+            return .unreadable
+        }
+    }
+
+    private static func explanation(of error: ServiceError) -> String {
+        guard case .refused(let status?) = error.kind else { return error.description }
+        let detail: String = error.detail.lowercased()
+        if detail.contains("unpublished") { return "The assignment is not published. Publish it, then send again." }
+        if detail.contains("not a student") { return "This person is not a student of the course." }
+        if detail.contains("concluded") { return "The course has ended on the platform." }
+        let hint: String? =
+            switch status {
+            case 400: "Check that this person is a student of the course."
+            case 401, 403: "Check that ShardLab has permission to send grades to this column."
+            case 404, 410: "The column may have been deleted."
+            default: nil
+            }
+        return [error.description, hint].compactMap(\.self).joined(separator: " ")
+    }
+}

@@ -1,0 +1,45 @@
+package import SQLCore
+
+/// Notes that grades may have to be sent to a platform. Each note is written in the transaction that changes the grade,
+/// so that a crash cannot separate the two. Classes without a platform get none.
+extension ProgressStore {
+    /// A run of changes, such as a verification, has its class graded at most this often.
+    package static let regradePauseSeconds = 3
+
+    /// Any grade of the class may have changed.
+    package static func noteGradeChange(in classID: Int64, _ db: Database) throws {
+        try noteGradeChange(inClasses: "?", of: classID, db)
+    }
+
+    /// - Parameter query: SQL for the ids of classes, with `id` as its argument.
+    package static func noteGradeChange(inClasses query: String, of id: Int64, _ db: Database) throws {
+        try db.execute(
+            sql: """
+                UPDATE platform_service SET changes = changes + 1, due = regraded + \(regradePauseSeconds)
+                WHERE class IN (\(query))
+                """,
+            arguments: [id])
+    }
+
+    package static func noteGradeChange(of person: Int64, in classID: Int64, _ db: Database) throws {
+        try db.execute(
+            sql: """
+                INSERT INTO grade_change (class, person)
+                SELECT class, person FROM member JOIN platform_service USING (class) WHERE class = ? AND person = ?
+                """,
+            arguments: [classID, person])
+    }
+
+    /// Only inserts, so that the inputs of a class do not wait for each other.
+    static func noteGradeChange(ofAttempt id: Int64, _ db: Database) throws {
+        try db.execute(
+            sql: """
+                INSERT INTO grade_change (class, person)
+                SELECT member.class, member.person FROM attempt CROSS JOIN learner CROSS JOIN member
+                    CROSS JOIN platform_service
+                WHERE attempt.id = ? AND learner.id = attempt.learner AND member.person = learner.person
+                    AND platform_service.class = member.class
+                """,
+            arguments: [id])
+    }
+}

@@ -1,0 +1,68 @@
+import Classroom
+import Foundation
+import LTI
+import Progress
+import SQLCore
+import Testing
+
+@testable import LabServer
+
+@Suite("The page about grades on a platform")
+struct PassbackPageTests {
+    /// The first learner's score was kept by the platform, and the log has 60 entries.
+    private func connect(_ graded: GradedClass) throws {
+        let url = "https://lms.example"
+        let platform: RegisteredPlatform = try graded.classes.register(
+            Platform(
+                name: "<u>Campus</u>", issuer: url, clientID: "1", authURL: url, tokenURL: url, jwksURL: url,
+                deployments: []), clock: 0)
+        let values: StatementArguments = [
+            "class": graded.id, "platform": platform.id, "person": graded.room.first.id, "text": "<u>No</u>",
+        ]
+        let entry = """
+            INSERT INTO score_log (class, person, lab, logged, points, max_points, state, problem)
+            VALUES (:class, :person, 'sample/shop', 0, 1, 3, 'refused', :text);
+            """
+        try graded.classes.progress.write { db in
+            try db.execute(
+                sql: """
+                    INSERT INTO platform_context (class, platform, deployment, context) VALUES (:class, :platform, '1', '1');
+                    INSERT INTO platform_service (class, used) VALUES (:class, 0);
+                    INSERT INTO platform_list (class, kind, url, is_pending, problem) VALUES (:class, 'roster', '', FALSE, :text);
+                    INSERT INTO line_item (id, class, url, lab, label) VALUES (1, :class, '', 'sample/shop', :text);
+                    INSERT INTO score (line_item, subject, platform, class, person, points, max_points, stamp, offered, state, problem)
+                        VALUES (1, 'a', :platform, :class, :person, 1, 3, 0, '', 'kept', :text);
+                    """ + String(repeating: entry, count: 60),
+                arguments: values)
+        }
+    }
+
+    @Test("Only a class with a platform has it")
+    func withoutPlatform() async throws {
+        let graded = try await GradedClass()
+        defer { graded.site.remove() }
+        #expect(try await graded.get("platform").status == 404)
+        #expect(try await graded.post("platform", ["do": "send"]).status == 404)
+        #expect(try await !graded.get("gradebook").body.contains("/platform"))
+    }
+
+    @Test("It shows the platform's words as text, pages the log, and replaces a grade")
+    func withPlatform() async throws {
+        let graded = try await GradedClass()
+        defer { graded.site.remove() }
+        try connect(graded)
+        #expect(try await graded.get("gradebook").body.contains("1 grade has not reached &lt;u&gt;Campus"))
+        let page: String = try await graded.get("platform").body
+        #expect(page.contains("&lt;u&gt;No") && !page.contains("<u>") && !page.contains("<i>07"))
+        #expect(page.ranges(of: "Refused.").count == 50)
+        let older = try #require(page.firstMatch(of: /platform\?before=\d+/)).0
+        #expect(try await graded.get(String(older)).body.ranges(of: "Refused.").count == 10)
+
+        #expect(try await graded.post("platform", ["do": "replace"]).status == 400)
+        for (person, kept) in [(graded.room.second.id, 1), (graded.room.first.id, 0)] {
+            #expect(
+                try await graded.post("platform", ["do": "replace", "item": "1", "person": "\(person)"]).status == 303)
+            #expect(try await graded.get("platform.json").body.contains("\"kept\":\(kept)"))
+        }
+    }
+}

@@ -1,0 +1,209 @@
+import Classroom
+import Dispatch
+import Foundation
+import LTI
+import Passback
+import Progress
+import Synchronization
+import Testing
+
+@Suite("Scores survive outages and refusals, and stay in order")
+struct DeliveryTests {
+    typealias Platform = SimulatedPlatform
+
+    @Test(arguments: [nil, 500, 503])
+    func anOutageLosesNothing(status: Int?) throws {
+        let course = try PlatformCourse()
+        let people: [Person] = try ["ada", "bo"].map { try course.launch($0) }
+        course.platform.setFault { _, _ in
+            try status.map { Platform.reply($0) } ?? { throw LTIError("Cannot reach it.") }()
+        }
+        for tick in 0..<120 {
+            if tick % 40 == 0 { for person in people { try course.solve(as: person) } }
+            try course.run(after: 30)
+        }
+        try course.run(after: 7 * 86_400)
+        #expect(course.platform.requests.count < 300)
+        #expect(try course.report.outage != nil && course.log.count <= 6)
+        let figures: PassbackFigures = try course.classes.passbackFigures(now: course.platform.now)
+        #expect(figures.waiting == 2 && figures.oldestWaitingSeconds > 7 * 86_400 && figures.unavailablePlatforms == 1)
+        course.platform.setFault(nil)
+        try course.run(after: 60)
+        #expect(["ada", "bo"].map { course.platform.percent(of: $0) } == [75, 75])
+        #expect(try course.report.outage == nil && course.platform.scores.count == 2)
+    }
+
+    @Test(arguments: [(429, "600"), (403, "600"), (503, "Mon, 28 Sep 2026 08:10:05 GMT")])
+    func retryAfterIsObeyed(status: Int, value: String) throws {
+        let course = try PlatformCourse()
+        try course.solve(as: course.launch("ada"))
+        course.platform.setFault { $0.isScore ? Platform.reply(status, .null, [("retry-after", value)]) : $1() }
+        try course.run()
+        course.platform.setFault(nil)
+        let count: Int = course.platform.requests.count
+        try course.run(after: 599)
+        #expect(course.platform.requests.count == count)
+        try course.run(after: 1)
+        #expect(course.platform.percent(of: "ada") == 25)
+    }
+
+    @Test(arguments: [
+        (422, "This assignment is still unpublished", ScoreState.refused, "The assignment is not published."),
+        (422, "User not found in course or is not a student", .refused, "This person is not a student"),
+        (
+            400, "a\n\u{202E}b " + String(repeating: "c", count: 999), .refused,
+            "The platform refused the request (HTTP 400: a b c"
+        ),
+        (500, "", .waiting, ""),
+    ])
+    func oneLearnersFailureDoesNotBlockOthers(status: Int, text: String, state: ScoreState, reason: String) throws {
+        let course = try PlatformCourse()
+        course.platform.setFault {
+            $0.json["userId"] == "ada" ? Platform.reply(status, ["message": .string(text)]) : $1()
+        }
+        for name in ["ada", "bo"] {
+            try course.solve(as: course.launch(name))
+            try course.run(after: 0)
+        }
+        #expect(course.platform.percent(of: "bo") == 25)
+        #expect(try course.report.count(state) == 1)
+        if state == .refused {
+            let problem: String = try #require(try course.report.unsent.first?.problem)
+            #expect(problem.hasPrefix(reason) && problem.count < 320)
+        }
+        course.platform.setFault(nil)
+        try course.classes.sendAgain(in: course.id, now: course.platform.now)
+        try course.run(after: 0)
+        #expect(course.platform.percent(of: "ada") == 25)
+    }
+
+    @Test(arguments: Platform.Product.allCases)
+    func aScoreThatArrivedDespiteATimeoutIsRecognised(on product: Platform.Product) throws {
+        let course = try PlatformCourse(product)
+        let ada: Person = try course.launch("ada")
+        for points in 1...3 {
+            try course.solve(as: ada)
+            course.platform.setFault { request, handle in
+                let response: HTTPClient.Response = handle()
+                if request.isScore { throw LTIError("Timeout was reached.") }
+                return response
+            }
+            try course.run(after: 60)
+            course.platform.setFault(nil)
+            // The second time, a newer score is queued before the retry.
+            if points == 2 { continue }
+            try course.run(after: 60)
+            #expect(try course.report.count(.sent) == 1)
+            #expect(course.platform.percent(of: "ada") == Double(points) * 25)
+        }
+        #expect(course.platform.state.withLock { $0.grades["0 ada"]?.submissions ?? 0 } <= 1)
+    }
+
+    @Test(arguments: Platform.Product.allCases)
+    func aLateRequestDoesNotReplaceANewerScore(on product: Platform.Product) throws {
+        let course = try PlatformCourse(product)
+        let ada: Person = try course.launch("ada")
+        try course.solve(as: ada)
+        try course.jobs.run(.regrade)
+        let stalled: PassbackJobs = course.server(transport: { url, headers, body in
+            if url.contains("/scores") {
+                try course.solve(as: ada)
+                try course.run(after: 0)
+            }
+            return try course.platform.send(url, headers, body)
+        })
+        try stalled.run(.sendScores(platform: course.platformID))
+        try course.run(after: 60)
+        #expect(course.platform.percent(of: "ada") == 50)
+        #expect(try course.report.count(.sent) == 1)
+    }
+
+    @Test(arguments: Platform.Product.allCases, [true, false])
+    func aRestoredBackupDoesNotReplaceANewerScore(on product: Platform.Product, canRead: Bool) throws {
+        let live = try PlatformCourse(product)
+        if !canRead { live.platform.state.withLock { _ = $0.scopes.remove(.results) } }
+        let backup = try PlatformCourse(on: live.platform)
+        try backup.solve(as: backup.launch("ada"))
+        try backup.jobs.run(.regrade)
+        let ada: Person = try live.launch("ada")
+        for _ in 1...2 {
+            try live.solve(as: ada)
+            try live.run()
+        }
+        for _ in 1...3 { try backup.run(after: 60) }
+        #expect(live.platform.percent(of: "ada") == 50)
+        #expect(try backup.report.count(.kept) == 1)
+    }
+
+    @Test(arguments: Platform.Product.allCases)
+    func aGradeEnteredOnThePlatformStaysUntilTheInstructorReplacesIt(on product: Platform.Product) throws {
+        let course = try PlatformCourse(product)
+        let ada: Person = try course.launch("ada")
+        try course.solve(as: ada)
+        try course.run()
+        course.platform.enter(90, for: "ada")
+        try course.solve(as: ada)
+        try course.run()
+        try course.classes.sendAgain(in: course.id, now: course.platform.now)
+        try course.run()
+        #expect(course.platform.percent(of: "ada") == 90)
+        let kept: QueuedScore = try #require(try course.report.unsent.first)
+        #expect(kept.problem == "The platform has 90 of 100, which was entered there or is newer.")
+        try course.classes.replaceKeptGrades(in: course.id, only: (kept.lineItem, ada.id), now: course.platform.now)
+        try course.run()
+        #expect(course.platform.percent(of: "ada") == 50)
+    }
+
+    @Test(arguments: Platform.Product.allCases)
+    func aPlatformWithALaterTimestampStillGetsTheScore(on product: Platform.Product) throws {
+        let course = try PlatformCourse(product)
+        let ada: Person = try course.launch("ada")
+        try course.solve(as: ada)
+        try course.run()
+        course.platform.state.withLock { $0.grades["0 ada"]?.timestamp += 100 }
+        try course.solve(as: ada)
+        for _ in 1...4 { try course.run(after: 60) }
+        #expect(course.platform.percent(of: "ada") == 50)
+    }
+
+    @Test func canvasGetsTheScoreWithoutAnAttemptLeftAndAfterAReset() throws {
+        let course = try PlatformCourse()
+        course.platform.state.withLock { $0.attemptLimit = 0 }
+        try course.solve(as: course.launch("ada"))
+        try course.run()
+        #expect(course.platform.percent(of: "ada") == 25)
+        course.platform.state.withLock { $0.grades = [:] }
+        try course.classes.sendAgain(in: course.id, now: course.platform.now)
+        try course.run()
+        #expect(course.platform.percent(of: "ada") == 25)
+    }
+
+    @Test func aHangingPlatformDelaysNoOtherAndTwoServersSendOnce() async throws {
+        let hanging = try PlatformCourse()
+        let other = try PlatformCourse(
+            on: Platform(.moodle, origin: "https://other.example"), store: hanging.classes.progress)
+        let gate = DispatchGroup()
+        gate.enter()
+        hanging.platform.setFault { _, handle in
+            gate.wait()
+            return handle()
+        }
+        let services: [PassbackService] = (1...2).map { _ in
+            PassbackService(
+                hanging.server(transport: {
+                    try ($0.contains("other.example") ? other : hanging).platform.send($0, $1, $2)
+                }))
+        }
+        try hanging.solve(as: hanging.launch("ada"))
+        try other.solve(as: other.launch("bo"))
+        for service in services { service.start() }
+        defer { for service in services { service.stop() } }
+        for (course, subject) in [(other, "bo"), (hanging, "ada")] {
+            for _ in 0..<1_200 where try course.report.count(.sent) == 0 {
+                try await Task.sleep(for: .milliseconds(100))
+            }
+            #expect(course.platform.percent(of: subject) == 25 && course.platform.scores.count == 1)
+            if course === other { gate.leave() }
+        }
+    }
+}

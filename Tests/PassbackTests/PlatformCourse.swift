@@ -1,0 +1,149 @@
+import Classroom
+import Foundation
+import Grading
+import LTI
+import LabEngine
+import LabFormat
+import LabLibrary
+import Passback
+import Progress
+import Synchronization
+import Testing
+
+/// A class that belongs to a simulated platform, whose clock it uses. Its labs have four checks of one point each.
+final class PlatformCourse: Sendable {
+    private static let step = """
+        ## Step NUMBER
+
+        ```step
+        minutes: 1
+        ```
+
+        Insert a document.
+
+        ```check points=1 "It is there"
+        db.t.countDocuments() == NUMBER   // It is missing.
+        ```
+
+        """
+
+    let platform: SimulatedPlatform
+    let classes: ClassStore
+    let platformID: Int64
+    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+    private let library: LabSearchPath
+    private let sessions = Mutex<[String: (Session, SavedAttempt)]>([:])
+    private let storedJobs = Mutex<PassbackJobs?>(nil)
+
+    var id: Int64 { get throws { try #require(try classes.classes().first { $0.name == platform.origin }).id } }
+    var report: PassbackReport { get throws { try classes.passbackReport(of: id) } }
+    var log: [ScoreState] {
+        get throws { try classes.scoreLog(of: id, before: nil, limit: 99).reversed().map(\.state) }
+    }
+    var jobs: PassbackJobs {
+        storedJobs.withLock {
+            $0 = $0 ?? server()
+            return $0 ?? server()
+        }
+    }
+
+    convenience init(_ product: SimulatedPlatform.Product = .canvas) throws {
+        try self.init(on: SimulatedPlatform(product))
+    }
+
+    init(on platform: SimulatedPlatform, store: ProgressStore? = nil) throws {
+        (self.platform, classes) = (platform, ClassStore(try store ?? ProgressStore()))
+        let folder: URL = root.appending(path: "labs/t")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        let head = "---\ntitle: Base\ndifficulty: beginner\nminutes: 4\nmodes: [lab]\nsandbox: { shards: 1 }\n---\n\n"
+        let text: String = head + (1...4).map { Self.step.replacing("NUMBER", with: "\($0)") }.joined(separator: "\n")
+        for name in ["base", "more"] { try Data(text.utf8).write(to: folder.appending(path: "\(name).md")) }
+        library = LabSearchPath(from: root)
+        let origin: String = platform.origin
+        platformID = try classes.register(
+            Platform(
+                name: "Campus", issuer: origin, clientID: "tool", authURL: "\(origin)/auth",
+                tokenURL: "\(origin)/token",
+                jwksURL: "\(origin)/jwks", deployments: ["1"]), clock: 0
+        ).id
+    }
+
+    deinit { try? FileManager.default.removeItem(at: root) }
+
+    /// Another server on the same store. `afterGrading` runs between reading grades and queueing them.
+    func server(
+        transport: ServiceClient.Transport? = nil, afterGrading: @escaping @Sendable () throws -> Void = {}
+    ) -> PassbackJobs {
+        let (classes, platform, rules) = (classes, platform, CourseRules(store: classes.progress, library: library))
+        let labs = PassbackJobs.Labs(
+            grades: { labClass, people in
+                let grades = try ClassGrades(of: labClass, in: classes, rules: rules, people: people)
+                try afterGrading()
+                return grades
+            }, ids: { _ in ["t/base", "t/more"] })
+        return PassbackJobs(
+            classes: classes, labs: labs, clock: { platform.now }, transport: transport ?? platform.send
+        ) { _, _ in }
+    }
+
+    static func roles(_ role: String) -> JSON { [.string("http://purl.imsglobal.org/vocab/lis/v2/membership#\(role)")] }
+
+    /// - Parameter item: The number of the link's line item.
+    @discardableResult
+    func launch(_ subject: String, as role: String = "Learner", lab: String = "t/base", item: Int? = 0) throws -> Person
+    {
+        let (core, origin): (String, String) = ("https://purl.imsglobal.org/spec/lti", platform.origin)
+        let launch = Launch(verified: [
+            "sub": .string(subject), "name": .string(subject.capitalized), "nonce": .string(UUID().uuidString),
+            "\(core)/claim/message_type": "LtiResourceLinkRequest", "\(core)/claim/deployment_id": "1",
+            "\(core)/claim/roles": Self.roles(role),
+            "\(core)/claim/context": ["id": "course", "title": .string(origin)],
+            "\(core)-ags/claim/endpoint": [
+                "scope": .array(platform.state.withLock { $0.scopes }.map { .string($0.rawValue) }),
+                "lineitems": "\(origin)/items\(platform.query)",
+                "lineitem": item.map { .string(platform.lineItem($0)) } ?? .null,
+            ],
+            "\(core)-nrps/claim/namesroleservice": ["context_memberships_url": "\(origin)/members\(platform.query)"],
+        ])
+        let arrival: Arrival = try classes.accept(launch, from: platformID, expires: platform.now, clock: platform.now)
+        try classes.recordServices(
+            of: launch, lab: lab, person: arrival.person.id, role: arrival.role, in: arrival.labClass.id,
+            clock: platform.now)
+        return arrival.person
+    }
+
+    /// Earns one more point, which is 25%.
+    func solve(as person: Person, lab: String = "t/base") throws {
+        try enter([.command("db.t.insertOne({})"), .check, .next], as: person, lab: lab)
+    }
+
+    func enter(_ inputs: [Input], as person: Person, lab: String = "t/base") throws {
+        let key = "\(person.id) \(lab)"
+        var (session, saved): (Session, SavedAttempt) = try sessions.withLock { $0[key] } ?? open(lab, as: person)
+        for input in inputs {
+            let before: Session = session
+            _ = session.handle(input, clock: platform.now)
+            guard let line = PendingLine(after: before, in: session, to: saved) else { continue }
+            #expect(try classes.progress.append([line]) == [nil])
+        }
+        sessions.withLock { [session] in $0[key] = (session, saved) }
+    }
+
+    private func open(_ lab: String, as person: Person) throws -> (Session, SavedAttempt) {
+        let texts: LogicTexts = try library.texts(of: lab)
+        let session = try Session(
+            PlayableLab.edition(texts).lab, identity: SessionIdentity(lab: lab, learner: person.learner))
+        return (session, try classes.progress.begin(session.journal.header, texts: texts, clock: platform.now))
+    }
+
+    /// Lets time pass, and then does the work that is due.
+    func run(after seconds: Int64 = 5) throws {
+        platform.state.withLock { $0.now += seconds }
+        for _ in 0..<10 {
+            let due: [PassbackJobs.Job] = try jobs.dueJobs()
+            if due.isEmpty { return }
+            for job in due { try jobs.run(job) }
+        }
+        Issue.record("The work does not end.")
+    }
+}

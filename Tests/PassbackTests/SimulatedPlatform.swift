@@ -1,0 +1,174 @@
+import Foundation
+import LTI
+import Synchronization
+
+/// The services of Canvas, Moodle or Open edX, as far as they differ in what they accept. It has its own clock.
+final class SimulatedPlatform: Sendable {
+    enum Product: CaseIterable {
+        case canvas, moodle, openEdX
+    }
+
+    struct Grade {
+        /// Of 100, as the gradebook shows it.
+        var percent: Double
+        /// What the result service reports. Canvas changes it even if it keeps the grade.
+        var result: Double
+        var timestamp: Int64
+        var submissions = 0
+    }
+
+    struct Request {
+        let url: String
+        let headers: [String: String]
+        let body: Data?
+
+        var isScore: Bool { url.contains("/scores") }
+        var json: JSON { body.flatMap(JSON.init(data:)) ?? .null }
+    }
+
+    struct State {
+        var now: Int64 = 1_790_582_400
+        var scopes = Set<ServiceScope>(ServiceScope.allCases)
+        /// The resource ids of the line items, whose numbers start at 0.
+        var lineItems: [String?] = ["t/base"]
+        var members: [JSON] = []
+        /// By the line item's number and the subject, such as `0 ada`.
+        var grades: [String: Grade] = [:]
+        var attemptLimit = Int.max
+        var tokens: [String: (scope: String, expires: Int64)] = [:]
+        var requests: [Request] = []
+    }
+
+    /// Gets a request and the platform's own handler.
+    typealias Fault = @Sendable (Request, () -> HTTPClient.Response) throws -> HTTPClient.Response
+
+    let product: Product
+    let origin: String
+    let state = Mutex(State())
+    let fault = Mutex<Fault?>(nil)
+
+    init(_ product: Product, origin: String = "https://lms.example") {
+        (self.product, self.origin) = (product, origin)
+    }
+
+    var now: Int64 { state.withLock { $0.now } }
+    var requests: [Request] { state.withLock { $0.requests } }
+    var scores: [JSON] { requests.filter(\.isScore).map(\.json) }
+    var query: String { product == .moodle ? "?type_id=7" : "" }
+
+    func lineItem(_ number: Int) -> String { "\(origin)/items/\(number)\(query)" }
+
+    func percent(of subject: String, in item: Int = 0) -> Double? {
+        state.withLock { $0.grades["\(item) \(subject)"]?.percent }
+    }
+
+    func enter(_ percent: Double, for subject: String) {
+        state.withLock { $0.grades["0 \(subject)"] = Grade(percent: percent, result: percent, timestamp: $0.now) }
+    }
+
+    func setFault(_ new: Fault?) { fault.withLock { $0 = new } }
+
+    func send(_ url: String, _ headers: [String: String], _ body: Data?) throws -> HTTPClient.Response {
+        let request = Request(url: url, headers: headers, body: body)
+        state.withLock { $0.requests.append(request) }
+        let handle: () -> HTTPClient.Response = { self.state.withLock { self.answer(request, &$0) } }
+        return try fault.withLock { $0 }?(request, handle) ?? handle()
+    }
+
+    static func reply(_ status: Int, _ body: JSON = .null, _ headers: [(String, String)] = []) -> HTTPClient.Response {
+        HTTPClient.Response(status: status, headers: headers, body: body == .null ? Data() : body.data)
+    }
+
+    private func answer(_ request: Request, _ state: inout State) -> HTTPClient.Response {
+        let url: URLComponents = URLComponents(string: request.url) ?? URLComponents()
+        let path: [Substring] = url.path.split(separator: "/")
+        let parameter: (String) -> String? = { name in url.queryItems?.first { $0.name == name }?.value }
+        if path == ["token"] { return token(for: request, &state) }
+        let bearer = String((request.headers["Authorization"] ?? "").dropFirst("Bearer ".count))
+        guard let token = state.tokens[bearer], token.expires > state.now else { return Self.reply(401) }
+        guard product != .moodle || parameter("type_id") == "7" else { return Self.reply(400) }
+        let page: Int = parameter("page").flatMap { Int($0) } ?? 0
+        switch (path.count, path.last, ServiceScope(rawValue: token.scope)) {
+        case (1, "members", .members):
+            return self.page(page, of: state.members, size: 50, at: "members") { ["members": $0] }
+        case (1, "items", .readLineItems), (1, "items", .lineItems):
+            let items: [JSON] = state.lineItems.enumerated().compactMap { number, id in
+                id.map { ["id": .string(lineItem(number)), "resourceId": .string($0), "label": "Column \(number)"] }
+            }
+            return self.page(page, of: items, size: 10, at: "items") { $0 }
+        case (3, "results", .results):
+            let results: [JSON] = state.grades.compactMap { key, grade in
+                let (item, subject) = (key.prefix { $0 != " " }, String(key.drop { $0 != " " }.dropFirst()))
+                guard item == path[1], product == .openEdX || subject == parameter("user_id") else { return nil }
+                return [
+                    "userId": .string(subject), "resultScore": .number(grade.result), "resultMaximum": .number(100),
+                ]
+            }
+            return Self.reply(200, .array(results))
+        case (3, "scores", .scores): return take(request, item: Int(path[1]) ?? 0, &state)
+        default: return Self.reply(403)
+        }
+    }
+
+    private func page(_ page: Int, of all: [JSON], size: Int, at path: String, body: (JSON) -> JSON)
+        -> HTTPClient.Response
+    {
+        let base = "\(origin)/\(path)\(query.isEmpty ? "?" : "\(query)&")page="
+        let next: String = all.count > (page + 1) * size ? ",<\(base)\(page + 1)>; rel=\"next\"" : ""
+        let elements = [JSON](all.dropFirst(page * size).prefix(size))
+        return Self.reply(200, body(.array(elements)), [("link", "<\(base)\(page)>; rel=\"current\"\(next)")])
+    }
+
+    private func token(for request: Request, _ state: inout State) -> HTTPClient.Response {
+        let form: [URLQueryItem] =
+            URLComponents(string: "?" + String(decoding: request.body ?? Data(), as: UTF8.self))?.queryItems ?? []
+        let field: (String) -> String = { name in form.first { $0.name == name }?.value ?? "" }
+        let claims: JSON = (try? JWT(field("client_assertion")))?.claims ?? .null
+        // Its clock is a little behind the tool's.
+        guard claims["aud"].string == request.url, claims["iat"].number ?? .infinity <= Double(state.now - 5),
+            claims["exp"].number ?? 0 > Double(state.now), field("grant_type") == "client_credentials"
+        else { return Self.reply(400, ["error": "invalid_client"]) }
+        let isGranted: Bool = ServiceScope.all(in: field("scope")).isSubset(of: state.scopes)
+        guard isGranted || product == .openEdX else { return Self.reply(400, ["error": "invalid_scope"]) }
+        let (token, scope): (String, String) = (UUID().uuidString, isGranted ? field("scope") : "")
+        state.tokens[token] = (scope, state.now + 3_600)
+        return Self.reply(200, ["access_token": .string(token), "expires_in": .number(3_600), "scope": .string(scope)])
+    }
+
+    private func take(_ request: Request, item: Int, _ state: inout State) -> HTTPClient.Response {
+        let score: JSON = request.json
+        let seconds: (JSON) -> Int64? = { text in
+            let date: Date? = try? Date.ISO8601FormatStyle(includingFractionalSeconds: true).parse(text.string ?? "")
+            return date.map { Int64($0.timeIntervalSince1970) }
+        }
+        let canvasError: (Int, String) -> HTTPClient.Response = { Self.reply($0, ["errors": ["message": .string($1)]]) }
+        guard request.headers["Content-Type"] == "application/vnd.ims.lis.v1.score+json",
+            score["gradingProgress"] == "FullyGraded", let timestamp = seconds(score["timestamp"]),
+            let given = score["scoreGiven"].number, let maximum = score["scoreMaximum"].number
+        else { return Self.reply(400) }
+        guard state.lineItems[item] != nil else { return Self.reply(404) }
+        let (key, percent) = ("\(item) \(score["userId"].string ?? "")", (given / maximum * 10_000).rounded() / 100)
+        let old: Grade? = state.grades[key]
+        if let old, timestamp < old.timestamp || (timestamp == old.timestamp && product != .canvas) {
+            switch product {
+            case .canvas: return canvasError(400, "Provided timestamp is before last updated timestamp")
+            case .moodle: return Self.reply(409)
+            case .openEdX: return Self.reply(400, ["timestamp": ["Score already exists for the provided timestamp"]])
+            }
+        }
+        var grade = Grade(percent: percent, result: percent, timestamp: timestamp, submissions: old?.submissions ?? 0)
+        if product == .canvas {
+            let options: JSON = score["https://canvas.instructure.com/lti/submission"]
+            if seconds(score["submission"]["submittedAt"]) ?? 0 > state.now + 60 {
+                return canvasError(400, "Provided submitted_at timestamp is in the future")
+            }
+            if options["new_submission"] != false { grade.submissions += 1 }
+            guard grade.submissions <= state.attemptLimit else {
+                return canvasError(422, "The maximum number of allowed attempts has been reached")
+            }
+            if let old, options["prioritize_non_tool_grade"] == true { grade.percent = old.percent }
+        }
+        state.grades[key] = grade
+        return Self.reply(200)
+    }
+}
