@@ -23,7 +23,14 @@ package struct Membership: Sendable, Hashable {
     package let labClass: LabClass
     package let role: Role
     /// When the person last came from the class's course in a platform; 0 if never.
-    var lastLaunch: Int64 = 0
+    let lastLaunch: Int64
+    /// Changes whenever the class's `Schedule` does.
+    package let scheduleRevision: String
+
+    fileprivate init(_ row: Row, role: Role, lastLaunch: Int64 = 0) throws {
+        (labClass, self.role, self.lastLaunch) = (try LabClass(row), role, lastLaunch)
+        scheduleRevision = try row.decode(forColumn: "schedule_revision")
+    }
 }
 
 extension ClassStore {
@@ -45,16 +52,19 @@ extension ClassStore {
 
     /// Oldest class first. An administrator has that role in every class.
     package func memberships(of person: Person) throws(ProgressError) -> [Membership] {
-        if person.isAdministrator { return try classes().map { Membership(labClass: $0, role: .administrator) } }
-        return try progress.read { db in
+        try progress.read { db in
+            if person.isAdministrator {
+                return try Row.fetchAll(db, sql: "SELECT * FROM class ORDER BY id")
+                    .map { try Membership($0, role: .administrator) }
+            }
             let query = """
                 SELECT class.*, role, COALESCE(launched, 0) AS launched
                 FROM member LEFT JOIN platform_member USING (class, person) JOIN class ON class.id = member.class
                 WHERE member.person = ? ORDER BY id
                 """
             return try Row.fetchAll(db, sql: query, arguments: [person.id]).map { row in
-                Membership(
-                    labClass: try LabClass(row), role: Role(rawValue: try row.decode(forColumn: "role")) ?? .learner,
+                try Membership(
+                    row, role: Role(rawValue: try row.decode(forColumn: "role")) ?? .learner,
                     lastLaunch: try row.decode(forColumn: "launched"))
             }
         }

@@ -2,6 +2,8 @@ package import Progress
 import SQLCore
 
 /// The labs of a class and their deadlines. Times are seconds since 1970.
+///
+/// Servers cache it, so whatever changes it must call `ProgressStore.markSchedulesChanged`.
 package struct Schedule: Sendable, Hashable {
     package let hasAllLabs: Bool
     /// The labs that were chosen, or given a deadline.
@@ -55,6 +57,7 @@ extension ClassStore {
                 try db.execute(sql: "UPDATE class SET has_all_labs = ? WHERE id = ?", arguments: [hasAllLabs, classID])
             }
             try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.markSchedulesChanged(of: classID, db)
             try db.execute(sql: "DELETE FROM assignment WHERE class = ?", arguments: [classID])
             for (lab, due) in deadlines {
                 try db.execute(
@@ -73,7 +76,9 @@ extension ClassStore {
             try db.execute(
                 sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 arguments: [classID, lab])
-            if db.changesCount > 0 { try ProgressStore.noteGradeChange(in: classID, db) }
+            guard db.changesCount > 0 else { continue }
+            try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.markSchedulesChanged(of: classID, db)
         }
     }
 
@@ -87,6 +92,7 @@ extension ClassStore {
                 sql: "DELETE FROM extension WHERE class = ? AND person = ? AND lab = ?",
                 arguments: [classID, person, lab])
             try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.markSchedulesChanged(of: classID, db)
         }
     }
 
@@ -99,6 +105,7 @@ extension ClassStore {
                 INSERT INTO extension (class, person, lab, due) VALUES (?, ?, ?, ?)
                 ON CONFLICT (class, person, lab) DO UPDATE SET due = excluded.due
                 """
+            try ProgressStore.markSchedulesChanged(of: classID, db)
             for person in people {
                 for (lab, due) in deadlines { try db.execute(sql: insert, arguments: [classID, person, lab, due]) }
             }

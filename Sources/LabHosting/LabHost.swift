@@ -1,5 +1,6 @@
 import Dispatch
 package import Progress
+import Synchronization
 
 /// The attempts that learners have open in a process.
 ///
@@ -11,6 +12,17 @@ package final class LabHost: Sendable {
         case preview(@Sendable (AttemptKey, LiveAttempt?) throws(HostingError) -> LiveAttempt)
     }
 
+    /// Totals since the host was created.
+    package struct Statistics: Sendable, Hashable, Codable {
+        package let handledInputs: Int
+        /// Stored inputs that were run again to open an attempt, or to catch up with another process.
+        package let replayedInputs: Int
+        /// Not a total: those that are in memory now.
+        package let openAttempts: Int
+    }
+
+    private static let cleanupSeconds = 600
+
     package let store: ProgressStore
     package let source: Source
     /// For short jobs, such as rendering a page or looking something up.
@@ -20,6 +32,9 @@ package final class LabHost: Sendable {
     let cache = AttemptCache()
     let lines: BatchWriter<PendingLine>
     let scratch: BatchWriter<(Scratch, Scratch.Change)>
+    let signals: BatchWriter<(Scratch, InputSignal)>
+    let inputCount = Atomic(0)
+    let replayCount = Atomic(0)
     /// Whether opening a lab may add its learner to the store. If not, a deleted learner stays deleted.
     let addsLearners: Bool
 
@@ -36,17 +51,28 @@ package final class LabHost: Sendable {
         scratch = BatchWriter { changes in
             Result { () throws(ProgressError) in try store.apply(changes, clock: PersistedSession.now()) }
         }
+        signals = BatchWriter { signals in
+            Result { () throws(ProgressError) in try store.send(signals) }.map { signals.map { _ in nil } }
+        }
+    }
+
+    package var statistics: Statistics {
+        Statistics(
+            handledInputs: inputCount.load(ordering: .relaxed), replayedInputs: replayCount.load(ordering: .relaxed),
+            openAttempts: cache.slots.count { $0.bytes > 0 })
     }
 
     package func attempt(_ key: AttemptKey) -> HostedAttempt {
         HostedAttempt(key: key, slot: cache.slot(for: key), host: self)
     }
 
-    /// Deletes expired scratch work every hour. Otherwise that only happens when other scratch work is saved.
-    package func keepDeletingExpiredScratch() {
-        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(3_600)) { [self] in
-            _ = try? store.apply([], clock: PersistedSession.now())
-            keepDeletingExpiredScratch()
+    /// Deletes expired scratch work every ten minutes, unless another process does. The first time is after a minute.
+    package func keepDeletingExpiredScratch(afterSeconds seconds: Int = 60, holder: String = Token.random()) {
+        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(seconds)) { [self] in
+            if (try? store.acquireLease("scratch expiry", holder: holder, seconds: Self.cleanupSeconds)) == true {
+                try? store.deleteExpiredScratch(clock: PersistedSession.now())
+            }
+            keepDeletingExpiredScratch(afterSeconds: Self.cleanupSeconds, holder: holder)
         }
     }
 

@@ -29,7 +29,10 @@ package struct LabSite: Sendable {
     /// - Parameters:
     ///   - workers: nil to run sandboxes in this process.
     ///   - uploadSeconds: how long a form may take to arrive.
-    package init(labs: LabProvider, access: Access, workers: WorkerPool? = nil, uploadSeconds: Double = 30) {
+    package init(
+        labs: LabProvider, access: Access, workers: WorkerPool? = nil, uploadSeconds: Double = 30,
+        trustedProxies: [AddressRange] = []
+    ) {
         self.labs = labs
         grader = .workers(WorkerCommand(library: labs.library, isBackground: true))
         packChecker = PackChecker(labs)
@@ -38,7 +41,8 @@ package struct LabSite: Sendable {
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)
         monitor = Monitor(host: host, workers: workers)
         forms = FormReader(timeoutSeconds: uploadSeconds)
-        authenticator = Authenticator(access, services: SiteServices(host: host, forms: forms))
+        authenticator = Authenticator(
+            access, services: SiteServices(host: host, forms: forms), trustedProxies: trustedProxies)
     }
 
     package func router() -> Router<SiteContext> {
@@ -50,7 +54,7 @@ package struct LabSite: Sendable {
         if access != .owner {
             monitoring.addMetrics(to: router)
             ClassRoutes(services: services, labs: labs, grader: grader).add(to: router)
-            PackRoutes(authenticator: authenticator, labs: labs, checker: packChecker).add(to: router)
+            PackRoutes(services: services, labs: labs, checker: packChecker).add(to: router)
             LTIRoutes(authenticator: authenticator, labs: labs).add(to: router)
         }
         // Middleware applies only to the routes that are added after it.

@@ -2,10 +2,19 @@ package import LabEngine
 package import LabFormat
 import LabShell
 
-/// A learner's attempt, locked for this run: its session, and the store that takes its next lines.
+/// A learner's open attempt: its session, and the store that takes its next lines.
 package final class Attempt: Sendable {
-    /// The session as it was when the attempt was opened.
+    package enum Opener: Sendable {
+        /// Locks the attempt for this run.
+        case terminal
+        /// Takes no lock, and replays up to this many of the last lines itself.
+        case server(replayingLast: Int)
+    }
+
+    /// The session as it was when the attempt was opened, without `remainingLines`.
     package let session: Session
+    /// The lines that a server has to replay itself.
+    package let remainingLines: [JournalLine]
     package let saved: SavedAttempt
     /// Nil if the lab has not changed since the attempt was last open.
     package let change: LabChange?
@@ -22,22 +31,29 @@ package final class Attempt: Sendable {
     /// inputs that are replayed. Without `addsLearner`, the learner must already be stored.
     package init(
         _ edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: ProgressStore,
-        clock: Int64, replaying: Bool = false, addsLearner: Bool = true,
+        clock: Int64, replaying: Bool = false, addsLearner: Bool = true, opener: Opener = .terminal,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws(AttemptError) {
         let header = JournalHeader(
             edition.lab, enhancements: edition.enhancements, identity: identity, mode: mode)
         self.store = store
-        let isNew = try Self.stored { () throws(ProgressError) in try store.attempt(like: header) == nil }
+        let known = try Self.stored { () throws(ProgressError) in try store.attempt(like: header) }
         // The session comes first, so that a lab that cannot begin leaves no attempt behind.
-        let begun = isNew ? try Self.begun(edition, identity, mode) : nil
-        let (held, lock) = try Self.stored { () throws(ProgressError) in
-            try store.lockedAttempt(header, texts: texts, clock: clock, addsLearner: addsLearner)
+        let begun = known == nil ? try Self.begun(edition, identity, mode) : nil
+        let (held, lock) = try Self.stored { () throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) in
+            guard case .server = opener else {
+                return try store.lockedAttempt(header, texts: texts, clock: clock, addsLearner: addsLearner)
+            }
+            guard let known else {
+                return (try store.begin(header, texts: texts, clock: clock, addsLearner: addsLearner), nil)
+            }
+            if let conflict = try store.read({ try store.lockConflict(on: known, $0) }) { throw conflict }
+            return (known, nil)
         }
         self.lock = lock
         let lines = try Self.stored { () throws(ProgressError) in try store.lines(of: held) }
         if let begun, lines.isEmpty, held.header == header {
-            (session, saved, change, replayed) = (begun, held, nil, nil)
+            (session, remainingLines, saved, change, replayed) = (begun, [], held, nil, nil)
             return
         }
         let offer = ReplayOffer(held.header, lines)
@@ -56,7 +72,9 @@ package final class Attempt: Sendable {
         saved =
             change == .adopted || change == .rehashed
             ? try Self.stored { () throws(ProgressError) in try store.adopt(header, texts: texts, for: held) } : held
-        session = try Self.replayed(played, saved.header, lines, carrying: offer != nil, clock: clock, watch: watch)
+        remainingLines = offer == nil ? opener.ownLines(of: lines) : []
+        let first: [JournalLine] = lines.dropLast(remainingLines.count)
+        session = try Self.replayed(played, saved.header, first, carrying: offer != nil, clock: clock, watch: watch)
         if offer != nil, let line = session.journal.lines.last {
             try Self.stored { [saved] () throws(ProgressError) in
                 try store.append(line, after: lines.last, to: saved)
@@ -104,4 +122,17 @@ package final class Attempt: Sendable {
             throw .progress(error)
         }
     }
+}
+
+extension Attempt.Opener {
+    /// Never one that an earlier behaviour recorded.
+    fileprivate func ownLines(of lines: [JournalLine]) -> [JournalLine] {
+        guard case .server(let count) = self else { return [] }
+        return lines.suffix(count).reversed().prefix { !$0.switchesBehaviour }.reversed()
+    }
+}
+
+extension JournalLine {
+    /// Only a replay from the first line can follow such a line.
+    package var switchesBehaviour: Bool { if case .replay = input { true } else { false } }
 }

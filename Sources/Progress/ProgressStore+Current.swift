@@ -58,21 +58,12 @@ extension ProgressStore {
             }
             try Self.select(attempt, db)
         }
-        try touchSiblings(of: attempt)
     }
 
     static func select(_ attempt: SavedAttempt, _ db: Database) throws {
         for other in try series(of: attempt, db) {
             try db.execute(
                 sql: "UPDATE attempt SET selected = ? WHERE id = ?", arguments: [other.id == attempt.id, other.id])
-        }
-    }
-
-    /// Lets a server that has another attempt of the series in memory notice that it is no longer the current one.
-    func touchSiblings(of attempt: SavedAttempt) throws(ProgressError) {
-        // An attempt that is locked is in use by another process, which has already written its name.
-        for other in try read({ try Self.series(of: attempt, $0) }) where other.id != attempt.id {
-            _ = try? lock(other)
         }
     }
 

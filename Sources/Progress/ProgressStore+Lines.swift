@@ -8,6 +8,8 @@ package struct PendingLine: Sendable {
     let attempt: SavedAttempt
     /// Without it, the attempt's status is updated from the line alone.
     package var outcome: InputOutcome?
+    /// False for a server, whose line is refused while a terminal has the attempt locked.
+    package var holdsLock = true
     /// The two lines as JSON, if they have already been encoded.
     fileprivate var json: (line: String?, previous: String?)
 
@@ -47,6 +49,7 @@ extension ProgressStore {
                 try db.execute(sql: "SELECT 1 FROM attempt WHERE id = ? \(db.dialect.forUpdate)", arguments: [id])
             }
             return try lines.map { pending in
+                if !pending.holdsLock, let conflict = try lockConflict(on: pending.attempt, db) { return conflict }
                 guard try Self.fits(pending, db) else { return .changedElsewhere(lab: pending.attempt.header.lab) }
                 try Self.updateStatus(with: pending, db)
                 let json = try pending.json.line ?? JSONLine.encode(pending.line)
@@ -66,16 +69,7 @@ extension ProgressStore {
         let query = "SELECT json FROM line WHERE attempt = ? ORDER BY n DESC LIMIT 1"
         let last = try String.fetchOne(db, sql: query, arguments: [pending.attempt.id])
         if last != nil, last == pending.json.previous { return true }
-        return isSame(try last.map { try JSONLine.decode(JournalLine.self, from: $0) }, pending.previous)
-    }
-
-    /// Whether both lines record the same input of the same session. Titles of verdicts may differ, since a replay has
-    /// the present ones.
-    private static func isSame(_ stored: JournalLine?, _ known: JournalLine?) -> Bool {
-        guard let stored, let known else { return stored == nil && known == nil }
-        return stored.n == known.n && stored.at == known.at && stored.clock == known.clock
-            && stored.input == known.input && stored.record.state == known.record.state
-            && stored.record.points == known.record.points
+        return JournalLine.isSame(try last.map { try JSONLine.decode(JournalLine.self, from: $0) }, pending.previous)
     }
 
     /// The attempt's journal, in order.
@@ -83,10 +77,34 @@ extension ProgressStore {
         try read { db in try Self.lines(of: attempt.id, db) }
     }
 
-    static func lines(of attempt: Int64, _ db: Database) throws -> [JournalLine] {
-        let query = "SELECT json FROM line WHERE attempt = ? ORDER BY n"
-        return try String.fetchAll(db, sql: query, arguments: [attempt]).map {
+    /// The lines that follow `known`; nil if the journal does not have that line, as after restoring a backup.
+    package func lines(of attempt: SavedAttempt, after known: JournalLine?) throws(ProgressError) -> [JournalLine]? {
+        try read { db in try Self.lines(of: attempt.id, from: known?.n ?? 0, db).following(known) }
+    }
+
+    static func lines(of attempt: Int64, from first: Int = .min, _ db: Database) throws -> [JournalLine] {
+        let query = "SELECT json FROM line WHERE attempt = ? AND n >= ? ORDER BY n"
+        return try String.fetchAll(db, sql: query, arguments: [attempt, first]).map {
             try JSONLine.decode(JournalLine.self, from: $0)
         }
+    }
+}
+
+extension JournalLine {
+    /// Whether both lines record the same input of the same session. Titles of verdicts may differ, since a replay has
+    /// the present ones.
+    static func isSame(_ stored: JournalLine?, _ known: JournalLine?) -> Bool {
+        guard let stored, let known else { return stored == nil && known == nil }
+        return stored.n == known.n && stored.at == known.at && stored.clock == known.clock
+            && stored.input == known.input && stored.record.state == known.record.state
+            && stored.record.points == known.record.points
+    }
+}
+
+extension [JournalLine] {
+    /// All lines if `known` is nil. Otherwise those after the first, or nil if the first is not `known`.
+    func following(_ known: JournalLine?) -> [JournalLine]? {
+        if known == nil { return self }
+        return JournalLine.isSame(first, known) ? Array(dropFirst()) : nil
     }
 }

@@ -1,5 +1,8 @@
 import LabEngine
+import SQLCore
 
+/// A terminal locks its attempt. Servers take no lock: they only check that no terminal has one, and rely on
+/// `append` to refuse a line that another server has overtaken.
 extension ProgressStore {
     /// Finds or begins the attempt of `header` and locks it for this run; the lock is nil for a store in memory.
     ///
@@ -8,14 +11,10 @@ extension ProgressStore {
     func lockedAttempt(
         _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true
     ) throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) {
-        let isNew = try attempt(like: header) == nil
         while true {
             let saved = try begin(header, texts: texts, clock: clock, addsLearner: addsLearner)
             let lock = try lock(saved)
-            if try attempt(like: header) == saved {
-                if isNew { try touchSiblings(of: saved) }
-                return (saved, lock)
-            }
+            if try attempt(like: header) == saved { return (saved, lock) }
         }
     }
 
@@ -24,8 +23,8 @@ extension ProgressStore {
         try backend.lock(attempt)
     }
 
-    /// Whether no other process has locked an attempt since this one did.
-    package func isUntouched(_ attempt: SavedAttempt) -> Bool {
-        folder.map { AttemptLock.wasLastHeldHere(attempt, in: $0) } ?? true
+    /// `ProgressError.attemptTaken` if a terminal has the attempt locked.
+    func lockConflict(on attempt: SavedAttempt, _ db: Database) throws -> ProgressError? {
+        try backend.holder(of: attempt, db).map { .attemptTaken(lab: attempt.header.lab, holder: $0) }
     }
 }

@@ -63,7 +63,10 @@ final class FilledStore {
         let lines = try store.lines(of: begin("t/base", by: person))
         let scratch = Scratch(learner: person.learner, lab: "t/more", variant: "demo")
         _ = try store.apply(
-            [(scratch, .start(origin: "", addsLearner: false)), (scratch, .append(lines[0], index: 1))], clock: 1)
+            [(scratch, .start(token: "a", origin: "", firstLine: lines[0], addsLearner: false))], clock: 1)
+        let running = RunningInput(token: "b", version: 0, inputs: 1, text: name)
+        try store.send([(scratch, .running(running)), (scratch, .stop(StopSignal(token: "c", version: 0)))])
+        try classes.addPreview(name, of: labClass.id, clock: 1)
         store.history(of: person.learner)?.append(name)
         try fill(person.id, in: labClass, text: name)
         return try #require(try store.person(id: person.id))

@@ -15,10 +15,12 @@ struct PrivacyTests {
     ]
     private static let serverTables: Set<String> = [
         "setting", "logic", "lab_file", "logic_file", "platform", "tool_key", "used_nonce", "registration_code",
-        "platform_outage",
+        "platform_outage", "lease", "rate_limit",
     ]
     /// Packs are downloaded as files.
     private static let packTables: Set<String> = ["pack_part", "private_lab"]
+    /// Copies of grade files, which any deletion removes.
+    private static let previewTables: Set<String> = ["grade_preview"]
     /// They are exported as `attempts`, or derived from exported names.
     private static let journalTables: Set<String> = ["attempt", "line", "name_key"]
 
@@ -43,7 +45,7 @@ struct PrivacyTests {
 
     private func personalTables() throws -> Set<String> {
         Set(try filled.counts().keys).subtracting(Self.classTables).subtracting(Self.serverTables).subtracting(
-            Self.packTables)
+            Self.packTables.union(Self.previewTables))
     }
 
     @Test("A person's export has every personal table, and no secret")
@@ -104,7 +106,9 @@ struct PrivacyTests {
         before["grade_change"]? += 1
         let target = try #require(try classes.addMember(named: "Learner 08", to: labClass.id, clock: 1))
         try filled.store.merge(person: person.id, into: target.id)
-        let changed: [String: Int] = ["former_name": 2, "name_key": 3, "scratch": 0, "scratch_line": 0]
+        let changed: [String: Int] = [
+            "former_name": 2, "name_key": 3, "scratch": 0, "scratch_line": 0, "running_input": 0, "stop_signal": 0,
+        ]
         #expect(try filled.counts() == before.merging(changed) { $1 })
     }
 

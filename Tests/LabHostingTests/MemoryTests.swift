@@ -20,7 +20,7 @@ struct MemoryTests {
         #expect(attempt.slot.bytes == 0)
         let after = try await attempt.view().live
         #expect(after.facts == before.facts)
-        #expect(try #require(await attempt.playable(of: after)).runs == before.shown.playable?.runs)
+        #expect(try #require(after.shown.playable).runs == before.shown.playable?.runs)
     }
 
     @Test("Attempts are evicted until the process is within its budget, and the work of all is there")

@@ -39,7 +39,7 @@ struct RecoveryTests {
         try await first.run("1", after: 0)
         try await second.run("2", after: 1)
         #expect(try await first.view().live.exchanges.map(\.text) == ["1", "2"])
-        _ = try shop.store.apply([], clock: PersistedSession.now() + Int64(Scratch.lifetimeHours) * 3_600 + 60)
+        try shop.store.deleteExpiredScratch(clock: PersistedSession.now() + Int64(Scratch.lifetimeHours) * 3_600 + 60)
         #expect(try await first.view().live.exchanges.isEmpty)
     }
 
@@ -47,8 +47,8 @@ struct RecoveryTests {
     func bounded() throws {
         let store = try TestStore.open()
         let all = (0...Scratch.maxPerLearner).map { Scratch(learner: "ann", lab: "a/b", variant: "\($0)") }
-        _ = try store.apply(all.map { ($0, .start(origin: "", addsLearner: true)) }, clock: 0)
-        #expect(try all.filter { try store.length(of: $0) == nil } == [all[0]])
+        _ = try store.apply(all.map { ($0, .start(token: "a", origin: "", addsLearner: true)) }, clock: 0)
+        #expect(try all.filter { try store.head(of: $0).own == nil } == [all[0]])
     }
 
     @Test("Starting over and resuming happen once when they are repeated", arguments: [true, false])

@@ -84,7 +84,7 @@ struct AttemptTests {
         let second = try await site.post(Self.shop, ["do": "again", "n": first.version])
         #expect(second.status == 200)
         #expect(!second.body.contains("first attempt"))
-        #expect(try await site.post(Self.shop, ["do": "again", "n": first.version]).status == 409)
+        #expect(try await site.post(Self.shop, ["do": "again", "n": first.version]).version == second.version)
         #expect(try site.host.store.summaries().count == 2)
         #expect(try await site.get("/").link("Continue") == nil)
         let others = try await site.host.attempt(AttemptKey(learner: "Ann", lab: "sample/shop")).view().live

@@ -132,19 +132,25 @@ struct JoinTests {
         #expect(try await site.get(right).status == 200)
     }
 
-    @Test("The limits of an address and of the server spare a code that is in use at the address")
-    func limits() {
-        let (limiter, now) = (JoinLimiter(), ContinuousClock.now)
+    @Test("The limits hold for two servers together, and spare a code that is in use at the address")
+    func limits() throws {
+        let store = try ProgressStore()
+        let (limiters, now) = ([JoinLimiter(store), JoinLimiter(store)], Int64(1_000_000))
+        var calls = 0
+        func admits(_ code: JoinCode?, browser: String, address: String, at time: Int64) -> Bool {
+            calls += 1
+            return (try? limiters[calls % 2].admits(code, browser: browser, address: address, atMs: time)) == true
+        }
         let (code, other) = (JoinCode("AAAAAA"), JoinCode("BBBBBB"))
         var browsers = 0
         func admitted(_ count: Int, _ code: JoinCode?, from address: String, after seconds: Int = 0) -> Int {
             (0..<count).count { _ in
                 browsers += 1
-                return limiter.admits(code, browser: "\(browsers)", address: address, at: now + .seconds(seconds))
+                return admits(code, browser: "\(browsers)", address: address, at: now + Int64(seconds) * 1_000)
             }
         }
-        #expect((0..<20).count { _ in limiter.admits(nil, browser: "one", address: "home", at: now) } == 10)
-        #expect(!limiter.admits(code, browser: "one", address: "home", at: now))
+        #expect((0..<20).count { _ in admits(nil, browser: "one", address: "home", at: now) } == 10)
+        #expect(!admits(code, browser: "one", address: "home", at: now))
         #expect(admitted(1_000, code, from: "room") == 1_000)
         #expect(admitted(100, nil, from: "room") == 60)
         #expect(admitted(1, other, from: "room") == 0 && admitted(30, code, from: "room") == 30)

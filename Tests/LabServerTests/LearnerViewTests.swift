@@ -42,7 +42,6 @@ struct LearnerViewTests {
         let site = group.site
         let attended = try group.classes.addClass(named: "Seminar", clock: 0)
         try group.classes.set(.learner, of: group.assistant.id, in: attended.id, clock: 0)
-        site.forgetVisitors()
         let own = group.assistant.headers
         #expect(try await !site.get(lab, headers: own).body.contains("Learner view"))
 

@@ -19,7 +19,6 @@ extension Site {
         var labClass = try #require(classStore.classes().first)
         change(&labClass)
         try classStore.update(labClass)
-        forgetVisitors()
         return labClass
     }
 

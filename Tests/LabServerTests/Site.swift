@@ -76,8 +76,16 @@ struct Site {
         try host.store.addLink(for: host.store.addedPerson(learner: learner, clock: 0).id, clock: 0)
     }
 
-    /// Makes the next request see a change that a test has made directly in the store.
-    func forgetVisitors() { site.authenticator.clearCache() }
+    /// Another server with the same store and labs.
+    func second(publicURL: String? = nil, packChecker: PackChecker? = nil) -> Site {
+        guard case .library(let own) = host.source else { return self }
+        let labs = LabProvider(own.library, store: host.store)
+        var other = self
+        other.site = LabSite(labs: labs, access: .personalLinks(hostNames: []))
+        (other.site.grader, other.site.packChecker) = (site.grader, packChecker ?? site.packChecker)
+        other.responder = SiteResponder(other.site.router(), publicURL: publicURL.flatMap(SiteURL.init))
+        return other
+    }
 
     /// The same site with other routes.
     func routed(by router: Router<SiteContext>) -> Site {

@@ -25,7 +25,6 @@ struct StoreChangeTests {
         try await type("db.items.insertOne({ _id: 4711 })", as: small.second, on: site)
         try store.merge(person: small.second.id, into: small.first.id)
         try store.rename(person: small.first.id, to: "Learner 09")
-        site.forgetVisitors()
 
         #expect(try await site.get(Self.lab, headers: small.first.headers).body.contains("_id: 4711"))
         #expect(try await type(":check", as: small.second, on: site).status == 200)
@@ -56,7 +55,6 @@ struct StoreChangeTests {
         #expect(!FileManager.default.fileExists(atPath: file.path))
 
         try backup.write(to: file)
-        site.forgetVisitors()
         let page = try await type("'again'", as: small.first, on: site)
         #expect(page.status == 200 && !page.body.contains("after the backup"))
         #expect(try site.storedLines().map(\.input) == [.command("'before the backup'"), .command("'again'")])

@@ -63,14 +63,12 @@ final class MergeTests {
         #expect(again.learner == "Lou" && again.attempt == 2)
     }
 
-    @Test("An open attempt continues, and a server reads both people's attempts again")
+    @Test("An open attempt continues")
     func running() throws {
         let attempts = try ["Lou", "Laptop"].map {
             try store.begin(header(opening($0)), texts: Samples.texts, clock: 1)
         }
-        for attempt in attempts { _ = try store.lock(attempt) }
         try merge("Laptop", into: "Lou")
-        #expect(!attempts.contains(where: store.isUntouched))
         try store.append(Samples.line(1), after: nil, to: attempts[1])
     }
 

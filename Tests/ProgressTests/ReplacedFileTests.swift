@@ -37,18 +37,15 @@ final class ReplacedFileTests {
         #expect(try ProgressStore(existing: folder).lines(of: attempt) == [Samples.line(1)])
     }
 
-    @Test("A backup is opened and reported once, and attempts in memory become outdated")
+    @Test("A backup is opened and reported once")
     func replaced() throws {
         let log = Mutex<[String]>([])
         store.onReopening { line in log.withLock { $0.append(line) } }
         let backup = try Data(contentsOf: file)
-        _ = try store.lock(attempt)
         try store.append(Samples.line(1), after: nil, to: attempt)
-        #expect(store.isUntouched(attempt))
 
         try backup.write(to: file, options: .atomic)
         #expect(try store.lines(of: attempt) == [])
-        #expect(!store.isUntouched(attempt))
         try store.append(Samples.line(1, input: .hint), after: nil, to: attempt)
         #expect(try ProgressStore(existing: folder).lines(of: attempt).map(\.input) == [.hint])
         #expect(log.withLock { $0 } == ["\(file.path) was replaced and has been reopened."])

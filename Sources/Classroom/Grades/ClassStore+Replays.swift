@@ -77,6 +77,17 @@ extension ClassStore {
         try progress.read { db in try Self.pendingAttempts(in: classID, db) }
     }
 
+    package func classesWithPendingReplays() throws(ProgressError) -> [Int64] {
+        try progress.read { db in
+            try Int64.fetchAll(
+                db,
+                sql: """
+                    SELECT class FROM upload WHERE is_pending = TRUE
+                    UNION SELECT class FROM attempt_check WHERE is_pending = TRUE
+                    """)
+        }
+    }
+
     package func replayProgress(in classID: Int64) throws(ProgressError) -> ReplayProgress {
         try progress.read { db in
             let run = try Row.fetchOne(db, sql: "SELECT * FROM replay_run WHERE class = ?", arguments: [classID])

@@ -9,6 +9,10 @@ extension ClassStore {
         try progress.read { db in try Self.packs(where: "state = 'pending'", [], db).first }
     }
 
+    package func isPending(pack id: Int64) throws(ProgressError) -> Bool {
+        try progress.read { db in try !Self.packs(where: "id = ? AND state = 'pending'", [id], db).isEmpty }
+    }
+
     /// False if the check has been cancelled.
     package func setProgress(_ state: PackProgress, ofPack id: Int64) throws(ProgressError) -> Bool {
         try progress.write { db in
@@ -36,7 +40,10 @@ extension ClassStore {
             try db.execute(
                 sql: "UPDATE pack SET state = ?, report = ?, progress = NULL WHERE id = ?",
                 arguments: [state.rawValue, try JSONLine.encode(report), id])
-            if state == .current { try Self.makeRoom(in: pack.classID, db) }
+            guard state == .current else { return }
+            try Self.makeRoom(in: pack.classID, db)
+            // Its labs are now foreign to the other classes.
+            try ProgressStore.markSchedulesChanged(db)
         }
     }
 

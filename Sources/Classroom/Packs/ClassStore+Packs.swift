@@ -101,6 +101,7 @@ extension ClassStore {
             try db.execute(sql: "DELETE FROM pack WHERE id = ? AND NOT \(Self.isAccepted)", arguments: [id])
             for pack in try Self.packs(where: "id = ? AND state = 'current'", [id], db) {
                 try Self.retire(pack, keeping: [], clock: clock, db)
+                try ProgressStore.markSchedulesChanged(of: pack.classID, db)
             }
         }
     }

@@ -7,7 +7,10 @@ extension ClassStore {
     package func publish(_ labs: some Sequence<String>) throws(ProgressError) {
         let known = try progress.read { db in try String.fetchSet(db, sql: "SELECT lab FROM private_lab") }
         for lab in known.intersection(labs) {
-            try progress.write { db in try db.execute(sql: "DELETE FROM private_lab WHERE lab = ?", arguments: [lab]) }
+            try progress.write { db in
+                try db.execute(sql: "DELETE FROM private_lab WHERE lab = ?", arguments: [lab])
+                try ProgressStore.markSchedulesChanged(db)
+            }
         }
     }
 

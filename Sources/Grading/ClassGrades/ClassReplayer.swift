@@ -1,8 +1,11 @@
 package import Classroom
 import Foundation
+import Progress
 import Synchronization
 
 /// Works through the queued replays of classes in the background, on one thread for each class that has any.
+///
+/// Of several servers, only the one with the class's lease works on them.
 package final class ClassReplayer: Sendable {
     private let classes: ClassStore
     private let grader: Grader
@@ -13,20 +16,19 @@ package final class ClassReplayer: Sendable {
     /// As much as a main thread has, which `Grader.inProcess` needs.
     private static let stackBytes = 8 << 20
 
-    /// - Parameter report: Gets storage errors. The replays stay queued until `resume` is called.
+    /// - Parameter report: Gets storage errors. The replays stay queued, and are tried again.
     package init(classes: ClassStore, grader: Grader, report: @escaping @Sendable (any Error) -> Void) {
         (self.classes, self.grader, self.report) = (classes, grader, report)
     }
 
-    /// Continues what a restart has interrupted.
-    package func resumeAll() {
-        do {
-            for labClass in try classes.classes() where try classes.replayProgress(in: labClass.id).isRunning {
-                resume(labClass.id)
-            }
-        } catch {
-            report(error)
-        }
+    /// From now on, this continues what a restart, a storage error or another server has left.
+    package func start() {
+        resumeAll()
+        Lease.poll(for: self) { $0.resumeAll() }
+    }
+
+    private func resumeAll() {
+        for classID in (try? classes.classesWithPendingReplays()) ?? [] { resume(classID) }
     }
 
     /// Starts a thread for the class unless it has one. With `rereading`, that one starts over with the queue as it is now.
@@ -45,8 +47,10 @@ package final class ClassReplayer: Sendable {
     private func work(on classID: Int64) {
         while claimQueuedWork(classID) {
             do {
+                guard let lease = try Lease("replays \(classID)", in: classes.progress) else { continue }
+                defer { lease.release() }
                 try QueuedReplays(of: classID, in: classes)?.run(with: grader) {
-                    threads.withLock { $0[classID] == true }
+                    !lease.isHeld || threads.withLock { $0[classID] == true }
                 }
             } catch {
                 report(error)

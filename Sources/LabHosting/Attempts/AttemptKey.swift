@@ -37,6 +37,11 @@ package struct AttemptKey: Sendable, Hashable {
         PersistedSession.isStored(mode: mode, startsAtStep: start != nil) && StartingPoint.hosted(as: lab) == nil
     }
 
+    /// The name under which the store has its scratch work and its running input.
+    var scratch: Scratch {
+        Scratch(learner: learner, lab: lab, variant: mode.rawValue + (practiceSeed.map { " \($0)" } ?? ""))
+    }
+
     package var identity: SessionIdentity {
         SessionIdentity(course: course, lab: lab, learner: learner, practiceSeed: practiceSeed, salt: salt)
     }

@@ -38,9 +38,10 @@ final class AttemptSlot: Sendable {
     /// A rough size, which only decides what is evicted first; 0 if the slot is empty.
     var bytes: Int { state.withLock { $0.bytes } }
 
-    func set(_ live: LiveAttempt) {
+    func set(_ live: LiveAttempt, saved: SavedAttempt? = nil) {
         let bytes = live.heldBytes
         state.withLock { state in
+            state.saved = saved ?? state.saved
             state.live = live
             state.heldBytes = bytes
             state.lastUse = .now

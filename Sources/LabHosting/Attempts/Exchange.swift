@@ -21,7 +21,7 @@ package struct Exchange: Sendable {
 
 extension [Exchange] {
     /// How much history a page shows.
-    private static var maxCount: Int { 40 }
+    static var maxCount: Int { 40 }
     private static var maxBytes: Int { 4 << 20 }
 
     /// Adds an exchange; entering a step clears the history.
@@ -36,8 +36,15 @@ extension [Exchange] {
     /// Adds an input that is replayed.
     mutating func record(_ event: ReplayEvent, in session: Session) {
         guard case .done(let line, let effects) = event else { return }
-        let text = line.input.line(isOnlyQuestion: session.step.quizzes.count == 1)
-        record(Exchange(number: line.n, text: text, effects: effects))
+        record(Exchange(line, effects, in: session))
+    }
+}
+
+extension Exchange {
+    /// An input that was replayed, and led to `session`.
+    init(_ line: JournalLine, _ effects: [Effect], in session: Session) {
+        self.init(
+            number: line.n, text: line.input.line(isOnlyQuestion: session.step.quizzes.count == 1), effects: effects)
     }
 }
 

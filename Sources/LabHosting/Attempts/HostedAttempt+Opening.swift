@@ -7,38 +7,42 @@ import Synchronization
 
 extension HostedAttempt {
     enum Opening: Equatable {
-        /// From memory, unless another process has used the attempt.
         case current
         /// Also agrees to replay work that an earlier behaviour of the engine recorded.
         case replaying
-        case reloading
-        case startingOver
+        /// With the identity of the new attempt, if it is stored.
+        case startingOver(SessionIdentity?)
         case resuming(Int64)
 
         var isSwitch: Bool {
             switch self {
             case .startingOver, .resuming: true
-            case .current, .replaying, .reloading: false
+            case .current, .replaying: false
             }
         }
     }
 
-    /// The attempt as it is stored. This blocks, and the caller holds the slot's lock.
-    func open(_ opening: Opening = .current) throws(HostingError) -> LiveAttempt {
-        if let live = try cached(), opening == .current || opening == .replaying { return live }
-        let (live, saved) = try load(opening)
+    /// Replays the attempt from its start. This blocks, and the caller holds the slot's lock.
+    func open(_ opening: Opening) throws(HostingError) -> LiveAttempt {
+        let loaded: (live: LiveAttempt, saved: SavedAttempt?)
+        do throws(HostingError) {
+            loaded = try load(opening)
+        } catch {
+            // Another server has just carried the attempt over to the current behaviour.
+            guard case .progress(.changedElsewhere) = error, !opening.isSwitch else { throw error }
+            loaded = try load(opening)
+        }
         // An interrupted replay has wrong results.
         guard !StopRequest.current.isMade else { throw .stopped }
-        slot.state.withLock { $0.saved = saved }
-        slot.set(live)
-        return live
+        slot.set(loaded.live, saved: loaded.saved)
+        return loaded.live
     }
 
-    /// The attempt in memory; nil if there is none, or another process has used it since.
+    /// The attempt in memory; nil if there is none, or an upload has replaced its lab.
     ///
     /// - Throws: an error if the course does not allow the attempt.
-    func cached() throws(HostingError) -> LiveAttempt? {
-        guard case .library(let server) = host.source else { return nil }
+    func cached() throws(HostingError) -> (live: LiveAttempt?, saved: SavedAttempt?) {
+        guard case .library(let server) = host.source else { return (nil, nil) }
         let labs = try server.including(key.packs)
         let (live, saved, admittedCourse, packs) = slot.state.withLock { state in
             state.lastUse = .now
@@ -49,9 +53,9 @@ extension HostedAttempt {
             try labs.checkCourseRules(for: key)
             slot.state.withLock { $0.admittedCourse = key.course }
         }
-        guard let live, saved.map(host.store.isUntouched) != false else { return nil }
-        if packs != key.packs, try hasChanged(in: labs) { return nil }
-        return try isScratchCurrent(in: live) ? live : nil
+        guard let live else { return (nil, nil) }
+        if packs != key.packs, try hasChanged(in: labs) { return (nil, nil) }
+        return (live, saved)
     }
 
     /// Whether an upload has replaced the lab.
@@ -65,43 +69,34 @@ extension HostedAttempt {
         }
     }
 
-    /// Whether the store shows that a page with this version has started over or resumed the attempt already.
-    func hasSwitched(_ opening: Opening, from version: PageVersion?) -> Result<Bool, HostingError> {
-        Result { () throws(HostingError) -> Bool in
-            guard key.isStored else { return opening == .startingOver ? try hasNoScratch() : false }
-            guard let current = try attempts(like: identity()).first(where: \.isCurrent) else { return false }
-            if case .resuming(let id) = opening { return current.attempt.id == id }
-            return current.inputs == 0 && current.attempt.header.number > version?.attempt ?? 1
-        }
-    }
-
     private func load(_ opening: Opening) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
         if case .resuming(let id) = opening { try makeCurrent(id) }
         switch host.source {
         case .preview(let practice):
             guard key.start != nil else { throw .notFound("This preview shows only one lab.") }
-            return (try practice(key, opening == .startingOver ? nil : slot.state.withLock { $0.live }), nil)
+            return (try practice(key, opening.isSwitch ? nil : slot.state.withLock { $0.live }), nil)
         case .library(let labs):
             guard key.start == nil else { throw .notFound("Only shardlab preview can start a lab at a later step.") }
             if opening.isSwitch { try discardScratch() }
-            var (live, saved) = try load(opening, from: labs.including(key.packs))
-            live.trial = try restoredCopy(of: live.session)
-            return (live, saved)
+            return try load(opening, from: labs.including(key.packs))
         }
     }
 
     private func load(_ opening: Opening, from labs: LabProvider) throws(HostingError) -> (LiveAttempt, SavedAttempt?) {
         if let point = StartingPoint.hosted(as: key.lab) {
             // A replay takes the seed of practice from the journal. Any other seed would depend on a lab's id.
-            return (try openUnstored(point.edition(), key.identity.unrelatedPractice), nil)
+            return (try openUnstored(point.edition(), key.identity.unrelatedPractice, head(of: nil)), nil)
         }
         let lab = try labs.lab(key.lab)
-        let identity = try identity(isStartingOver: opening == .startingOver && key.isStored)
         let opened: (LiveAttempt, SavedAttempt?)
-        if key.isStored {
-            opened = try openStored(lab, identity, replaying: opening == .replaying)
+        if case .startingOver(let identity?) = opening {
+            opened = try openStored(lab, identity, replaying: false)
+        } else if key.isStored {
+            opened = try openStored(lab, identity(), replaying: opening == .replaying)
         } else {
-            opened = (try openUnstored(lab.edition, identity), nil)
+            // If the graded attempt changes in between, the next request notices that.
+            let head: WorkHead = try head(of: nil)
+            opened = (try openUnstored(lab.edition, identity(), head), nil)
         }
         slot.state.withLock { ($0.packs, $0.texts) = (key.packs, lab.texts) }
         return opened
@@ -115,13 +110,13 @@ extension HostedAttempt {
     }
 
     /// Its course and practice seed may differ from the key's.
-    private func identity(isStartingOver: Bool = false) throws(HostingError) -> SessionIdentity {
+    func identity(isStartingOver: Bool = false) throws(HostingError) -> SessionIdentity {
         try HostingError.wrapping { () throws(ProgressError) in
             try host.store.identity(opening: key.identity, mode: key.mode, again: isStartingOver)
         }
     }
 
-    private func attempts(like identity: SessionIdentity) throws(HostingError) -> [AttemptSummary] {
+    func attempts(like identity: SessionIdentity) throws(HostingError) -> [AttemptSummary] {
         try HostingError.wrapping { () throws(ProgressError) in
             try host.store.attempts(like: identity, mode: key.mode)
         }
@@ -135,28 +130,50 @@ extension HostedAttempt {
         do throws(AttemptError) {
             attempt = try Attempt(
                 lab.edition, texts: lab.texts, identity: identity, mode: key.mode, store: host.store,
-                clock: PersistedSession.now(), replaying: replaying, addsLearner: host.addsLearners
+                clock: PersistedSession.now(), replaying: replaying, addsLearner: host.addsLearners,
+                opener: .server(replayingLast: [Exchange].maxCount)
             ) { session, event in exchanges.record(event, in: session) }
         } catch {
             throw HostingError(error)
         }
-        var live = LiveAttempt(attempt.session, exchanges: exchanges)
+        host.replayCount.add(attempt.session.journal.lines.count, ordering: .relaxed)
+        var live: LiveAttempt
+        do throws(ReplayError) {
+            live = LiveAttempt(try replay(attempt.remainingLines, on: Workspace(attempt.session, exchanges: exchanges)))
+        } catch {
+            throw .attempt(.replay(error))
+        }
         live.notices = attempt.notices
-        live.otherAttempts = try attempts(like: identity).enumerated().map { index, summary in
-            OtherAttempt(
-                id: summary.attempt.id, number: index + 1, passedSteps: summary.status.passedSteps,
-                points: summary.status.points)
-        }.filter { $0.id != attempt.saved.id }
+        let head: WorkHead = try head(of: attempt.saved)
+        try updateOtherAttempts(of: &live, saved: attempt.saved, from: head)
+        try updateCopy(of: &live, from: head)
         return (live, attempt.saved)
     }
 
-    private func openUnstored(_ edition: LabEdition, _ identity: SessionIdentity) throws(HostingError) -> LiveAttempt {
+    func updateOtherAttempts(of live: inout LiveAttempt, saved: SavedAttempt, from head: WorkHead) throws(HostingError)
+    {
+        var identity: SessionIdentity = live.session.identity
+        identity.owner = key.learner
+        let all: [AttemptSummary] = head.siblings.isEmpty ? [] : try attempts(like: identity)
+        live.stored.siblings = head.siblings
+        live.otherAttempts = all.enumerated().map { index, summary in
+            OtherAttempt(
+                id: summary.attempt.id, number: index + 1, passedSteps: summary.status.passedSteps,
+                points: summary.status.points)
+        }.filter { $0.id != saved.id }
+    }
+
+    private func openUnstored(
+        _ edition: LabEdition, _ identity: SessionIdentity, _ head: WorkHead
+    ) throws(HostingError) -> LiveAttempt {
         let session: Session
         do throws(SessionError) {
             session = try Session(edition.lab, enhancements: edition.enhancements, identity: identity, mode: key.mode)
         } catch {
             throw .attempt(.session(error))
         }
-        return try restoredOwnWork(from: session)
+        var live: LiveAttempt = try restoredScratch(from: session, head)
+        try updateCopy(of: &live, from: head)
+        return live
     }
 }

@@ -1,73 +1,101 @@
 import LabEngine
-import LabFormat
 import LabShell
 import Progress
-import Synchronization
 
-/// Demonstrations, free sandboxes and copies are stored as scratch work, so that they outlive an eviction or a crash.
+/// Demonstrations, free sandboxes and copies are stored as scratch work, so that any process can continue them.
 extension HostedAttempt {
     /// Makes a copy of the sandbox to try things on, or discards it.
-    package func setTrial(_ isOn: Bool) async throws(HostingError) -> LiveAttempt {
+    ///
+    /// If `version` does not show a copy but there is one, the form has arrived twice, and that copy is kept.
+    package func setTrial(_ isOn: Bool, version: PageVersion? = nil) async throws(HostingError) -> LiveAttempt {
         try await acquireLock()
         defer { slot.lock.release() }
         var live = try await current()
-        live.trial = isOn ? Workspace(live.session) : nil
-        if let error = await save(isOn ? start(from: live.session) : .remove, to: copyScratch) {
+        if isOn, live.trial != nil, version?.isOnCopy == false { return live }
+        if live.trial != nil, let error = await save(.remove(token: live.stored.trialToken), to: key.scratch.copy) {
             throw .progress(error)
+        }
+        (live.trial, live.stored.trialToken) = isOn ? (Workspace(live.session), Token.random()) : (nil, nil)
+        if let token = live.stored.trialToken {
+            let start = Scratch.Change.start(token: token, origin: live.copyOrigin, addsLearner: host.addsLearners)
+            switch await save(start, to: key.scratch.copy) {
+            case nil: break
+            case .changedElsewhere: return try await current()
+            case let error?: throw .progress(error)
+            }
         }
         slot.set(live)
         return live
     }
 
     /// Stores the last input of the shown workspace.
-    func saveScratch(_ live: LiveAttempt) async -> ProgressError? {
+    func saveScratch(_ live: inout LiveAttempt) async -> ProgressError? {
         guard let line = live.shown.session.journal.lines.last else { return nil }
-        if let index = live.trialInputs { return await save(.append(line, index: index), to: copyScratch) }
-        if line.n == 1, let error = await save(start(from: live.session, inputs: 0), to: ownScratch) { return error }
-        return await save(.append(line, index: line.n), to: ownScratch)
+        if let token = live.stored.trialToken {
+            let index: Int = line.n - live.session.journal.lines.count
+            return await save(.append(line, index: index, token: token), to: key.scratch.copy)
+        }
+        if let token = live.stored.ownToken {
+            return await save(.append(line, index: line.n, token: token), to: key.scratch)
+        }
+        let token: String = Token.random()
+        live.stored.ownToken = token
+        return await save(
+            .start(token: token, origin: live.ownOrigin, firstLine: line, addsLearner: host.addsLearners),
+            to: key.scratch)
     }
 
-    /// Whether the store still has the scratch work that is in memory. It may have expired, or changed elsewhere.
-    func isScratchCurrent(in live: LiveAttempt) throws(HostingError) -> Bool {
-        if !key.isStored, try length(of: ownScratch) ?? 0 != live.session.journal.lines.count { return false }
-        // A process that makes a copy of a stored attempt has left its name in the lock file.
-        if key.isStored, live.trial == nil { return true }
-        return try length(of: copyScratch) == live.trialInputs
+    /// A demonstration or free sandbox with its missing inputs; nil if the stored work does not continue it.
+    func continuedScratch(_ live: LiveAttempt, _ head: WorkHead) throws(HostingError) -> LiveAttempt? {
+        guard let stored = head.own else { return live.stored.ownToken == nil ? live : nil }
+        guard stored.origin == live.ownOrigin, live.stored.ownToken ?? stored.token == stored.token,
+            let own = try continued(live.own, by: stored, of: key.scratch, skipping: 0)
+        else { return nil }
+        var next: LiveAttempt = live.continued(to: own)
+        next.stored.ownToken = stored.token
+        return next
     }
 
-    /// A new session with the inputs that were stored for it.
-    func restoredOwnWork(from session: Session) throws(HostingError) -> LiveAttempt {
-        let restored = try restored(ownScratch, from: session)
-        return LiveAttempt(restored?.session ?? session, exchanges: restored?.exchanges ?? [])
+    /// A new session with the inputs that are stored for it.
+    func restoredScratch(from session: Session, _ head: WorkHead) throws(HostingError) -> LiveAttempt {
+        var start = LiveAttempt(session)
+        start.stored.siblings = head.siblings
+        if let live = try continuedScratch(start, head) { return live }
+        try discard(head.own, of: key.scratch)
+        return start
     }
 
-    func restoredCopy(of session: Session) throws(HostingError) -> Workspace? {
-        try restored(copyScratch, from: session)
-    }
-
-    func hasNoScratch() throws(HostingError) -> Bool {
-        guard try length(of: ownScratch) == nil else { return false }
-        return try length(of: copyScratch) == nil
+    /// Continues the copy that is in memory if it is the stored one, and otherwise starts from the learner's sandbox.
+    func updateCopy(of live: inout LiveAttempt, from head: WorkHead) throws(HostingError) {
+        let (known, token, count) = (live.trial, live.stored.trialToken, live.session.journal.lines.count)
+        (live.trial, live.stored.trialToken) = (nil, nil)
+        guard let stored = head.copy, stored.origin == live.copyOrigin else { return }
+        let starts: [Workspace?] = [stored.token == token ? known : nil, Workspace(live.session)]
+        for case let start? in starts {
+            guard let trial = try continued(start, by: stored, of: key.scratch.copy, skipping: count) else { continue }
+            (live.trial, live.stored.trialToken) = (trial, stored.token)
+            return
+        }
+        try discard(stored, of: key.scratch.copy)
     }
 
     func discardScratch() throws(HostingError) {
-        for scratch in [copyScratch, ownScratch] where try length(of: scratch) != nil { try remove(scratch) }
+        let head: WorkHead = try head(of: nil)
+        try discard(head.copy, of: key.scratch.copy)
+        try discard(head.own, of: key.scratch)
     }
 
-    private var ownScratch: Scratch { scratch("") }
-    private var copyScratch: Scratch { scratch(" copy") }
-
-    private func scratch(_ suffix: String) -> Scratch {
-        let seed = key.practiceSeed.map { " \($0)" } ?? ""
-        return Scratch(learner: key.learner, lab: key.lab, variant: key.mode.rawValue + seed + suffix)
-    }
-
-    private func start(from session: Session, inputs: Int? = nil) -> Scratch.Change {
-        .start(origin: Self.origin(session, inputs: inputs), addsLearner: host.addsLearners)
-    }
-
-    private static func origin(_ session: Session, inputs: Int? = nil) -> String {
-        "\(session.journal.header.seed) \(session.identity.attempt) \(inputs ?? session.journal.lines.count)"
+    /// - Parameter skipped: How many of the workspace's inputs came before the scratch work.
+    private func continued(
+        _ workspace: Workspace, by stored: WorkHead.ScratchWork, of scratch: Scratch, skipping skipped: Int
+    ) throws(HostingError) -> Workspace? {
+        let journal: Journal = workspace.session.journal
+        if stored.end.matches(journal, skipping: skipped) { return workspace }
+        let lines: [JournalLine]? = try HostingError.wrapping { () throws(ProgressError) in
+            try host.store.lines(
+                of: scratch, token: stored.token, after: journal.lines.count - skipped, known: journal.lines.last)
+        }
+        return lines.flatMap { try? replay($0, on: workspace) }
     }
 
     private func save(_ change: Scratch.Change, to scratch: Scratch) async -> ProgressError? {
@@ -75,29 +103,27 @@ extension HostedAttempt {
         return await host.scratch.save((scratch, change))
     }
 
-    /// Nil if nothing is stored. Inputs that no longer replay, for example in a changed lab, are discarded.
-    private func restored(_ scratch: Scratch, from start: Session) throws(HostingError) -> Workspace? {
-        guard try length(of: scratch) != nil else { return nil }
-        let lines = try HostingError.wrapping { () throws(ProgressError) in
-            try host.store.lines(of: scratch, origin: Self.origin(start))
-        }
-        if let workspace = lines.flatMap({ Workspace(start, replaying: $0) }) { return workspace }
-        if !StopRequest.current.isMade { try remove(scratch) }
-        return nil
-    }
-
-    private func length(of scratch: Scratch) throws(HostingError) -> Int? {
-        try HostingError.wrapping { () throws(ProgressError) in try host.store.length(of: scratch) }
-    }
-
-    private func remove(_ scratch: Scratch) throws(HostingError) {
+    /// Inputs that no longer replay, for example in a changed lab, are also discarded this way.
+    private func discard(_ stored: WorkHead.ScratchWork?, of scratch: Scratch) throws(HostingError) {
+        guard let stored, !StopRequest.current.isMade else { return }
         _ = try HostingError.wrapping { () throws(ProgressError) in
-            try host.store.apply([(scratch, .remove)], clock: PersistedSession.now())
+            try host.store.apply([(scratch, .remove(token: stored.token))], clock: PersistedSession.now())
         }
     }
 }
 
 extension LiveAttempt {
-    /// The number of inputs on the copy; nil if there is no copy.
-    fileprivate var trialInputs: Int? { trial.map { $0.session.journal.lines.count - session.journal.lines.count } }
+    /// A stored copy of an earlier state does not count.
+    func hasSameCopy(as head: WorkHead) -> Bool {
+        guard let stored = head.copy, stored.origin == copyOrigin else { return trial == nil }
+        guard let trial, stored.token == self.stored.trialToken else { return false }
+        return stored.end.matches(trial.session.journal, skipping: session.journal.lines.count)
+    }
+
+    fileprivate var ownOrigin: String { origin(inputs: 0) }
+    fileprivate var copyOrigin: String { origin(inputs: session.journal.lines.count) }
+
+    private func origin(inputs: Int) -> String {
+        "\(session.journal.header.seed) \(session.identity.attempt) \(inputs)"
+    }
 }

@@ -1,5 +1,7 @@
 package import LabEngine
 package import LabScenes
+import Progress
+import SimKernel
 
 /// A snapshot of an attempt with everything that its page shows. A page can be rendered while the next input runs.
 package struct LiveAttempt: Sendable {
@@ -12,10 +14,29 @@ package struct LiveAttempt: Sendable {
     package internal(set) var notices: [String] = []
     /// The learner's other attempts at this lab in this mode, oldest first.
     package internal(set) var otherAttempts: [OtherAttempt] = []
+    private var storedBox = CopyOnWrite(Stored())
+
+    /// What it is compared with the store by, besides its journals.
+    struct Stored: Sendable {
+        /// The state of the other attempts when they were read.
+        var siblings: [WorkHead.Sibling] = []
+        /// The tokens of the scratch work that `own` and `trial` are stored as.
+        var ownToken: String?
+        var trialToken: String?
+    }
+
+    var stored: Stored {
+        get { storedBox.value }
+        set { storedBox.value = newValue }
+    }
 
     package init(_ session: Session, exchanges: [Exchange] = [], playable: Playable? = nil) {
-        own = Workspace(session, exchanges: exchanges, playable: playable)
-        currentVerdicts = session.currentVerdicts
+        self.init(Workspace(session, exchanges: exchanges, playable: playable))
+    }
+
+    init(_ own: Workspace) {
+        self.own = own
+        currentVerdicts = own.session.currentVerdicts
     }
 
     package var session: Session { own.session }
@@ -35,11 +56,20 @@ package struct LiveAttempt: Sendable {
 
     /// The attempt after an input to the learner's own workspace.
     package func handling(_ typed: TypedInput, clock: Int64? = nil) throws(HostingError) -> LiveAttempt {
+        continued(to: try own.handling(typed, clock: clock))
+    }
+
+    /// The attempt after further inputs to the learner's own workspace. A copy does not outlast them.
+    func continued(to workspace: Workspace) -> LiveAttempt {
+        let added: Int = workspace.session.journal.lines.count - session.journal.lines.count
+        guard added > 0 else { return self }
         var next = self
-        next.own = try own.handling(typed, clock: clock)
-        next.currentVerdicts = next.session.currentVerdicts(
-            after: next.exchanges.last?.effects ?? [], from: session.state, known: currentVerdicts)
-        next.notices = []
+        (next.own, next.trial, next.stored.trialToken, next.notices) = (workspace, nil, nil, [])
+        next.currentVerdicts =
+            added > 1
+            ? next.session.currentVerdicts
+            : next.session.currentVerdicts(
+                after: next.exchanges.last?.effects ?? [], from: session.state, known: currentVerdicts)
         return next
     }
 

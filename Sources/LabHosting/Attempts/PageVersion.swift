@@ -24,6 +24,11 @@ package struct PageVersion: Sendable, Hashable {
         attempt == other.attempt && isOnCopy == other.isOnCopy ? copyInputs ?? inputs : nil
     }
 
+    /// How many inputs the other page shows beyond this one's; nil if it shows another attempt or sandbox.
+    package func distance(to other: PageVersion) -> Int? {
+        inputs(continuedBy: other).map { (other.copyInputs ?? other.inputs) - $0 }
+    }
+
     package var number: Int {
         (attempt - 1) << (2 * Self.width) | (copyInputs.map { $0 + 1 } ?? 0) << Self.width | inputs
     }

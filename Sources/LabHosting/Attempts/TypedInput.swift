@@ -36,6 +36,15 @@ package struct TypedInput: Sendable {
 }
 
 extension LiveAttempt {
+    /// The question that an answer without a number means on a page with this version, even if it is answered by now.
+    package func openQuiz(at version: PageVersion?) -> Int {
+        let lines: [JournalLine] = shown.session.journal.lines
+        guard version?.distance(to: pageVersion) == 1, case .answer(let quiz, _)? = lines.last?.input else {
+            return shown.session.openQuiz
+        }
+        return quiz
+    }
+
     /// The inputs from a page that showed `version` that have not been handled yet.
     func remaining(of inputs: [TypedInput], from version: PageVersion) throws(HostingError) -> [TypedInput] {
         let current = pageVersion

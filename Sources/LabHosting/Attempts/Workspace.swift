@@ -1,6 +1,5 @@
 package import LabEngine
 package import LabScenes
-import SimKernel
 
 /// A session with its recent shell history and last wait: the learner's own, or a copy to try things on.
 ///
@@ -9,7 +8,7 @@ package final class Workspace: Sendable {
     package let session: Session
     /// The most recent inputs of the current step, with their output.
     package let exchanges: [Exchange]
-    /// The last input of the current step that let time pass or ran a fork.
+    /// The last of those inputs that let time pass or ran a fork.
     package let playable: Playable?
 
     init(_ session: Session, exchanges: [Exchange] = [], playable: Playable? = nil) {
@@ -18,30 +17,35 @@ package final class Workspace: Sendable {
         self.playable = playable
     }
 
-    /// Nil if the lines do not replay.
-    convenience init?(_ start: Session, replaying lines: [JournalLine]) {
-        var (session, exchanges) = (start, [Exchange]())
-        for line in lines {
-            guard let effects = try? Replay.play(line, in: &session) else { return nil }
-            exchanges.record(.done(line, effects), in: session)
+    /// The workspace after stored inputs, with the same outputs and playback as if they had been handled here.
+    func replaying(_ lines: [JournalLine]) throws(ReplayError) -> Workspace {
+        // A playback needs a copy of the session, which is only worth making for inputs that a page shows.
+        let older: [JournalLine] = lines.dropLast([Exchange].maxCount)
+        var workspace: Workspace = self
+        if !older.isEmpty {
+            var (session, exchanges) = (session, exchanges)
+            for line in older {
+                let effects: [Effect] = try Replay.play(line, in: &session)
+                exchanges.record(.done(line, effects), in: session)
+            }
+            workspace = Workspace(session, exchanges: exchanges)
         }
-        self.init(session, exchanges: exchanges)
+        for line in lines.dropFirst(older.count) { workspace = try workspace.replaying(line) }
+        return workspace
     }
 
-    /// A replay keeps no `playable`, but a page from before it may still ask for the playback. This replays again.
-    func replayedPlayable() -> Playable? {
-        let lines = session.journal.lines
-        let candidate = exchanges.reversed().prefix { !$0.effects.hasUndone }.first { exchange in
-            let line = lines[exchange.number - 1]
-            let hasWaited = line.record.now.inSeconds - line.at.inSeconds >= Playable.minSeconds
-            return line.record.refused != true && (hasWaited || exchange.command.contains("fork"))
+    private func replaying(_ line: JournalLine) throws(ReplayError) -> Workspace {
+        var next = session
+        if line.record.undone != true {
+            let (effects, playable) = Playable.handle(line.input, in: &next, clock: line.clock)
+            if next.journal.lines.last == line {
+                return followed(by: Exchange(line, effects, in: next), in: next, playable: playable)
+            }
+            next = session
         }
-        let edition = LabEdition(lab: session.plan.lab, enhancements: session.plan.enhancements)
-        guard let number = candidate?.number, var cursor = try? Replay.Cursor(edition, header: session.journal.header),
-            lines[..<(number - 1)].allSatisfy({ (try? cursor.play($0)) != nil })
-        else { return nil }
-        var before = cursor.session
-        return Playable.handle(lines[number - 1].input, in: &before).playable
+        // This skips a command that was undone, and knows which differences from the record matter.
+        let effects: [Effect] = try Replay.play(line, in: &next)
+        return followed(by: Exchange(line, effects, in: next), in: next, playable: nil)
     }
 
     /// The workspace after an input.
@@ -55,9 +59,16 @@ package final class Workspace: Sendable {
             let texts = effects.compactMap { if case .refused(let refusal) = $0 { refusal.message } else { nil } }
             throw .refused(texts.joined(separator: " "))
         }
+        return followed(
+            by: Exchange(number: number, text: typed.text, effects: effects), in: next, playable: newPlayable)
+    }
+
+    private func followed(by exchange: Exchange, in next: Session, playable newPlayable: Playable?) -> Workspace {
         var exchanges = exchanges
-        exchanges.record(Exchange(number: number, text: typed.text, effects: effects))
-        let isOutdated = next.stepNumber != session.stepNumber || effects.hasUndone
+        exchanges.record(exchange)
+        let isOutdated =
+            next.stepNumber != session.stepNumber || exchange.effects.hasUndone
+            || playable?.number ?? 0 < exchanges[0].number
         return Workspace(next, exchanges: exchanges, playable: newPlayable ?? (isOutdated ? nil : playable))
     }
 

@@ -56,8 +56,10 @@ final class BatchWriter<Item: Sendable>: Sendable {
         switch transaction(items) {
         case .success(let errors): return errors
         case .failure(let error):
-            if case .busy = error { return items.map { _ in error } }
-            return items.count == 1 ? [error] : items.flatMap { commit([$0]) }
+            switch error {
+            case .busy, .unreachable: return items.map { _ in error }
+            default: return items.count == 1 ? [error] : items.flatMap { commit([$0]) }
+            }
         }
     }
 }

@@ -16,15 +16,16 @@ struct AccessMiddleware: RouterMiddleware {
             throw SiteError(.notFound, "Page not found.")
         }
         var context = context
+        context.trustedProxies = authenticator.trustedProxies
         guard audience != .anonymous else {
             // The thumbnail of an uploaded lab is only for those who have the lab.
-            if let lab = context.labID, let account = try await authenticator.account(of: request) {
+            if let lab = context.labID, let account = try await authenticator.account(of: request, context) {
                 let visitor = visitor(account, request)
                 context.packs = try await authenticator.access(of: visitor, account, to: lab).packs
             }
             return try await next(request, context)
         }
-        context.knownAccount = try await authenticator.account(of: request)
+        context.knownAccount = try await authenticator.account(of: request, context)
         context.knownVisitor = context.knownAccount.map { visitor($0, request) }
         switch audience {
         case .anyone, .anonymous: break
@@ -36,13 +37,13 @@ struct AccessMiddleware: RouterMiddleware {
             context.knownVisitor?.enrolment = access.enrolment
             context.packs = access.packs
         case .member(let role):
-            let membership = try membership(request, context, atLeast: role)
+            let membership = try membership(context, atLeast: role)
             context.knownMembership = membership
+            await authenticator.joinLimiter.expect(
+                membership.labClass.code, from: context.clientAddress(of: request), using: authenticator.services)
             context.packs = try await authenticator.classes([membership]).packs
         case .administrator: if try !context.visitor.person.isAdministrator { throw Self.refusal(.administrator) }
         }
-        // Any form of the staff may change people or classes, even one that fails halfway.
-        defer { if audience.isStaff, !request.isReadOnly { authenticator.clearCache() } }
         return try await next(request, context)
     }
 
@@ -54,27 +55,17 @@ struct AccessMiddleware: RouterMiddleware {
     }
 
     /// Whether a class exists is only revealed to its members.
-    private func membership(_ request: Request, _ context: Context, atLeast role: Role) throws -> Membership {
+    private func membership(_ context: Context, atLeast role: Role) throws -> Membership {
         let id = context.parameters.get("class", as: Int64.self)
         guard let membership = try context.account.memberships.first(where: { $0.labClass.id == id }) else {
             throw SiteError.unknownClass
         }
         guard membership.role >= role else { throw Self.refusal(role) }
-        authenticator.joinLimiter.expect(membership.labClass.code, from: context.clientAddress(of: request))
         return membership
     }
 
     private static func refusal(_ role: Role) -> SiteError {
         SiteError(.forbidden, "This page requires the \(role.rawValue) role.")
-    }
-}
-
-extension RouteTable.Audience {
-    fileprivate var isStaff: Bool {
-        switch self {
-        case .anyone, .anonymous, .signedIn: false
-        case .member, .administrator: true
-        }
     }
 }
 

@@ -2,6 +2,7 @@ import Classroom
 import HTTPTypes
 import Hummingbird
 import LabEngine
+import LabHosting
 import Progress
 
 /// A person who is signed in, with their classes.
@@ -20,30 +21,31 @@ struct Account: Sendable {
 ///
 /// Its functions use untyped throws, because typed ones crash the optimiser of Swift 6.3 in their callers.
 final class Authenticator: Sendable {
-    /// How long it may take to notice a change that another process has made.
-    static let cacheSeconds = 5
+    private struct ScheduleKey: Hashable {
+        let labClass: LabClass
+        let revision: String
+    }
+
     /// A session in use is renewed at most this often, because that is a write.
     private static let renewalSeconds: Int64 = 24 * 60 * 60
 
     let isSingleUser: Bool
     let services: SiteServices
-    let joinLimiter = JoinLimiter()
-    /// By the cookie's token.
-    private let accounts = ExpiringCache<String, Account>(lifetime: .seconds(cacheSeconds))
-    private let schedules = ExpiringCache<LabClass, Schedule>(lifetime: .seconds(cacheSeconds))
+    let joinLimiter: JoinLimiter
+    let trustedProxies: [AddressRange]
+    private let schedules = ExpiringCache<ScheduleKey, Schedule>(lifetime: .seconds(30))
 
-    init(_ access: LabSite.Access, services: SiteServices) {
+    init(_ access: LabSite.Access, services: SiteServices, trustedProxies: [AddressRange] = []) {
         isSingleUser = access == .owner
-        self.services = services
+        (self.services, self.trustedProxies) = (services, trustedProxies)
+        joinLimiter = JoinLimiter(services.host.store)
     }
 
-    /// Nil for a visitor who is not signed in.
-    func account(of request: Request) async throws -> Account? {
-        guard let token = isSingleUser ? "" : SessionCookie.token(in: request) else { return nil }
-        return try await accounts.value(for: token) {
-            try await services.query(for: token) { [isSingleUser] classes -> Account? in
-                try isSingleUser ? Self.owner(in: classes.progress) : Self.account(token, in: classes)
-            }
+    /// Nil for a visitor who is not signed in. It is never cached, because any server may have changed it.
+    func account(of request: Request, _ context: SiteContext) async throws -> Account? {
+        guard let token = isSingleUser ? "" : SessionCookie.token(in: request, context) else { return nil }
+        return try await services.query(for: token) { [isSingleUser] classes -> Account? in
+            try isSingleUser ? Self.owner(in: classes.progress) : Self.account(token, in: classes)
         }
     }
 
@@ -52,23 +54,13 @@ final class Authenticator: Sendable {
         var classes: [ScheduledClass] = []
         for membership in memberships {
             let labClass = membership.labClass
-            let schedule = try await schedules.value(for: labClass) {
+            let key = ScheduleKey(labClass: labClass, revision: membership.scheduleRevision)
+            let schedule = try await schedules.value(for: key) {
                 try await services.query { try $0.schedule(of: labClass) }
             }
-            if let schedule { classes.append(ScheduledClass(membership: membership, schedule: schedule)) }
+            classes.append(ScheduledClass(membership: membership, schedule: schedule))
         }
         return classes
-    }
-
-    /// Runs a change to people, sessions or classes, which the next request must see.
-    func change<Value: Sendable>(_ body: @escaping @Sendable (ClassStore) throws -> Value) async throws -> Value {
-        defer { clearCache() }
-        return try await services.query(body)
-    }
-
-    func clearCache() {
-        accounts.removeAll()
-        schedules.removeAll()
     }
 
     private static func account(_ token: String, in classes: ClassStore) throws -> Account? {

@@ -7,16 +7,22 @@ enum SessionCookie {
     /// The store decides when a session expires, so renewing one needs no new cookie.
     private static let lifetimeSeconds = 365 * 24 * 60 * 60
 
-    static func token(in request: Request) -> String? { request.cookies[name(for: request)]?.value }
+    /// Up to version 0.3.0, the name came from the `Host` header even with a public URL.
+    static func token(in request: Request, _ context: SiteContext) -> String? {
+        let cookies: Cookies = request.cookies
+        return (cookies[name(context.siteURL.authority)] ?? cookies[name(request.head.authority ?? "")])?.value
+    }
 
     /// Nil deletes the cookie.
     static func holding(_ token: String?, _ request: Request, _ context: SiteContext) -> Cookie {
-        context.siteURL.cookie(name(for: request), value: token ?? "", maxAge: token == nil ? 0 : lifetimeSeconds)
+        context.siteURL.cookie(
+            name(context.siteURL.authority), value: token ?? "", maxAge: token == nil ? 0 : lifetimeSeconds)
     }
 
-    /// Browsers send a cookie to all ports of a host, so its name includes the port.
-    private static func name(for request: Request) -> String {
-        let port = request.head.authority?.split(separator: ":").last.flatMap { Int($0) } ?? 80
+    /// Browsers send a cookie to all ports of a host, so its name includes the port. That is the port of the public
+    /// URL, because a load balancer may send each server its own in the `Host` header.
+    private static func name(_ authority: String) -> String {
+        let port = authority.split(separator: ":").last.flatMap { Int($0) } ?? 80
         return "shardlab-\(port)"
     }
 }

@@ -27,6 +27,8 @@ package struct SiteContext: RequestContext {
     var publicURL: SiteURL?
     /// The site's address as the browser knows it.
     var siteURL = SiteURL(isSecure: false, authority: "localhost")
+    /// Besides those on this machine.
+    var trustedProxies: [AddressRange] = []
     /// Nil if nobody is signed in.
     var knownVisitor: Visitor?
     /// As `knownVisitor`, but not known in a worker.
@@ -72,13 +74,11 @@ package struct SiteContext: RequestContext {
 extension SiteContext {
     private static let forwardedFor = HTTPField.Name("X-Forwarded-For")!
 
-    /// The sender's IP address. Only a proxy on this machine is trusted to name another, by appending it to the header.
+    /// The sender's IP address.
     func clientAddress(of request: Request) -> String {
-        let peer = remoteAddress?.ipAddress ?? ServerAddress.loopback
-        guard HostRule.isLoopback(peer),
-            let forwarded = request.headers[values: Self.forwardedFor].last?.split(separator: ",").last
-        else { return peer }
-        return String(forwarded.drop(while: \.isWhitespace).prefix(64))
+        trustedProxies.client(
+            peer: remoteAddress?.ipAddress ?? ServerAddress.loopback,
+            forwardedFor: request.headers[values: Self.forwardedFor])
     }
 }
 

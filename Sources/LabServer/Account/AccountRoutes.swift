@@ -55,7 +55,7 @@ struct AccountRoutes: Sendable {
             throw SiteError(.notFound, "This link is not valid. Copy the full link, or ask your instructor for it.")
         }
         // People use their link as a bookmark.
-        let current = context.knownAccount?.person.id == person.id ? SessionCookie.token(in: request) : nil
+        let current = context.knownAccount?.person.id == person.id ? SessionCookie.token(in: request, context) : nil
         let (token, taught) = try await services.query { classes -> (String, [Membership]) in
             let token = try current ?? classes.progress.startSession(for: person.id, clock: PersistedSession.now())
             return (token, try classes.memberships(of: person).filter { $0.role > .learner })
@@ -68,8 +68,8 @@ struct AccountRoutes: Sendable {
 
     private func signOut(_ request: Request, _ context: SiteContext) async throws -> Response {
         let next = ReturnPath(in: try await services.forms.fields(of: request))
-        if context.knownAccount != nil, let token = SessionCookie.token(in: request) {
-            try await authenticator.change { try $0.progress.endSession(token) }
+        if context.knownAccount != nil, let token = SessionCookie.token(in: request, context) {
+            try await services.query { try $0.progress.endSession(token) }
         }
         return .seeOther(next.pathOrHome, setting: SessionCookie.holding(nil, request, context))
     }
@@ -79,12 +79,12 @@ struct AccountRoutes: Sendable {
         switch fields["do"].flatMap(Action.init) {
         case .rename: return try await rename(person, to: fields["name"] ?? "", context)
         case .link:
-            let token = SessionCookie.token(in: request) ?? ""
-            try await authenticator.change { try $0.progress.addLink(toSession: token, clock: PersistedSession.now()) }
+            let token = SessionCookie.token(in: request, context) ?? ""
+            try await services.query { try $0.progress.addLink(toSession: token, clock: PersistedSession.now()) }
             return .seeOther(Self.path + "#personal-link")
         case .replaceLinks:
             guard fields.isConfirmed else { return .page(try AccountPage(context).askToReplaceLinks()) }
-            let token = try await authenticator.change { classes -> String in
+            let token = try await services.query { classes -> String in
                 try classes.progress.revokeAccess(of: person)
                 return try classes.progress.startSessionWithLink(for: person)
             }
@@ -93,7 +93,7 @@ struct AccountRoutes: Sendable {
             return response
         case .signOutEverywhere:
             guard fields.isConfirmed else { return .page(try AccountPage(context).askToSignOutEverywhere()) }
-            try await authenticator.change { try $0.progress.endSessions(of: person) }
+            try await services.query { try $0.progress.endSessions(of: person) }
             return .seeOther("/", setting: SessionCookie.holding(nil, request, context))
         case nil: throw SiteError(.badRequest, "Unknown action.")
         }
@@ -101,7 +101,7 @@ struct AccountRoutes: Sendable {
 
     private func rename(_ person: Int64, to name: String, _ context: SiteContext) async throws -> Response {
         do {
-            try await authenticator.change { try $0.progress.rename(person: person, to: name) }
+            try await services.query { try $0.progress.rename(person: person, to: name) }
             return .seeOther(Self.path, notice: Outcome.renamed)
         } catch ProgressError.rejected {
             // The store's message is meant for the staff.

@@ -10,7 +10,7 @@ struct ConflictList {
 
     /// Identifies the grades that a button refers to.
     static func digest(of conflicts: [ClassImport.Conflict]) -> String {
-        PreviewedFiles.digest(of: conflicts.map { "\($0.grade.id)\n\($0.grade.old)\n" }.joined())
+        ClassStore.previewDigest(of: conflicts.map { "\($0.grade.id)\n\($0.grade.old)\n" }.joined())
     }
 
     var markup: Markup {

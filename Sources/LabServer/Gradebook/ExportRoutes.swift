@@ -10,7 +10,6 @@ import Progress
 struct ExportRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
-    private let previews = PreviewedFiles()
 
     private enum Outcome: String, FormOutcome {
         case saved, review, roster
@@ -23,8 +22,6 @@ struct ExportRoutes: Sendable {
             }
         }
     }
-
-    init(services: SiteServices, labs: LabProvider) { (self.services, self.labs) = (services, labs) }
 
     func add(to router: Router<SiteContext>) {
         let route = "\(ClassAddress.route)/grades"
@@ -45,7 +42,10 @@ struct ExportRoutes: Sendable {
         let html: String = try await services.query(for: membership.queue) { classes in
             let labClass = membership.labClass
             let export = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes)
-            let digest = export.table.map { previews.add($0.spreadsheetCSV, of: labClass.id) }
+            let text: String? = export.table?.spreadsheetCSV
+            // On a full disk, the download still works if the grades stay the same.
+            if let text { try? classes.addPreview(text, of: labClass.id, clock: PersistedSession.now()) }
+            let digest: String? = text.map(ClassStore.previewDigest)
             return ExportPage(membership: membership, export: export, digest: digest).html(notice: notice)
         }
         return .page(html, status: status)
@@ -55,9 +55,11 @@ struct ExportRoutes: Sendable {
     private func download(_ request: Request, _ membership: Membership) async throws -> Response {
         let (labClass, digest, isPlain) = (membership.labClass, request.query["preview"], Self.isPlain(request))
         let text: String? = try await services.query(for: membership.queue) { classes in
-            if let digest, let shown = previews.text(digest, of: labClass.id) { return shown }
+            if let digest, let shown = try classes.preview(digest, of: labClass.id, clock: PersistedSession.now()) {
+                return shown
+            }
             let text = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes).table?.spreadsheetCSV
-            return digest == nil || digest == text.map(PreviewedFiles.digest) ? text : nil
+            return digest == nil || digest == text.map(ClassStore.previewDigest) ? text : nil
         }
         guard let text else {
             let problem =

@@ -1,8 +1,6 @@
 import Classroom
 import Grading
-import LabEngine
 import LabHosting
-import Synchronization
 
 /// The grades of a class as a file: plain, or for the platform that its roster comes from.
 struct GradeExport: Sendable {
@@ -27,35 +25,5 @@ struct GradeExport: Sendable {
         } else {
             (platform, table) = (nil, grades.gradebook.spreadsheet())
         }
-    }
-}
-
-/// The files that were previewed last. Learners keep working, and a download must still be what its preview showed.
-final class PreviewedFiles: Sendable {
-    private struct File {
-        let classID: Int64
-        let digest: String
-        let text: String
-        let expires = ContinuousClock.now + .seconds(3_600)
-    }
-
-    private static let maxFiles = 32
-
-    private let files = Mutex<[File]>([])
-
-    static func digest(of text: String) -> String { String(SHA256Text.of(text).prefix(32)) }
-
-    /// Returns the digest by which the file is found.
-    func add(_ text: String, of classID: Int64) -> String {
-        let file = File(classID: classID, digest: Self.digest(of: text), text: text)
-        files.withLock { files in
-            files.removeAll { $0.expires < .now || $0.classID == classID && $0.digest == file.digest }
-            files = files.suffix(Self.maxFiles - 1) + [file]
-        }
-        return file.digest
-    }
-
-    func text(_ digest: String, of classID: Int64) -> String? {
-        files.withLock { $0.first { $0.classID == classID && $0.digest == digest && $0.expires > .now }?.text }
     }
 }

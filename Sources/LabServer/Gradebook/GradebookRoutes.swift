@@ -30,7 +30,7 @@ struct GradebookRoutes: Sendable {
         }
         UploadRoutes(services: services, labs: labs, replayer: replayer).add(to: router)
         ExportRoutes(services: services, labs: labs).add(to: router)
-        replayer.resumeAll()
+        replayer.start()
     }
 
     private func gradebook(_ membership: Membership) async throws -> Response {
@@ -47,7 +47,7 @@ struct GradebookRoutes: Sendable {
     private func verification(_ membership: Membership) async throws -> Response {
         let html: String = try await services.query(for: membership.queue) { classes in
             let labClass = membership.labClass
-            let progress = try replayer.progress(in: labClass, classes)
+            let progress = try classes.replayProgress(in: labClass.id)
             let items = progress.isRunning ? [] : try ReplayItem.all(of: labClass, in: classes)
             return VerifyPage(
                 membership: membership, progress: progress, items: items, checks: try classes.checks(in: labClass.id),
@@ -69,17 +69,8 @@ struct GradebookRoutes: Sendable {
     }
 
     private func progress(_ labClass: LabClass, of scope: ReplayMeter.Scope) async throws -> Response {
-        let progress = try await services.query { try replayer.progress(in: labClass, $0) }
+        let progress = try await services.query { try $0.replayProgress(in: labClass.id) }
         return .page(ReplayMeter(progress, of: scope, in: labClass)?.meter.source ?? "")
-    }
-}
-
-extension ClassReplayer {
-    /// Also continues a run that a storage error has stopped, or that another server has left.
-    func progress(in labClass: LabClass, _ classes: ClassStore) throws -> ReplayProgress {
-        let progress = try classes.replayProgress(in: labClass.id)
-        if progress.isRunning { resume(labClass.id) }
-        return progress
     }
 }
 

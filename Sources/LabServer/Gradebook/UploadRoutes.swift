@@ -48,7 +48,7 @@ struct UploadRoutes: Sendable {
         try await services.query(for: membership.queue) { classes in
             let labClass = membership.labClass
             // The progress is read first: if the last replay ends in between, the page still reloads.
-            let progress = try replayer.progress(in: labClass, classes)
+            let progress = try classes.replayProgress(in: labClass.id)
             let names: [(Int64, String)] = try classes.members(of: labClass.id).map { ($0.person.id, $0.person.name) }
             return UploadsPage(
                 membership: membership, uploads: try classes.uploads(in: labClass.id),

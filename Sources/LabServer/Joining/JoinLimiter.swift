@@ -1,11 +1,14 @@
 import Classroom
-import Synchronization
+import Foundation
+import Progress
 
 /// Limits wrong join codes for each browser, for each network address and in total.
 ///
 /// While a limit is reached the right code is refused too, or guessing could continue. But a classroom often shares
 /// one address, so one learner must not be able to use up the allowance of all: a browser that is over its own limit is
 /// not counted against its address, and a code that is already in use at an address has a far higher limit there.
+///
+/// The counts are in the store, so the limits hold for all servers together.
 final class JoinLimiter: Sendable {
     /// Each is an allowance that refills within a minute.
     static let maxPerBrowser = 10
@@ -13,76 +16,71 @@ final class JoinLimiter: Sendable {
     static let maxInTotal = 600
     static let maxWithCodeInUse = 3_000
 
-    private static let refillTime = Duration.seconds(60)
-    private static let inUseTime = Duration.seconds(30 * 60)
-    private static let maxEntries = 20_000
+    private static let refillMs: Int64 = 60_000
+    private static let inUseMs: Int64 = 30 * 60_000
+    /// A code that stays in use is noted again this often, because that is a write.
+    private static let renewalMs: Int64 = 5 * 60_000
 
-    private enum Key: Hashable {
-        case browser(String)
-        case address(String)
-        case total
-        /// Also counts the codes that an address sends while it is over its limit.
-        case flood(String)
-        case inUse(JoinCode, address: String)
+    /// Its entry in the store is the time at which it is full again.
+    private struct Allowance {
+        let name: String
+        let stepMs: Int64
 
-        var allowance: Int {
-            switch self {
-            case .browser: maxPerBrowser
-            case .address: maxPerAddress
-            case .total, .inUse: maxInTotal
-            case .flood: maxWithCodeInUse
-            }
-        }
+        init(_ name: String, _ count: Int) { (self.name, stepMs) = (name, refillMs / Int64(count)) }
     }
 
-    /// When each allowance is full again, or a code is no longer in use.
-    private struct Expiries {
-        var times: [Key: ContinuousClock.Instant] = [:]
+    private let store: ProgressStore
+    private let expected = ExpiringCache<String, Void>(lifetime: .milliseconds(renewalMs))
 
-        func allows(_ key: Key, at now: ContinuousClock.Instant) -> Bool {
-            (times[key] ?? now) + refillTime / key.allowance <= now + refillTime
-        }
-
-        mutating func count(_ key: Key, at now: ContinuousClock.Instant) {
-            set(key, to: max(times[key] ?? now, now) + refillTime / key.allowance, at: now)
-        }
-
-        mutating func set(_ key: Key, to time: ContinuousClock.Instant, at now: ContinuousClock.Instant) {
-            if times.count >= maxEntries {
-                times = times.filter { $0.value > now }
-                if times.count >= maxEntries / 2 { times = times.filter { $0.key == .total } }
-            }
-            times[key] = time
-        }
+    init(_ store: ProgressStore) {
+        self.store = store
     }
-
-    private let expiries = Mutex(Expiries())
 
     /// Notes that people at an address know a code, such as an instructor who shows it on the projector.
-    func expect(_ code: JoinCode, from address: String, at now: ContinuousClock.Instant = .now) {
-        expiries.withLock { $0.set(.inUse(code, address: address), to: now + Self.inUseTime, at: now) }
+    func expect(_ code: JoinCode, from address: String, using services: SiteServices) async {
+        let name: String = Self.inUse(code, at: address)
+        // If the store cannot be written, the page must still be shown.
+        try? await expected.value(for: name) {
+            _ = try? await services.query { [store] _ in
+                let now: Int64 = Self.nowMs
+                try store.updateRateLimits([name], clockMs: now) { Self.renew(name, in: &$0, at: now) }
+            }
+        }
     }
 
-    /// Counts an attempt, and returns whether its sender may learn the result.
+    /// Counts an attempt, and returns whether its sender may learn the result. This blocks.
     ///
     /// - Parameter rightCode: Nil if the code was wrong.
-    func admits(
-        _ rightCode: JoinCode?, browser: String, address: String, at now: ContinuousClock.Instant = .now
-    ) -> Bool {
-        let isAdmitted = expiries.withLock { expiries -> Bool in
-            guard expiries.allows(.browser(browser), at: now), expiries.allows(.flood(address), at: now) else {
-                return false
+    func admits(_ rightCode: JoinCode?, browser: String, address: String, atMs now: Int64 = nowMs) throws -> Bool {
+        // The second also counts the codes that an address sends while it is over its limit.
+        let own = [
+            Allowance("browser \(browser)", Self.maxPerBrowser), Allowance("flood \(address)", Self.maxWithCodeInUse),
+        ]
+        let shared = [Allowance("address \(address)", Self.maxPerAddress), Allowance("total", Self.maxInTotal)]
+        let inUse: String? = rightCode.map { Self.inUse($0, at: address) }
+        let names: [String] = (own + shared).map(\.name) + [inUse].compactMap(\.self)
+        return try store.updateRateLimits(names, clockMs: now) { times -> Bool in
+            func isLeft(_ allowance: Allowance) -> Bool {
+                (times[allowance.name] ?? now) + allowance.stepMs <= now + Self.refillMs
             }
-            let isWithinLimits = expiries.allows(.address(address), at: now) && expiries.allows(.total, at: now)
-            if let rightCode, isWithinLimits || expiries.times[.inUse(rightCode, address: address)] ?? now > now {
+            guard own.allSatisfy(isLeft) else { return false }
+            let isWithinLimits: Bool = shared.allSatisfy(isLeft)
+            if let inUse, isWithinLimits || times[inUse] != nil {
+                Self.renew(inUse, in: &times, at: now)
                 return true
             }
-            let keys: [Key] =
-                [.browser(browser), .flood(address)] + (isWithinLimits ? [.address(address), .total] : [])
-            for key in keys { expiries.count(key, at: now) }
+            for allowance in own + (isWithinLimits ? shared : []) {
+                times[allowance.name, default: now] += allowance.stepMs
+            }
             return isWithinLimits
         }
-        if isAdmitted, let rightCode { expect(rightCode, from: address, at: now) }
-        return isAdmitted
+    }
+
+    private static var nowMs: Int64 { Int64(Date().timeIntervalSince1970 * 1_000) }
+
+    private static func inUse(_ code: JoinCode, at address: String) -> String { "code \(code) \(address)" }
+
+    private static func renew(_ name: String, in times: inout [String: Int64], at now: Int64) {
+        if times[name] ?? now < now + inUseMs - renewalMs { times[name] = now + inUseMs }
     }
 }

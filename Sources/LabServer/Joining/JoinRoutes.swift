@@ -51,7 +51,7 @@ struct JoinRoutes: Sendable {
         do {
             if authenticator.isSingleUser {
                 let name = try Applicant.validName(name)
-                try await authenticator.change { try $0.progress.remember(name: $0.progress.knownName(name)) }
+                try await services.query { try $0.progress.remember(name: $0.progress.knownName(name)) }
                 return .seeOther(page.next.pathOrHome)
             }
             let chosen: Int64? = fields["class"].flatMap { Int64($0) } ?? open.first?.id
@@ -88,11 +88,13 @@ struct JoinRoutes: Sendable {
         let fields = request.isReadOnly ? request.query : try await services.forms.fields(of: request)
         let (account, code) = (context.knownAccount, JoinCode(text))
         var page = JoinPage(step: .code(openClasses: []), next: ReturnPath(in: fields), visitor: context.knownVisitor)
-        let found = try await services.query { try $0.labClass(code: code) }
         let knownBrowser = request.cookies[Self.browserCookie].map { String($0.value.prefix(32)) }
         let browser = knownBrowser ?? Token.random()
-        let isAdmitted = authenticator.joinLimiter.admits(
-            found?.code, browser: browser, address: context.clientAddress(of: request))
+        let (limiter, address) = (authenticator.joinLimiter, context.clientAddress(of: request))
+        let (found, isAdmitted) = try await services.query { classes -> (LabClass?, Bool) in
+            let found: LabClass? = try classes.labClass(code: code)
+            return (found, try limiter.admits(found?.code, browser: browser, address: address))
+        }
         guard isAdmitted, let labClass = found else {
             page.text = text
             var response = await refuseCode(page, isOverLimit: !isAdmitted)
@@ -136,8 +138,6 @@ struct JoinRoutes: Sendable {
     ) async throws -> Response {
         switch try await services.query({ try applicant.join(labClass, in: $0) }) {
         case .joined(let session):
-            // Also for a newcomer: the cookie of a deleted learner with the same name must not open their work.
-            authenticator.clearCache()
             var response = Response.seeOther(page.next.pathOrHome)
             guard let session else { return response }
             response.setCookie(SessionCookie.holding(session, request, context))

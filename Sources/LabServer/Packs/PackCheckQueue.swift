@@ -25,7 +25,7 @@ enum PackChecker: Sendable {
     }
 }
 
-/// Checks the pending packs of all classes in the background, one at a time.
+/// Checks the pending packs of all classes in the background, one at a time and on one server at a time.
 final class PackCheckQueue: Sendable {
     private struct State {
         var hasThread = false
@@ -39,14 +39,22 @@ final class PackCheckQueue: Sendable {
 
     private let classes: ClassStore
     private let checker: PackChecker
-    private let didFinish: @Sendable () -> Void
     private let state = Mutex(State())
 
-    init(classes: ClassStore, checker: PackChecker, didFinish: @escaping @Sendable () -> Void) {
-        (self.classes, self.checker, self.didFinish) = (classes, checker, didFinish)
+    init(classes: ClassStore, checker: PackChecker) {
+        (self.classes, self.checker) = (classes, checker)
     }
 
-    /// Also continues what a restart or a storage error has interrupted.
+    /// From now on, this continues what a restart, a storage error or another server has left.
+    func start() {
+        resumeIfPending()
+        Lease.poll(for: self) { $0.resumeIfPending() }
+    }
+
+    private func resumeIfPending() {
+        if (try? classes.nextPendingPack()) != nil { resume() }
+    }
+
     func resume() {
         let isRunning = state.withLock { state in
             defer { (state.hasThread, state.hasMore) = (true, true) }
@@ -66,15 +74,25 @@ final class PackCheckQueue: Sendable {
     private func work() {
         while claimWork() {
             do {
-                while let pack = try classes.nextPendingPack() {
-                    let report = try check(pack)
+                guard try classes.nextPendingPack() != nil,
+                    let lease = try Lease("pack checks", in: classes.progress, whenRenewed: stopIfUnwanted)
+                else { continue }
+                defer { lease.release() }
+                while lease.isHeld, let pack = try classes.nextPendingPack() {
+                    let report = try check(pack, under: lease)
+                    guard lease.isHeld else { break }
                     try classes.finishCheck(ofPack: pack.id, report: report, clock: PersistedSession.now())
-                    didFinish()
                 }
             } catch {
                 Logger.server.error("A pack could not be checked: \(error)")
             }
         }
+    }
+
+    /// Another server may have cancelled the check, or taken it over.
+    private func stopIfUnwanted(_ lease: Lease) {
+        guard let id = state.withLock({ $0.running?.pack }) else { return }
+        if !lease.isHeld || (try? classes.isPending(pack: id)) == false { cancel(id) }
     }
 
     /// False if there is nothing new, and the thread must end.
@@ -85,9 +103,9 @@ final class PackCheckQueue: Sendable {
         }
     }
 
-    private func check(_ pack: UploadedPack, retries: Int = 1) throws -> PackReport {
+    private func check(_ pack: UploadedPack, under lease: Lease, retries: Int = 1) throws -> PackReport {
         var progress = PackProgress()
-        guard try classes.setProgress(progress, ofPack: pack.id) else { return PackReport() }
+        guard lease.isHeld, try classes.setProgress(progress, ofPack: pack.id) else { return PackReport() }
         let request = PackCheck.Request(fileName: pack.fileName, content: Data(try classes.content(ofPack: pack.id)))
         switch checker {
         case .inProcess(let library):
@@ -98,7 +116,7 @@ final class PackCheckQueue: Sendable {
             }
             if let report = try follow(process, checking: request, of: pack.id, &progress) { return report }
             let ending = process.wait()
-            if ending == .killed, retries > 0 { return try check(pack, retries: retries - 1) }
+            if ending == .killed, retries > 0 { return try check(pack, under: lease, retries: retries - 1) }
             return PackReport([.init(Self.reason(ending, at: progress), file: progress.file)])
         }
     }
@@ -117,8 +135,7 @@ final class PackCheckQueue: Sendable {
                 return report
             case .progress(let latest):
                 progress = latest
-                // Another server may have cancelled it.
-                if (try? classes.setProgress(latest, ofPack: id)) == false { process.stop() }
+                _ = try? classes.setProgress(latest, ofPack: id)
             }
         }
         return nil

@@ -20,9 +20,9 @@ struct PackRoutes: Sendable {
 
     private static let unknown = SiteError(.notFound, "This version of the pack has been replaced or removed.")
 
-    init(authenticator: Authenticator, labs: LabProvider, checker: PackChecker) {
-        (services, self.labs) = (authenticator.services, labs)
-        checks = PackCheckQueue(classes: ClassStore(labs.store), checker: checker) { authenticator.clearCache() }
+    init(services: SiteServices, labs: LabProvider, checker: PackChecker) {
+        (self.services, self.labs) = (services, labs)
+        checks = PackCheckQueue(classes: ClassStore(labs.store), checker: checker)
     }
 
     func add(to router: Router<SiteContext>) {
@@ -42,7 +42,7 @@ struct PackRoutes: Sendable {
                 return .page(pack.state == .pending ? PackPage.meter(of: pack).source : "")
             }
         }
-        if (try? ClassStore(labs.store).nextPendingPack()) != nil { checks.resume() }
+        checks.start()
     }
 
     /// The catalogue is that of the store and not of a cache, because a check may just have ended.
@@ -62,7 +62,6 @@ struct PackRoutes: Sendable {
     private func pack(in request: ClassRequest) throws -> UploadedPack {
         let id: Int64 = request.context.parameters.get("pack", as: Int64.self) ?? 0
         guard let pack = try request.classes.pack(id, in: request.labClass.id) else { throw Self.unknown }
-        if pack.state == .pending { checks.resume() }
         return pack
     }
 

@@ -53,7 +53,7 @@ struct LabAction: Sendable {
         case .next: try await submit([TypedInput(.next)])
         case .solution: try await submit([TypedInput(.solution(run: false))])
         case .demonstrate: try await demonstrate()
-        case .copy: Outcome(live: try await attempt.setTrial(true))
+        case .copy: Outcome(live: try await attempt.setTrial(true, version: version))
         case .leaveCopy: Outcome(live: try await attempt.setTrial(false))
         case .again: Outcome(live: try await attempt.startOver(version: version, isRepeated: isRepeated))
         case .resume: try await resume(Int64(fields["attempt"] ?? "") ?? 0)
@@ -79,8 +79,9 @@ struct LabAction: Sendable {
     }
 
     private func type(_ line: String) async throws(HostingError) -> Outcome {
-        let shown = try await attempt.lastKnown().shown
-        let typed = TypedLine(line, quizzes: shown.session.step.quizzes.count, openQuiz: shown.session.openQuiz)
+        let live = try await attempt.state(shownBy: version)
+        let shown = live.shown
+        let typed = TypedLine(line, quizzes: shown.session.step.quizzes.count, openQuiz: live.openQuiz(at: version))
         guard shown.session.hasLab || !typed.needsLab else {
             return try await reject("This command is only available in a lab. Type :help for a list.", typed: line)
         }
@@ -105,17 +106,18 @@ struct LabAction: Sendable {
         let text = choices.isEmpty ? fields["value"] ?? "" : choices.joined(separator: ",")
         guard !text.isEmpty else { return try await reject("Choose an answer first.") }
         let input = Input.answer(number, text)
-        let isOnlyQuestion = try await attempt.lastKnown().session.step.quizzes.count == 1
+        let isOnlyQuestion = try await attempt.state(shownBy: version).session.step.quizzes.count == 1
         return try await submit([TypedInput(input, text: input.line(isOnlyQuestion: isOnlyQuestion))])
     }
 
     private func demonstrate() async throws(HostingError) -> Outcome {
         guard attempt.key.mode == .demo else { throw .forbidden("This action is only available in demo mode.") }
+        let live = try await attempt.view().live
         // The form does not name its input, so only the version can tell that it was played.
-        if isRepeated, case let live = try await attempt.view().live, live.pageVersion != version {
+        if version?.distance(to: live.pageVersion) == 1 || isRepeated && live.pageVersion != version {
             return Outcome(live: live)
         }
-        let next = try await attempt.nextDemonstrated()
+        let next = try await attempt.nextDemonstrated(in: live)
         return try await submit(next.map { [TypedInput($0)] } ?? [])
     }
 

@@ -164,7 +164,7 @@ struct LabRoutes: Sendable {
 
     private func film(_ visit: Visit, run: Int) async throws -> Response {
         let live = try await visit.attempt.view().live
-        guard let playable = try await visit.attempt.playable(of: live), let run = playable.run(at: run) else {
+        guard let playable = live.shown.playable, let run = playable.run(at: run) else {
             throw SiteError(.notFound, "There is no animation for the last input.")
         }
         let frames = try await visit.attempt.rerun {

@@ -7,7 +7,7 @@ extension ProgressStore {
     ///
     /// - Throws: `ProgressError.rejected` if their highest roles differ, because a merge would then promote one of them.
     package func merge(person source: Int64, into target: Int64) throws(ProgressError) {
-        let (old, new, attempts) = try write { db -> (Person, Person, [SavedAttempt]) in
+        let (old, new) = try write { db -> (Person, Person) in
             let (old, new) = (try Self.existingPerson(id: source, db), try Self.existingPerson(id: target, db))
             guard source != target else { throw ProgressError.rejected("Choose two different people to merge.") }
             guard new.name != SessionIdentity.unnamed else {
@@ -24,10 +24,9 @@ extension ProgressStore {
             try NameIndex.update(new, db)
             try Setting.replace(learner: old.learner, with: new.learner, db)
             try db.execute(sql: "DELETE FROM learner WHERE person = ?", arguments: [source])
-            return (old, new, try Self.attempts(of: new.learner, db))
+            try Self.markSchedulesChanged(db)
+            return (old, new)
         }
-        guard let folder else { return }
-        for attempt in attempts { AttemptLock.markChanged(attempt, in: folder) }
         moveHistory(from: old.learner, to: new.learner)
     }
 

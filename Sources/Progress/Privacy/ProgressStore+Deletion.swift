@@ -24,6 +24,8 @@ extension ProgressStore {
             let attempts = try people.flatMap { try delete($0, db) }
             // A learner's own copy of a lab is stored with its path.
             try Self.deleteUnusedEditions(db)
+            try db.execute(sql: "DELETE FROM grade_preview")
+            try Self.markSchedulesChanged(db)
             return (people, attempts)
         }
         for person in people { removeHistory(of: person.learner) }

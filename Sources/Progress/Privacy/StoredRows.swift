@@ -29,8 +29,10 @@ package struct StoredRows: Sendable, Hashable, Encodable {
 
     /// They say nothing about a person, and protect the server.
     private static let secrets: Set<String> = ["link.hash", "session.hash", "session.link_key", "class.secret"]
-    /// Attempts are exported as journals, packs are downloaded as files, and `name_key` is an index.
-    private static let omittedTables: Set<String> = ["attempt", "line", "pack_part", "name_key"]
+    /// Only servers use them.
+    private static let internals: Set<String> = ["class.schedule_revision", "scratch.token"]
+    /// Attempts are exported as journals, packs and grades are downloaded as files, and `name_key` is an index.
+    private static let omittedTables: Set<String> = ["attempt", "line", "pack_part", "grade_preview", "name_key"]
 
     /// - Parameters:
     ///   - condition: SQL that selects the rows of `table`.
@@ -64,6 +66,7 @@ package struct StoredRows: Sendable, Hashable, Encodable {
     private static func values(of row: Row, in table: String) -> [String: Value] {
         var values: [String: Value] = [:]
         for (column, value) in zip(row.columns.names, row.values) where !secrets.contains("\(table).\(column)") {
+            if internals.contains("\(table).\(column)") { continue }
             values[column] = Value(stored: value)
         }
         return values

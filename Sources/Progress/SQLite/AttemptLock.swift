@@ -12,9 +12,17 @@ package final class AttemptLock: StoreLock {
         guard descriptor >= 0 else {
             throw .unusable(path: path, detail: String(cString: strerror(errno)))
         }
+        var retries = 2_000
         while flock(descriptor, LOCK_EX | LOCK_NB) != 0 {
             let reason = errno
             if reason == EINTR { continue }
+            // Only a process that is asking for the holder shares the lock, and only for a moment.
+            if reason == EWOULDBLOCK, retries > 0, flock(descriptor, LOCK_SH | LOCK_NB) == 0 {
+                flock(descriptor, LOCK_UN)
+                retries -= 1
+                usleep(1_000)
+                continue
+            }
             let holder = Self.holder(descriptor)
             close(descriptor)
             if reason == EWOULDBLOCK { throw .attemptTaken(lab: attempt.header.lab, holder: holder) }
@@ -39,31 +47,6 @@ package final class AttemptLock: StoreLock {
         folder.appendingPathComponent("attempt-\(attempt.id).lock").path
     }
 
-    /// Whether this process was the last to lock the attempt.
-    static func wasLastHeldHere(_ attempt: SavedAttempt, in folder: URL) -> Bool {
-        let descriptor = open(path(attempt, in: folder), O_RDONLY | O_CLOEXEC)
-        guard descriptor >= 0 else { return false }
-        defer { close(descriptor) }
-        return holder(descriptor) == ownName
-    }
-
-    /// Makes every process that has the attempt in memory read it again, including this one.
-    static func markChanged(_ attempt: SavedAttempt, in folder: URL) {
-        clearHolder(path(attempt, in: folder))
-    }
-
-    static func markAllChanged(in folder: URL) {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-        for name in names where name.hasPrefix("attempt-") && name.hasSuffix(".lock") {
-            clearHolder(folder.appendingPathComponent(name).path)
-        }
-    }
-
-    private static func clearHolder(_ path: String) {
-        let descriptor = open(path, O_WRONLY | O_TRUNC | O_NOFOLLOW | O_CLOEXEC)
-        if descriptor >= 0 { close(descriptor) }
-    }
-
     /// The process that has the attempt locked; nil if none has.
     static func holder(of attempt: SavedAttempt, in folder: URL) -> String? {
         let descriptor = open(path(attempt, in: folder), O_RDONLY | O_CLOEXEC)
@@ -79,12 +62,9 @@ package final class AttemptLock: StoreLock {
         unlink(path(attempt, in: folder))
     }
 
-    private static var ownName: String { "process \(getpid())" }
-
     private static func writeHolder(_ descriptor: Int32) {
-        let text = ownName
-        // Rewriting the file makes some file systems flush it, which a server would pay for with every input.
-        guard holder(descriptor) != text, ftruncate(descriptor, 0) == 0 else { return }
+        let text = "process \(getpid())"
+        guard ftruncate(descriptor, 0) == 0 else { return }
         _ = text.withCString { pwrite(descriptor, $0, strlen($0), 0) }
     }
 

@@ -123,7 +123,6 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         let present = FileID(path)
         guard present != file || seemedDamaged else { return }
         database = try ProgressFile.open(path, in: folder, creates: false)
-        AttemptLock.markAllChanged(in: folder)
         if present != file { report("\(path) was replaced and has been reopened.") }
         (file, seemedDamaged) = (present, false)
     }

@@ -31,6 +31,13 @@ struct Serve: ParsableCommand {
             "The address of the proxy in front of the server, such as https://example.org/labs/.", valueName: "url"))
     var publicURL: String?
 
+    @Option(
+        name: .customLong("trusted-proxy"),
+        help: ArgumentHelp(
+            "A proxy on another machine whose X-Forwarded-For header is used, such as 10.0.0.5 or 10.0.0.0/24.",
+            valueName: "address"))
+    var trustedProxies: [String] = []
+
     @OptionGroup var workers: WorkerOptions
 
     @OptionGroup var operation: OperationOptions
@@ -44,6 +51,9 @@ struct Serve: ParsableCommand {
         if let name = names.first(where: { HostName($0) == nil }) {
             throw ValidationError(
                 "\"\(name)\" is not a host name such as labs.example.org. For a full address, use --public-url.")
+        }
+        if let proxy = trustedProxies.first(where: { AddressRange($0) == nil }) {
+            throw ValidationError("\"\(proxy)\" is not an IP address or a network such as 10.0.0.0/24.")
         }
         if let publicURL, SiteURL(publicURL) == nil {
             throw ValidationError(
@@ -68,7 +78,9 @@ struct Serve: ParsableCommand {
             }
         }
         let pool = try workers.startWorkers(data: data, labs: labs, isSingleUser: address.access == .owner)
-        var site = LabSite(labs: LabProvider(library, store: store), access: address.access, workers: pool)
+        var site = LabSite(
+            labs: LabProvider(library, store: store), access: address.access, workers: pool,
+            trustedProxies: trustedProxies.compactMap(AddressRange.init))
         site.metricsToken = metricsToken
         let server = SiteServer(
             router: site.router(), address: address.host, publicURL: address.publicURL, monitor: site.monitor,
@@ -77,6 +89,7 @@ struct Serve: ParsableCommand {
         passback?.start()
         defer { passback?.stop() }
         try port.run(server) { address.greeting(port: $0, store: store) }
+        Lease.releaseAll()
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.
         try Problem.wrapping { () throws(ProgressError) in _ = try store.serverAddress() }

@@ -38,7 +38,6 @@ extension ManagedSite {
 
     func finishChecks() async throws {
         while try classes.nextPendingPack() != nil { try await Task.sleep(for: .milliseconds(10)) }
-        site.forgetVisitors()
     }
 
     /// The path of the page of the class's latest upload.

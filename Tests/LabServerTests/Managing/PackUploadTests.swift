@@ -134,14 +134,17 @@ struct PackUploadTests {
         "A pending check starts with the server, and its pack is rejected if the process dies",
         arguments: [("SEGV", "crashed"), ("XCPU", "minutes of CPU"), ("KILL", "stopped twice")])
     func death(signal: String, message: String) async throws {
-        _ = try managed.classes.addPack(ManagedSite.pack(), fileName: "a", to: managed.classID, taught: [], clock: 0)
+        // A site for a single user has no queue that could take the pack first.
+        let stopped = try Site(learner: nil)
+        defer { stopped.remove() }
+        let (classes, headers) = (stopped.classStore, try stopped.session(of: stopped.classStore.setUp(clock: 0)))
+        let classID = try classes.classes()[0].id
+        let id = try classes.addPack(ManagedSite.pack(), fileName: "a", to: classID, taught: [], clock: 0)
         let progress = #"{"progress":{"_0":{"done":0,"total":1,"file":"mine/first.md"}}}"#
         let script = "ulimit -c 0; read pack; echo '\(progress)'; exec env --default-signal sh -c 'kill -\(signal) $$'"
-        var restarted = site.site
-        restarted.packChecker = .process(executable: "/bin/sh", arguments: ["-c", script])
-        _ = restarted.router()
-        try await managed.finishChecks()
-        let page = try await managed.get(managed.latestPack)
+        let restarted = stopped.second(packChecker: .process(executable: "/bin/sh", arguments: ["-c", script]))
+        while try classes.nextPendingPack() != nil { try await Task.sleep(for: .milliseconds(10)) }
+        let page = try await restarted.get("/classes/\(classID)/packs/\(id)", headers: headers)
         #expect(page.body.contains(message) && page.body.contains("mine/first.md"))
     }
 }

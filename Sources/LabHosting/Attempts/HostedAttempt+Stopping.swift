@@ -1,0 +1,87 @@
+import Progress
+import Synchronization
+
+/// Stop, and the page's "Running", for an input on any server.
+///
+/// A quick input writes nothing for this. A slow one is announced in the store, and its server polls for a `StopSignal`.
+extension HostedAttempt {
+    private static let pollInterval = Duration.milliseconds(300)
+    /// Well within `RunningInput.lifetimeSeconds`.
+    private static let renewalInterval = Duration.seconds(2)
+
+    /// Stops the inputs that are running or waiting, except those from a page that is newer than `version`.
+    ///
+    /// Returns the text of a stopped input; nil if there was none, it finished first, or its server had not announced
+    /// it yet. In the last case it is still stopped.
+    package func stop(version: PageVersion?) async throws(HostingError) -> String? {
+        let limit: Int = version?.number ?? .max
+        let inputs: [PendingInput] = slot.state.withLock { $0.pending }.filter { $0.version.number <= limit }
+        let elsewhere: RunningInput? = inputs.isEmpty ? try await compareWithStore().head?.running : nil
+        // The signal comes first: an input that is sent after the answer to a stopped one must find it stored.
+        let failure: ProgressError? = await send(.stop(StopSignal(token: Token.random(), version: limit)))
+        guard inputs.isEmpty else {
+            stop(inputs)
+            try await acquireLock()
+            slot.lock.release()
+            return inputs.first { $0.wasStopped.load(ordering: .acquiring) }?.text
+        }
+        if let failure { throw .progress(failure) }
+        guard let elsewhere, elsewhere.version <= limit else { return nil }
+        return try await textIfStopped(elsewhere)
+    }
+
+    /// Waits until the input has ended, or its announcement has expired because its server is dead.
+    private func textIfStopped(_ input: RunningInput) async throws(HostingError) -> String? {
+        let deadline = ContinuousClock.now + .seconds(2 * RunningInput.lifetimeSeconds)
+        while try await compareWithStore().head?.running?.token == input.token {
+            guard ContinuousClock.now < deadline, (try? await Task.sleep(for: .milliseconds(100))) != nil else {
+                return nil
+            }
+        }
+        return input.isUnhandled(in: try await view().live) ? input.text : nil
+    }
+
+    /// Runs until its task is cancelled.
+    func watch(_ pending: PendingInput) async {
+        guard case .library = host.source else { return }
+        var announced: (token: String, time: ContinuousClock.Instant)?
+        while (try? await Task.sleep(for: Self.pollInterval)) != nil {
+            let isDue: Bool = announced.map { ContinuousClock.now - $0.time > Self.renewalInterval } ?? true
+            if isDue, slot.state.withLock({ $0.pending.first === pending }) {
+                let token: String = announced?.token ?? Token.random()
+                announced = (token, .now)
+                _ = await send(
+                    .running(
+                        RunningInput(
+                            token: token, version: pending.version.number, inputs: pending.count, text: pending.text)))
+            }
+            let head: WorkHead? = await host.pages.run(for: key.learner) { try? self.head(of: nil) }
+            if let head { notice(head.stop, during: pending) }
+        }
+        if let announced { _ = await send(.finished(token: announced.token)) }
+    }
+
+    /// Stops inputs if the signal is new since `pending` first read the store.
+    func notice(_ signal: StopSignal?, during pending: PendingInput) {
+        guard pending.isNew(signal), let signal else { return }
+        let waiting: [PendingInput] = slot.state.withLock { $0.pending }
+        stop(waiting.filter { $0.version.number <= signal.version && !$0.startedAfter(signal) })
+    }
+
+    private func stop(_ inputs: [PendingInput]) {
+        for input in inputs { input.isStopRequested.store(true, ordering: .sequentiallyConsistent) }
+        host.computations.stopRequestedInputs()
+    }
+
+    private func send(_ signal: InputSignal) async -> ProgressError? {
+        guard case .library = host.source else { return nil }
+        return await host.signals.save((key.scratch, signal))
+    }
+}
+
+extension RunningInput {
+    /// Whether the attempt shows the state before the form's last input.
+    func isUnhandled(in live: LiveAttempt) -> Bool {
+        PageVersion(number: version).distance(to: live.pageVersion).map { (0..<inputs).contains($0) } ?? false
+    }
+}

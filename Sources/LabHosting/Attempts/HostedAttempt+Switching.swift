@@ -1,0 +1,59 @@
+import LabEngine
+import Progress
+
+/// Starting over and resuming. If the same form arrives twice, on any servers, the second one finds it done.
+extension HostedAttempt {
+    /// Starts a new attempt with different values. Earlier attempts stay stored.
+    ///
+    /// - Parameter isRepeated: whether a process that has crashed may have done this already.
+    package func startOver(
+        version: PageVersion? = nil, isRepeated: Bool = false
+    ) async throws(HostingError) -> LiveAttempt {
+        try await acquireLock()
+        defer { slot.lock.release() }
+        // It is chosen before the version is checked, so two servers that both pass the check begin the same attempt.
+        let identity = try await host.pages.run(for: key.learner) { () throws(HostingError) -> SessionIdentity? in
+            _ = try cached()
+            return key.isStored ? try self.identity(isStartingOver: true) : nil
+        }
+        return try await switchAttempt(.startingOver(identity), version: version, isRepeated: isRepeated)
+    }
+
+    /// Switches to one of `LiveAttempt.otherAttempts`.
+    package func resume(
+        _ id: Int64, version: PageVersion? = nil, isRepeated: Bool = false
+    ) async throws(HostingError) -> LiveAttempt {
+        try await acquireLock()
+        defer { slot.lock.release() }
+        return try await switchAttempt(.resuming(id), version: version, isRepeated: isRepeated)
+    }
+
+    private func switchAttempt(
+        _ opening: Opening, version: PageVersion?, isRepeated: Bool
+    ) async throws(HostingError) -> LiveAttempt {
+        if isRepeated, try await hasSwitched(opening, from: version) { return try await current() }
+        if let version, case let live = try await current(), !version.showsSameAttempt(as: live.pageVersion) {
+            guard try await hasSwitched(opening, from: version) else { throw .stale(live) }
+            return try await current()
+        }
+        let kind: Computation.Kind = if case .resuming = opening { .repeatable } else { .uninterruptible }
+        return try await compute(kind) { () throws(HostingError) -> LiveAttempt in
+            _ = try cached()
+            return try open(opening)
+        }
+    }
+
+    /// Whether the store shows that a page with this version has started over or resumed the attempt already.
+    private func hasSwitched(_ opening: Opening, from version: PageVersion?) async throws(HostingError) -> Bool {
+        guard case .library = host.source else { return false }
+        return try await host.pages.run(for: key.learner) { () throws(HostingError) -> Bool in
+            guard key.isStored else {
+                let head: WorkHead = try head(of: nil)
+                return opening == .startingOver(nil) && head.own == nil && head.copy == nil
+            }
+            guard let current = try attempts(like: identity()).first(where: \.isCurrent) else { return false }
+            if case .resuming(let id) = opening { return current.attempt.id == id }
+            return current.inputs == 0 && current.attempt.header.number > version?.attempt ?? 1
+        }
+    }
+}

@@ -1,0 +1,78 @@
+import SQLCore
+
+/// A form that a server has been working on for a while.
+package struct RunningInput: Sendable, Hashable {
+    /// Unless its server announces it again, it no longer counts after this time.
+    package static let lifetimeSeconds = 10
+
+    package let token: String
+    /// Of the page that sent the form.
+    package let version: Int
+    /// How many inputs the form has.
+    package let inputs: Int
+    /// Of the last one.
+    package let text: String
+
+    package init(token: String, version: Int, inputs: Int, text: String) {
+        (self.token, self.version, self.inputs, self.text) = (token, version, inputs, text)
+    }
+}
+
+/// A press of Stop. It applies to the inputs that started while the store had another token, or none.
+package struct StopSignal: Sendable, Hashable {
+    static let lifetimeSeconds = 60
+
+    package let token: String
+    /// Inputs from newer pages keep running.
+    package let version: Int
+
+    package init(token: String, version: Int) {
+        (self.token, self.version) = (token, version)
+    }
+}
+
+/// What servers tell each other about the inputs of a learner's work. They read it in `WorkHead`.
+package enum InputSignal: Sendable {
+    case running(RunningInput)
+    case finished(token: String)
+    case stop(StopSignal)
+}
+
+extension ProgressStore {
+    /// Signals for a learner who is not stored are dropped.
+    package func send(_ signals: [(Scratch, InputSignal)]) throws(ProgressError) {
+        try write(.concurrent) { db in
+            try Self.lockLearners(signals.map(\.0.learner), db)
+            for (work, signal) in signals { try Self.send(signal, for: work, db) }
+        }
+    }
+
+    private static func send(_ signal: InputSignal, for work: Scratch, _ db: Database) throws {
+        switch signal {
+        case .running(let input):
+            try db.execute(
+                sql: """
+                    DELETE FROM running_input WHERE learner = ?1 AND name = ?2;
+                    INSERT INTO running_input (learner, name, token, version, inputs, text, expires)
+                    SELECT id, ?2, ?3, ?4, ?5, ?6, \(db.dialect.now) + \(RunningInput.lifetimeSeconds)
+                    FROM learner WHERE id = ?1
+                    """,
+                // PostgreSQL cannot store a NUL in text.
+                arguments: [
+                    work.learner, work.name, input.token, input.version, input.inputs, input.text.filter { $0 != "\0" },
+                ])
+        case .finished(let token):
+            try db.execute(
+                sql: "DELETE FROM running_input WHERE learner = ? AND name = ? AND token = ?",
+                arguments: [work.learner, work.name, token])
+        case .stop(let stop):
+            try db.execute(
+                sql: """
+                    DELETE FROM stop_signal WHERE learner = ?1 AND (name = ?2 OR expires < \(db.dialect.now));
+                    INSERT INTO stop_signal (learner, name, token, version, expires)
+                    SELECT id, ?2, ?3, ?4, \(db.dialect.now) + \(StopSignal.lifetimeSeconds) FROM learner WHERE id = ?1
+                    """,
+                arguments: [work.learner, work.name, stop.token, stop.version])
+        }
+    }
+}
