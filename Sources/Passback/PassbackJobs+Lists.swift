@@ -4,6 +4,7 @@ import LTI
 extension PassbackJobs {
     /// Fetches until nothing is due, or the platform is unavailable.
     func fetchLists(from platform: Int64) throws {
+        try client(for: platform)?.forgetWithheldScopes()
         while !shouldStop, let client = try client(for: platform) {
             let start: Int64 = try now()
             guard let list = try classes.startFetch(from: platform, now: start) else { return }

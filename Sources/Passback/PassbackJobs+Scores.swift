@@ -30,6 +30,7 @@ extension PassbackJobs {
 
     /// Sends until nothing is due, or the platform is unavailable.
     func sendScores(to platform: Int64) throws {
+        try client(for: platform)?.forgetWithheldScopes()
         while !shouldStop, let client = try client(for: platform) {
             let start: Int64 = try now()
             let scores: [QueuedScore] = try classes.dueScores(for: platform, now: start, limit: Self.batchSize)

@@ -10,6 +10,8 @@ import Synchronization
 package final class PassbackService: Sendable {
     private struct State {
         var running: Set<PassbackJobs.Job> = []
+        /// Until then, errors are not logged: a server without platforms reports those of its store elsewhere.
+        var hasHadJob = false
         /// The last error of each job, and for nil of the scheduler, so that it is logged once.
         var errors: [PassbackJobs.Job?: String] = [:]
     }
@@ -55,7 +57,10 @@ package final class PassbackService: Sendable {
         for job in running where renewsLeases { _ = try acquireLease(for: job) }
         for job in try passback.dueJobs() where !running.contains(job) {
             guard !passback.shouldStop, try acquireLease(for: job) else { continue }
-            state.withLock { _ = $0.running.insert(job) }
+            state.withLock { state in
+                state.running.insert(job)
+                state.hasHadJob = true
+            }
             startThread { [self] in
                 logErrors(of: job) { try passback.run(job) }
                 try? store.releaseLease(job.lease, holder: holder)
@@ -77,7 +82,7 @@ package final class PassbackService: Sendable {
         }
         let previous: String? = state.withLock { state in
             defer { state.errors[job] = problem }
-            return state.errors[job]
+            return state.hasHadJob ? state.errors[job] : problem
         }
         guard let problem, problem != previous else { return }
         passback.log("A background job for LTI platforms failed.", ["job": job?.lease ?? "poll", "reason": problem])

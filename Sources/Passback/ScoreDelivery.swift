@@ -30,7 +30,7 @@ final class ScoreDelivery: Sendable {
         // An earlier score that is still on its way must find a later timestamp, even if the points are right for now.
         let outcome: ScoreOutcome? = Self.outcome(of: queued, given: existing)
         if let outcome, outcome != .sent || queued.offered.count == 1 { return outcome }
-        if case .unreadable = existing, queued.wasSent, queued.offered.count == 1 { return .sent }
+        if case .unreadable = existing, queued.isConfirmed { return .sent }
         let isFirst: Bool =
             switch existing {
             case .nothing: !queued.wasSent

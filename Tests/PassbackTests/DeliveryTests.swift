@@ -75,6 +75,7 @@ struct DeliveryTests {
         try course.classes.sendAgain(in: course.id, now: course.platform.now)
         try course.run(after: 0)
         #expect(course.platform.percent(of: "ada") == 25)
+        #expect(try course.log == [state, .sent, .sent])
     }
 
     @Test(arguments: Platform.Product.allCases)

@@ -7,11 +7,15 @@ import LabFormat
 import LabLibrary
 import Passback
 import Progress
+import SQLCore
 import Synchronization
+import TestStores
 import Testing
 
 /// A class that belongs to a simulated platform, whose clock it uses. Its labs have four checks of one point each.
 final class PlatformCourse: Sendable {
+    /// Shared, because generating one takes longer than a test.
+    static let key = Result { try SigningKey.generate() }
     private static let step = """
         ## Step NUMBER
 
@@ -52,7 +56,7 @@ final class PlatformCourse: Sendable {
     }
 
     init(on platform: SimulatedPlatform, store: ProgressStore? = nil) throws {
-        (self.platform, classes) = (platform, ClassStore(try store ?? ProgressStore()))
+        (self.platform, classes) = (platform, ClassStore(try store ?? Self.newStore()))
         let folder: URL = root.appending(path: "labs/t")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         let head = "---\ntitle: Base\ndifficulty: beginner\nminutes: 4\nmodes: [lab]\nsandbox: { shards: 1 }\n---\n\n"
@@ -66,6 +70,15 @@ final class PlatformCourse: Sendable {
                 tokenURL: "\(origin)/token",
                 jwksURL: "\(origin)/jwks", deployments: ["1"]), clock: 0
         ).id
+    }
+
+    private static func newStore() throws -> ProgressStore {
+        let (store, key): (ProgressStore, SigningKey) = (try TestStore.open(), try key.get())
+        try store.write { db in
+            try db.execute(
+                sql: "INSERT INTO tool_key (id, private_key, created) VALUES (?, ?, 0)", arguments: [key.id, key.der])
+        }
+        return store
     }
 
     deinit { try? FileManager.default.removeItem(at: root) }

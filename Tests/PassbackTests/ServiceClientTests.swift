@@ -6,14 +6,13 @@ import Testing
 
 @Suite("Tokens, scopes and pages")
 struct ServiceClientTests {
-    private static let key = Result { try SigningKey.generate() }
-
     private func client(of simulated: SimulatedPlatform) -> ServiceClient {
         let origin: String = simulated.origin
         let platform = Platform(
             name: "", issuer: origin, clientID: "tool", authURL: origin, tokenURL: "\(origin)/token", jwksURL: origin,
             deployments: [], serviceOrigins: ["https://second.example"])
-        return ServiceClient(platform, transport: simulated.send, key: { try Self.key.get() }, now: { simulated.now })
+        return ServiceClient(
+            platform, transport: simulated.send, key: { try PlatformCourse.key.get() }, now: { simulated.now })
     }
 
     @Test func aTokenIsCachedUntilItExpiresOrIsRefused() throws {
@@ -42,7 +41,7 @@ struct ServiceClientTests {
         #expect(try course.report.lists[.roster]?.problem == ServiceError.withheld(.members).description)
         course.platform.state.withLock { $0.scopes = [.scores] }
         try course.launch("grace", as: "Instructor")
-        try course.run(after: 60)
+        try course.run()
         #expect(course.platform.percent(of: "ada") == 25)
     }
 

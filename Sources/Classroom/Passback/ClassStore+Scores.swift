@@ -7,7 +7,7 @@ extension ClassStore {
     /// A refused score is tried again after about an hour, then two, up to a day; this often in all.
     private static let maxRefusals = 12
 
-    /// Those that have been due longest.
+    /// New scores are due at time 0, so they come before retries and repeated checks.
     package func dueScores(for platform: Int64, now: Int64, limit: Int) throws(ProgressError) -> [QueuedScore] {
         try progress.read { db in
             try Row.fetchAll(
@@ -40,6 +40,7 @@ extension ClassStore {
             "offered": QueuedScore.entry(score.points, of: score.maxPoints), "lab": score.lab, "now": now,
             "points": score.points, "max": score.maxPoints,
         ]
+        let isRepeated: Bool = state == .sent ? score.isConfirmed : state == score.state && problem == score.problem
         let row = "line_item = :item AND subject = :subject"
         let confirm = """
             UPDATE score SET was_sent = TRUE WHERE \(row) AND NOT was_sent;
@@ -56,8 +57,7 @@ extension ClassStore {
         try progress.write(.concurrent) { db in
             if state == .sent { try db.execute(sql: confirm, arguments: values) }
             try db.execute(sql: update, arguments: values)
-            // A retry that fails in the same way is not logged again.
-            if state != score.state || problem != score.problem { try db.execute(sql: log, arguments: values) }
+            if !isRepeated { try db.execute(sql: log, arguments: values) }
         }
     }
 
@@ -78,7 +78,8 @@ extension ClassStore {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE score SET state = 'waiting', due = ?2, failures = 0, problem = NULL
+                    UPDATE score SET due = CASE WHEN state = 'sent' THEN CAST(?2 AS BIGINT) ELSE 0 END, state = 'waiting',
+                        failures = 0, problem = NULL
                     WHERE class = ?1 AND state <> 'suspended'
                     """,
                 arguments: [classID, now])
@@ -97,7 +98,7 @@ extension ClassStore {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE score SET state = 'waiting', replaces = TRUE, due = ?2, failures = 0, problem = NULL,
+                    UPDATE score SET state = 'waiting', replaces = TRUE, due = 0, failures = 0, problem = NULL,
                         stamp = CASE WHEN ?2 > stamp THEN ?2 ELSE stamp + 1 END
                     WHERE class = ?1 AND state = 'kept' \(only == nil ? "" : "AND line_item = ?3 AND person = ?4")
                     """,

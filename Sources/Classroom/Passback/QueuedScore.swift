@@ -37,6 +37,9 @@ package struct QueuedScore: Sendable {
 
     package var score: Score { Score(Double(points), of: Double(maxPoints)) }
 
+    /// The platform has accepted this very score before.
+    package var isConfirmed: Bool { wasSent && offered.count == 1 }
+
     static let query = """
         SELECT score.*, url, lab, scopes FROM score CROSS JOIN line_item CROSS JOIN platform_service
         WHERE line_item.id = score.line_item AND platform_service.class = score.class

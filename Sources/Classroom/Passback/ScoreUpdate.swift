@@ -70,7 +70,7 @@ struct ScoreUpdate {
             sql: """
                 INSERT INTO score
                     (line_item, subject, platform, class, person, points, max_points, reached, stamp, offered, state, due)
-                SELECT :item, :subject, platform, class, person, :points, :max, :reached, :now, :offered, 'waiting', :now
+                SELECT :item, :subject, platform, class, person, :points, :max, :reached, :now, :offered, 'waiting', 0
                 FROM platform_context JOIN member USING (class) WHERE class = :class AND person = :person
                 ON CONFLICT (line_item, subject) DO UPDATE SET points = excluded.points, max_points = excluded.max_points,
                     reached = excluded.reached, state = 'waiting', due = excluded.due, failures = 0, problem = NULL,

@@ -34,6 +34,11 @@ package final class ServiceClient: Sendable {
         (self.platform, self.key, self.now) = (platform, key, now)
     }
 
+    /// An administrator may have granted them in the meantime.
+    package func forgetWithheldScopes() {
+        grants.withLock { $0 = $0.filter { $0.value.token != nil } }
+    }
+
     /// Returns only a response with a status of 2xx.
     func send(
         to url: String, scope: ServiceScope, headers: [String: String], body: Data? = nil

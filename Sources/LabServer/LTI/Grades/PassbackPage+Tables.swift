@@ -73,15 +73,15 @@ extension PassbackPage {
                 """
         }
         let link: (String, [(String, String)]) -> Markup = {
-            "<a class=\"button small\" href=\"\(address.path(PassbackRoutes.part, $1))#log\">\($0)</a>"
+            "<a class=\"button small\" href=\"\(address.path(PassbackRoutes.part, $1))#score-log\">\($0)</a>"
         }
         var links: [Markup] = isFirstLogPage ? [] : [link("Newest", [])]
         if log.count > page.count, let last = page.last { links.append(link("Older", [("before", String(last.id))])) }
         let head: Markup = "<th scope=\"col\">Time</th>\(Self.scoreHead)<th scope=\"col\">Result</th>"
         let empty: Markup = "<p class=\"empty\">Nothing has been sent yet.</p>"
         return listing(
-            "Log", id: "log", header: "",
-            "\(rows.isEmpty ? empty : table("log", head: head, rows: rows))\(if: !links.isEmpty, "<footer>\(links)</footer>")"
+            "Log", id: "score-log", header: "",
+            "\(rows.isEmpty ? empty : table("score-log", head: head, rows: rows))\(if: !links.isEmpty, "<footer>\(links)</footer>")"
         )
     }
 

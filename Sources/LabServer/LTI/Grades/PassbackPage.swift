@@ -56,7 +56,8 @@ struct PassbackPage {
               \(Markup.tally(report.count(.kept), "different on the platform"))
             </ul>
             \(if: !report.unsent.isEmpty, unsentTable)
-            <div class="columns"><div class="stack">\(columnTable)\(logTable)</div>\(roster)</div>
+            <div class="columns">\(columnTable)\(roster)</div>
+            \(logTable)
             """)
     }
 
@@ -88,18 +89,18 @@ struct PassbackPage {
     private var roster: Markup {
         guard let list = report.lists[.roster] else {
             return .box(
-                "Roster", id: "roster",
+                "Roster", id: "platform-roster",
                 """
                 <p class="dim">The platform does not share its roster, so people appear when they first open a lab. Its
                   administrator can enable the Names and Role Provisioning Services.</p>\(withoutGrades)
                 """)
         }
         let state: Markup? = list.fetched.map {
-            "<p>\(counted(list.length ?? 0, "member")) on \(dates.text($0)).</p>"
+            "<p>\(counted(list.length ?? 0, "member"))<br><small class=\"dim\">updated \(dates.text($0))</small></p>"
         }
         let problem: Markup? = list.problem.map { "<p class=\"error\">The last update failed. \($0)</p>" }
         return .box(
-            "Roster", id: "roster",
+            "Roster", id: "platform-roster",
             """
             \(state)\(list.isPending ? "<p class=\"dim\">An update is in progress.</p>" : problem)\(withoutGrades)
             \(form(.submit(PassbackRoutes.Action.roster, "Update roster")))
