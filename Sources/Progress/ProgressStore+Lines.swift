@@ -43,15 +43,25 @@ extension ProgressStore {
     /// The file may have changed since an attempt was opened, for example because a backup was restored. So a line is only
     /// added if the same attempt still ends with the line before it.
     package func append(_ lines: [PendingLine]) throws(ProgressError) -> [ProgressError?] {
-        try write(.concurrent, savesInput: true) { db in
+        // It cannot lock the row too: after waiting for the lock, its subquery would return an outdated line.
+        let query = """
+            SELECT *, \(unlockedColumn),
+                (SELECT json FROM line WHERE line.attempt = attempt.id ORDER BY n DESC LIMIT 1) AS last_line
+            FROM attempt WHERE id = ?
+            """
+        return try write(.concurrent, savesInput: true) { db in
             // Two transactions that lock attempts in the same order cannot deadlock.
             for id in Set(lines.map(\.attempt.id)).sorted() where db.dialect == .postgres {
                 try db.execute(sql: "SELECT 1 FROM attempt WHERE id = ? \(db.dialect.forUpdate)", arguments: [id])
             }
             return try lines.map { pending in
-                if !pending.holdsLock, let conflict = try lockConflict(on: pending.attempt, db) { return conflict }
-                guard try Self.fits(pending, db) else { return .changedElsewhere(lab: pending.attempt.header.lab) }
-                try Self.updateStatus(with: pending, db)
+                let changed = ProgressError.changedElsewhere(lab: pending.attempt.header.lab)
+                guard let row = try Row.fetchOne(db, sql: query, arguments: [pending.attempt.id]) else {
+                    return changed
+                }
+                if !pending.holdsLock, let conflict = try lockConflict(on: pending.attempt, row, db) { return conflict }
+                guard try Self.fits(pending, row) else { return changed }
+                try Self.updateStatus(with: pending, stored: row.decode(forColumn: "status"), db)
                 let json = try pending.json.line ?? JSONLine.encode(pending.line)
                 try db.execute(
                     sql: "INSERT INTO line (attempt, n, json) VALUES (?, ?, ?)",
@@ -61,13 +71,12 @@ extension ProgressStore {
         }
     }
 
-    private static func fits(_ pending: PendingLine, _ db: Database) throws -> Bool {
-        var stored = try attempt(id: pending.attempt.id, db)
+    private static func fits(_ pending: PendingLine, _ row: Row) throws -> Bool {
+        var stored: SavedAttempt = try attempt(row)
         // A merge does not interrupt an open attempt.
-        stored?.owner = pending.attempt.owner
+        stored.owner = pending.attempt.owner
         guard pending.line.n == (pending.previous?.n ?? 0) + 1, stored == pending.attempt else { return false }
-        let query = "SELECT json FROM line WHERE attempt = ? ORDER BY n DESC LIMIT 1"
-        let last = try String.fetchOne(db, sql: query, arguments: [pending.attempt.id])
+        let last: String? = try row.decode(forColumn: "last_line")
         if last != nil, last == pending.json.previous { return true }
         return JournalLine.isSame(try last.map { try JSONLine.decode(JournalLine.self, from: $0) }, pending.previous)
     }

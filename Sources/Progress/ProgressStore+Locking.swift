@@ -27,4 +27,12 @@ extension ProgressStore {
     func lockConflict(on attempt: SavedAttempt, _ db: Database) throws -> ProgressError? {
         try backend.holder(of: attempt, db).map { .attemptTaken(lab: attempt.header.lab, holder: $0) }
     }
+
+    /// For a query of `attempt`. It saves `lockConflict` a round trip.
+    var unlockedColumn: String { "\(backend.isUnlocked) AS is_unlocked" }
+
+    /// The same for an attempt whose `row` has `unlockedColumn`.
+    func lockConflict(on attempt: SavedAttempt, _ row: Row, _ db: Database) throws -> ProgressError? {
+        try row.decode(Bool.self, forColumn: "is_unlocked") ? nil : lockConflict(on: attempt, db)
+    }
 }

@@ -15,16 +15,19 @@ extension ProgressStore {
             "seed": attempt?.header.seed.description,
         ]
         return try read { db in
-            let rows: [Row] = try Row.fetchAll(db, sql: Self.headQuery(db.dialect), arguments: arguments)
+            let rows: [Row] = try Row.fetchAll(db, sql: headQuery(db.dialect), arguments: arguments)
             let head = try WorkHead(rows, attempt: attempt)
-            if let attempt, head.end != nil, let conflict = try lockConflict(on: attempt, db) { throw conflict }
+            guard let attempt, head.end != nil else { return head }
+            for row in rows where try row.decode(Int64?.self, forColumn: "id") == attempt.id {
+                if let conflict = try lockConflict(on: attempt, row, db) { throw conflict }
+            }
             return head
         }
     }
 
-    private static func headQuery(_ dialect: Dialect) -> String {
+    private func headQuery(_ dialect: Dialect) -> String {
         """
-        SELECT attempt.id, selected, logic,
+        SELECT attempt.id, selected, logic, \(unlockedColumn),
             (SELECT COALESCE(MAX(n), 0) FROM line WHERE line.attempt = attempt.id) AS length,
             (SELECT json FROM line WHERE line.attempt = attempt.id AND attempt.id = :id ORDER BY n DESC LIMIT 1) AS json,
             own.token AS own_token, own.origin AS own_origin, own.length AS own_length,

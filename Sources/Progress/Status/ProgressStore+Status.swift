@@ -8,10 +8,9 @@ extension ProgressStore {
     }
 
     /// Brings an attempt's status up to date. Call it before the line is inserted, in the same transaction.
-    static func updateStatus(with pending: PendingLine, _ db: Database) throws {
+    static func updateStatus(with pending: PendingLine, stored: String?, _ db: Database) throws {
         let id = pending.attempt.id
-        let query = "SELECT status FROM attempt WHERE id = ?"
-        var status = try status(of: id, stored: String.fetchOne(db, sql: query, arguments: [id]), db)
+        var status = try status(of: id, stored: stored, db)
         if status.lines != pending.line.n - 1 { status = AttemptStatus(try lines(of: id, db)) }
         let before: (Int, Int, Bool) = (status.points, status.passedSteps, status.inputs > 0)
         status.add(pending.line, pending.outcome)

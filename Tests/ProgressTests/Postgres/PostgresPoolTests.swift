@@ -1,4 +1,5 @@
 import Foundation
+import LabEngine
 import Postgres
 import SQLCore
 import Synchronization
@@ -35,6 +36,16 @@ struct PostgresPoolTests {
         #expect(try roundTrips { _ = try store.read(total) } == 1)
         #expect(try roundTrips { try store.read { _ in } } == 1)
         #expect(try roundTrips { try store.write { db in for _ in 1...50 { try increment("a", db) } } } == 2)
+    }
+
+    @Test("A server needs one round trip to check an attempt and two to save an input")
+    func input() throws {
+        let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
+        let work = Scratch(learner: attempt.owner, lab: attempt.header.lab, variant: "lab")
+        #expect(try roundTrips { _ = try store.head(of: work, attempt: attempt) } == 1)
+        var line = PendingLine(Samples.line(1), after: nil, to: attempt)
+        line.holdsLock = false
+        #expect(try roundTrips { _ = try store.append([line]) } == 2)
     }
 
     @Test("A read sees one snapshot")
