@@ -11,7 +11,7 @@ package struct BenchResult: Encodable {
 
     package let name: String
     let value: Double
-    /// `s` for times, `1/s` for rates, `B/s` for amounts of text, `B` for sizes.
+    /// `s` for times, `1/s` for rates, `B/s` for amounts of text, `B` for sizes, `x` for ratios, or what is counted.
     let unit: String
     let better: Better
     /// The budget: at most or at least so much, as `better` says.

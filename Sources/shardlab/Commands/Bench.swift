@@ -49,11 +49,26 @@ struct Bench: ParsableCommand {
     @Option(help: "With serve: measure this shardlab executable instead, such as an earlier version.")
     var server: String?
 
-    @Option(help: "With serve: run only this part.")
-    var part: ServePart?
+    @Option(name: .customLong("part"), help: "With serve: run only this part. Can be repeated.")
+    var parts: [ServePart] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "With serve: measure this PostgreSQL database, in temporary schemas. SHARDLAB_STORE is used only as env:SHARDLAB_STORE.",
+            valueName: "url"))
+    var store: String?
+
+    /// Divides the sizes in `serve`, for tests.
+    @Option(help: ArgumentHelp(visibility: .hidden))
+    var divisor = 1
 
     func validate() throws {
-        if part != nil, names != ["serve"] { throw ValidationError("--part can only be used with serve.") }
+        if !parts.isEmpty, names != ["serve"] { throw ValidationError("--part can only be used with serve.") }
+        if store != nil, names != ["serve"] { throw ValidationError("--store can only be used with serve.") }
+        for part in parts where store == nil ? part.needsDatabase : !ServePart.withDatabase.contains(part) {
+            throw ValidationError(
+                "--part \(part.rawValue) \(store == nil ? "requires" : "cannot be used with") --store.")
+        }
         if server != nil, names != ["serve"] { throw ValidationError("--server can only be used with serve.") }
         guard let from else { return }
         guard let seeds else {
@@ -68,8 +83,11 @@ struct Bench: ParsableCommand {
         if seed != nil || seeds != nil { return try runSwarm() }
         var chosen = try names.isEmpty ? Benchmark.all : names.map(Self.benchmark)
         if names == ["serve"] {
-            let program = server.map { URL(filePath: $0).absoluteURL }
-            chosen = [.serve(program: program, parts: part.map { [$0] } ?? ServePart.allCases)]
+            let setup = ServeSetup(
+                program: server.map { URL(filePath: $0).absoluteURL },
+                database: try store.map { try StoreArgument.url($0, option: "--store") }, divisor: divisor)
+            let all: [ServePart] = store == nil ? ServePart.withoutDatabase : ServePart.withDatabase
+            chosen = [.serve(setup, parts: parts.isEmpty ? all : parts)]
         }
         let results = try chosen.flatMap { try $0.run(LabSearchPath()) }
         if json {

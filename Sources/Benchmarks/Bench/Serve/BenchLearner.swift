@@ -4,6 +4,7 @@ import LabLibrary
 
 /// A learner who has joined a server, with a lab of the catalogue and the lines to type into it.
 struct BenchLearner: Sendable {
+    let name: String
     let lab: String
     let lines: [String]
     /// The value of the cookie.
@@ -13,7 +14,9 @@ struct BenchLearner: Sendable {
 
     /// `lines` gets the lab as each learner does, since values are drawn for everyone.
     static func join(_ count: Int, at server: ServeProcess, lines: (Session) throws -> [String]) throws -> [Self] {
-        let editions = try LabsFolder.bundled.ids().map { try PlayableLab.edition(LabsFolder.bundled.texts(ofLab: $0)) }
+        let editions = try LabsFolder.bundled.ids().prefix(count).map {
+            try PlayableLab.edition(LabsFolder.bundled.texts(ofLab: $0))
+        }
         let client = try ServeClient(port: server.port)
         return try (0..<count).map { number in
             let (edition, name) = (editions[number % editions.count], "learner \(number)")
@@ -21,7 +24,7 @@ struct BenchLearner: Sendable {
             let identity = SessionIdentity(lab: lab, learner: name, salt: server.salt(learner: name, lab: lab))
             let session = try Session(edition.lab, enhancements: edition.enhancements, identity: identity)
             client.signOut()
-            return BenchLearner(lab: lab, lines: try lines(session), token: try client.join(name))
+            return BenchLearner(name: name, lab: lab, lines: try lines(session), token: try client.join(name))
         }
     }
 

@@ -16,13 +16,11 @@ struct LargeClass {
     let grades: Double
 
     /// Nil for a server without classes.
-    init?(learners: Int, program: URL) throws {
-        let data = ServeProcess.folderInMemory("class")
-        defer { try? FileManager.default.removeItem(at: data) }
-        let server = try ServeProcess(program: program, data: data)
+    init?(learners: Int, program: URL, store: BenchStore) throws {
+        let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
         guard let labClass = server.labClass else { return nil }
-        try Self.fill(labClass, in: ClassStore(ProgressStore(folder: data)), learners: learners)
+        try Self.fill(labClass, in: ClassStore(store.open()), learners: learners)
         guard let instructor = try server.instructor() else { return nil }
         func median(_ path: String) throws -> Double {
             // A pause, so that no answer comes from a cache of the previous one.
@@ -30,18 +28,27 @@ struct LargeClass {
                 Thread.sleep(forTimeInterval: 1)
                 return try instructor.page(path).seconds
             }
-            return times.sorted()[Self.rounds / 2]
+            return times.median
         }
         dashboard = try median(ServeProcess.dashboard)
         grades = try median("\(ServeProcess.dashboard)/grades.csv")
     }
 
-    /// Everybody gets a part of the same solution. Neither page replays a journal, so its seed does not matter.
     private static func fill(_ labClass: LabClass, in classes: ClassStore, learners: Int) throws {
         let clock = PersistedSession.now()
         let people = try (0..<learners).compactMap {
             try classes.addMember(named: "learner \($0)", to: labClass.id, clock: clock)
         }
+        try addWork(on: labs, for: people, in: classes.progress) { $0 % $1 + 1 }
+    }
+
+    /// Everybody gets a part of the same solution. The staff's pages replay no journal, so its seed does not matter.
+    ///
+    /// - Parameter length: The number of inputs, given the position of a person and the length of the solution.
+    static func addWork(on labs: [String], for people: [Person], in store: ProgressStore, length: (Int, Int) -> Int)
+        throws
+    {
+        let clock = PersistedSession.now()
         for lab in labs {
             let texts = try LabsFolder.bundled.texts(ofLab: lab)
             let edition = try PlayableLab.edition(texts)
@@ -52,11 +59,11 @@ struct LargeClass {
             for index in lines.indices { lines[index].clock = clock - 30 * Int64(lines.count - index) }
             for (number, person) in people.enumerated() {
                 header.learner = person.learner
-                let attempt = try classes.progress.begin(header, texts: texts, clock: clock)
-                let pending = (0...number % lines.count).map {
+                let attempt = try store.begin(header, texts: texts, clock: clock)
+                let pending = (0..<length(number, lines.count)).map {
                     PendingLine(lines[$0], after: $0 > 0 ? lines[$0 - 1] : nil, to: attempt)
                 }
-                for case let error? in try classes.progress.append(pending) { throw error }
+                for case let error? in try store.append(pending) { throw error }
             }
         }
     }

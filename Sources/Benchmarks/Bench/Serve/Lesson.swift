@@ -9,9 +9,12 @@ struct Lesson {
     struct Outcome: Sendable {
         var times: [Double] = []
         var failures = 0
+        var learners = 0
+
+        func percentile(_ percent: Int) -> Double { times[times.count * percent / 100] }
     }
 
-    static let learners = 500
+    static let ordinaryInputs = "inserts, queries, short waits and checks"
     static let secondsBetweenRequests = 2.0
     private static let seconds = 30.0
     private static let secondsBetweenUpdates = 1.0
@@ -19,13 +22,13 @@ struct Lesson {
     let outcome: Outcome
     private let learners: [BenchLearner]
     private let program: URL
-    private let data: URL
+    private let store: BenchStore
 
-    init(program: URL, data: URL, lines: (Session) throws -> [String]) throws {
-        let server = try ServeProcess(program: program, data: data)
+    init(_ setup: ServeSetup, store: BenchStore, lines: (Session) throws -> [String]) throws {
+        let server = try ServeProcess(program: setup.program, store: store)
         defer { server.stop() }
-        (self.program, self.data) = (program, data)
-        learners = try BenchLearner.join(Self.learners, at: server, lines: lines)
+        (program, self.store) = (setup.program, store)
+        learners = try BenchLearner.join(setup.scaled(500), at: server, lines: lines)
         outcome = try Self.work(learners, at: server)
         guard !outcome.times.isEmpty else {
             throw BenchError("The benchmarked server did not answer any requests.", kind: .bug)
@@ -56,7 +59,7 @@ struct Lesson {
             guard let instructor, (try? instructor.page(ServeProcess.dashboard)) == nil else { continue }
             total.withLock { $0.failures += 1 }
         }
-        return total.withLock { Outcome(times: $0.times.sorted(), failures: $0.failures) }
+        return total.withLock { Outcome(times: $0.times.sorted(), failures: $0.failures, learners: learners.count) }
     }
 
     /// Of ten requests, seven are inputs. Requests keep to their schedule, so a slow server gets no less load.
@@ -88,7 +91,7 @@ struct Lesson {
 
     /// Asks a new server for the pages of a hundred learners. Returns the times, sorted.
     func returnTimes() throws -> [Double] {
-        let server = try ServeProcess(program: program, data: data)
+        let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
         let client = try ServeClient(port: server.port)
         client.signIn(learners[0].token)

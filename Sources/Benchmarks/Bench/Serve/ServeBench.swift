@@ -1,49 +1,65 @@
-package import Foundation
+import Foundation
 import LabLibrary
 
-/// The parts of the benchmark `serve`, which takes about ten minutes as a whole.
+/// The parts of the benchmark `serve`.
 package enum ServePart: String, CaseIterable, Sendable {
     case lesson, solving, pages, costs
+    case stores, moving, campus, database
+
+    /// These take about ten minutes.
+    package static let withoutDatabase: [ServePart] = [.lesson, .solving, .pages, .costs]
+    package static let withDatabase: [ServePart] = [.stores, .moving, .campus, .database]
+
+    package var needsDatabase: Bool { self == .stores || self == .database }
 }
 
 extension Benchmark {
     /// A class in its browsers: `shardlab serve` in a process of its own, and learners in all labs.
-    ///
-    /// - Parameter program: the server; this program by default.
-    package static func serve(program: URL? = nil, parts: [ServePart] = ServePart.allCases) -> Benchmark {
+    package static func serve(_ setup: ServeSetup = ServeSetup(), parts: [ServePart] = ServePart.withoutDatabase)
+        -> Benchmark
+    {
         Benchmark(
             name: "serve",
             figures: {
-                let program = program ?? URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-                let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(getpid())")
-                defer { try? FileManager.default.removeItem(at: folder) }
-                return try parts.flatMap { try figures(of: $0, program, data: folder.appending(path: $0.rawValue)) }
+                // A database that cannot be used is reported before minutes are spent on SQLite.
+                try BenchStore.with(setup.database) { _ in }
+                return try parts.flatMap { try figures(of: $0, setup) }
             })
     }
 
-    private static func figures(of part: ServePart, _ program: URL, data: URL) throws -> [BenchResult] {
+    private static func figures(of part: ServePart, _ setup: ServeSetup) throws -> [BenchResult] {
         switch part {
         case .lesson:
-            let lesson = try Lesson(program: program, data: data, lines: BenchLearner.ordinary)
-            return [
-                .p90("serve-p90", lesson.outcome, of: "inserts, queries, short waits and checks", wanted: 0.05),
-                .replay("serve-return", try lesson.returnTimes(), wanted: 0.05),
-            ]
+            try BenchStore.with { store in
+                let lesson = try Lesson(setup, store: store, lines: BenchLearner.ordinary)
+                return [
+                    .p90("serve-p90", lesson.outcome, of: Lesson.ordinaryInputs, wanted: 0.05),
+                    .replay("serve-return", try lesson.returnTimes(), wanted: 0.05),
+                ]
+            }
         case .solving:
-            let lesson = try Lesson(program: program, data: data, lines: BenchLearner.solution)
-            return [
-                .p90("serve-solving", lesson.outcome, of: "the labs' solutions, with their long waits", wanted: nil),
-                .replay("serve-solved", try lesson.returnTimes(), wanted: 0.05),
-            ]
-        case .pages: return try classPages(of: program)
-        case .costs: return try costs(of: program, in: data)
+            try BenchStore.with { store in
+                let lesson = try Lesson(setup, store: store, lines: BenchLearner.solution)
+                return [
+                    .p90(
+                        "serve-solving", lesson.outcome, of: "the labs' solutions, with their long waits", wanted: nil),
+                    .replay("serve-solved", try lesson.returnTimes(), wanted: 0.05),
+                ]
+            }
+        case .pages: try classPages(of: setup.program)
+        case .costs: try costs(setup)
+        case .stores: try setup.comparedStores()
+        case .moving: try setup.movedAttempts()
+        case .campus: try setup.campusPages()
+        case .database: try setup.databaseShare()
         }
     }
 
     private static func classPages(of program: URL) throws -> [BenchResult] {
-        guard let small = try LargeClass(learners: 250, program: program),
-            let large = try LargeClass(learners: 1_000, program: program)
-        else { return [] }
+        func pages(learners: Int) throws -> LargeClass? {
+            try BenchStore.with(inMemory: true) { try LargeClass(learners: learners, program: program, store: $0) }
+        }
+        guard let small = try pages(learners: 250), let large = try pages(learners: 1_000) else { return [] }
         func conditions(_ page: String, _ quarter: Double) -> String {
             Conditions.with("\(page) for 1,000 learners in six labs; \(BenchTable.figure(quarter)) s for 250")
         }
@@ -56,13 +72,18 @@ extension Benchmark {
         ]
     }
 
-    private static func costs(of program: URL, in folder: URL) throws -> [BenchResult] {
-        let labs = LabsFolder.bundled.ids().count
-        let cpu = try ServeCost.secondsPerInput(program: program, data: folder.appending(path: "cpu"))
+    private static func costs(_ setup: ServeSetup) throws -> [BenchResult] {
+        let (labs, program) = (LabsFolder.bundled.ids().count, setup.program)
+        let cpu = try BenchStore.with { try ServeCost.perInput(setup, store: $0, learnersPerLab: 4) }
+        func memory(attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int) {
+            try BenchStore.with(inMemory: true) {
+                try ServeCost.memory(program: program, store: $0, attempts: attempts)
+            }
+        }
         // Few enough that a server evicts none of them.
-        let few = try ServeCost.memory(program: program, attempts: 40 * labs)
-        let many = try ServeCost.memory(program: program, attempts: 5_000)
-        let sizes = try ServeCost.compressedBytes(program: program, data: folder.appending(path: "sizes"))
+        let few = try memory(attempts: 40 * labs)
+        let many = try memory(attempts: 5_000)
+        let sizes = try BenchStore.with { try ServeCost.compressedBytes(program: program, store: $0) }
         return [
             .size(
                 "serve-page", bytes: sizes.page, wanted: 80_000,
@@ -70,30 +91,29 @@ extension Benchmark {
             .size(
                 "serve-playback", bytes: sizes.playback, wanted: 300_000,
                 conditions: "the largest playback in the solutions of all labs, compressed"),
-            .time(
-                "serve-cpu", seconds: cpu.seconds, wanted: 0.002,
-                conditions: Conditions.with(
-                    "user and system CPU time of the server per input, including its page and its commit; mean of "
-                        + "\(cpu.inputs) inserts, queries, short waits and checks in all labs")),
+            .time("serve-cpu", seconds: cpu.serverSeconds, wanted: 0.002, conditions: Conditions.with(cpu.conditions)),
             .size(
                 "serve-attempt", bytes: few.bytesPerAttempt, wanted: 600_000,
-                conditions: "growth of the server's memory per open attempt, with 40 on each of \(labs) labs"),
+                conditions:
+                    "growth of the memory of the server and its workers per open attempt, with 40 on each of \(labs) labs"
+            ),
             .size(
                 "serve-memory", bytes: many.totalBytes, wanted: 4 << 30,
-                conditions: "memory of the server with 5,000 open attempts on \(labs) labs, each with an input"),
+                conditions:
+                    "memory of the server and its workers with 5,000 open attempts on \(labs) labs, each with an input"),
         ]
     }
 }
 
 extension BenchResult {
-    fileprivate static func p90(
+    static func p90(
         _ name: String, _ work: Lesson.Outcome, of inputs: String, wanted: Double?
     ) -> BenchResult {
-        let percentile = { (percent: Int) in work.times[work.times.count * percent / 100] }
+        let percentile = work.percentile
         return .time(
             name, seconds: percentile(90), wanted: wanted,
             conditions: Conditions.with(
-                "\(Lesson.learners) learners with a request every two seconds each, \(work.times.count) in all: "
+                "\(work.learners) learners with a request every two seconds each, \(work.times.count) in all: "
                     + "pages, and \(inputs); the dashboard is open; "
                     + "p50 \(BenchTable.figure(percentile(50))) s, p99 \(BenchTable.figure(percentile(99))) s, "
                     + "\(work.failures) failures; server and clients on this machine"))

@@ -3,29 +3,40 @@ import LabLibrary
 
 /// What a server spends on an input and on an open attempt, read from `/proc`.
 enum ServeCost {
-    /// Learners per lab.
-    private static let learners = 4
+    /// CPU time per ordinary input, including the page that answers it.
+    struct PerInput {
+        let serverSeconds: Double
+        /// Nil for SQLite, and for a database on another machine.
+        let databaseSeconds: Double?
+        let conditions: String
+    }
 
-    /// CPU seconds per ordinary input, including the page that answers it. Inputs are sent one at a time.
-    static func secondsPerInput(program: URL, data: URL) throws -> (seconds: Double, inputs: Int) {
-        let server = try ServeProcess(program: program, data: data)
+    /// Inputs are sent one at a time, so none of them share a transaction.
+    static func perInput(_ setup: ServeSetup, store: BenchStore, learnersPerLab: Int) throws -> PerInput {
+        let server = try ServeProcess(program: setup.program, store: store)
         defer { server.stop() }
-        let count = learners * LabsFolder.bundled.ids().count
+        let count = setup.scaled(learnersPerLab * LabsFolder.bundled.ids().count)
         let learners = try BenchLearner.join(count, at: server, lines: BenchLearner.ordinary)
         let clients = try learners.map { try $0.client(of: server) }
-        let start = server.cpuSeconds
+        let database: ProcessTree? = try store.schema?.processes()
+        let start = (server: server.processes.cpuSeconds, database: database?.cpuSeconds ?? 0)
         for (learner, client) in zip(learners, clients) {
             for (number, line) in learner.lines.enumerated() {
                 try client.type(line, on: learner.path, version: number)
             }
         }
         let inputs = learners.reduce(0) { $0 + $1.lines.count }
-        return ((server.cpuSeconds - start) / Double(inputs), inputs)
+        return PerInput(
+            serverSeconds: (server.processes.cpuSeconds - start.server) / Double(inputs),
+            databaseSeconds: database.map { ($0.cpuSeconds - start.database) / Double(inputs) },
+            conditions:
+                "user and system CPU time of the server and its \(server.processes.processes.count - 1) workers per input, "
+                + "including its page and its commit; mean of \(inputs) \(Lesson.ordinaryInputs) in all labs")
     }
 
     /// The largest first page with its styles and scripts, and the largest playback in the solutions of all labs.
-    static func compressedBytes(program: URL, data: URL) throws -> (page: Int, playback: Int) {
-        let server = try ServeProcess(program: program, data: data)
+    static func compressedBytes(program: URL, store: BenchStore) throws -> (page: Int, playback: Int) {
+        let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
         var (page, playback, files) = (0, 0, 0)
         for learner in try BenchLearner.join(LabsFolder.bundled.ids().count, at: server, lines: BenchLearner.solution) {
@@ -60,15 +71,14 @@ enum ServeCost {
 
     /// Opens practice attempts on all labs in turn, each with one input.
     ///
-    /// - Returns: the server's resident memory afterwards, and its growth since the start divided by the attempts.
-    static func memory(program: URL, attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int) {
-        let folder = ServeProcess.folderInMemory("open")
-        defer { try? FileManager.default.removeItem(at: folder) }
-        let server = try ServeProcess(program: program, data: folder)
+    /// - Returns: the resident memory of the server and its workers afterwards, and its growth since the start divided by the attempts.
+    static func memory(program: URL, store: BenchStore, attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int)
+    {
+        let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
         let labs = LabsFolder.bundled.ids()
         let client = try ServeClient(port: server.port)
-        let start = server.residentBytes
+        let start = server.processes.residentBytes
         for attempt in 0..<attempts {
             if attempt % labs.count == 0 {
                 client.signOut()
@@ -76,7 +86,7 @@ enum ServeCost {
             }
             try client.type("1 + 1", on: "/labs/\(labs[attempt % labs.count])?seed=\(attempt)", version: 0)
         }
-        let total = server.residentBytes
+        let total = server.processes.residentBytes
         return (total, (total - start) / attempts)
     }
 }

@@ -1,0 +1,72 @@
+import Classroom
+import Progress
+import SQLCore
+
+/// Fills a store with classes, each with an instructor. Every learner has a link, a session and work on two labs.
+enum Campus {
+    static let labs = ["scale-out/overview", "scale-out/setup"]
+    /// These learners' attempts are stored one input at a time, and are copied for everybody else.
+    private static let templates = 4
+
+    /// The store's first class gets the first size.
+    ///
+    /// - Returns: The id and the instructor of each class.
+    static func fill(_ classes: ClassStore, sizes: [Int]) throws -> [(id: Int64, instructor: Person)] {
+        let (store, clock) = (classes.progress, PersistedSession.now())
+        var filled: [(id: Int64, instructor: Person)] = []
+        var (originals, count): ([Person], Int) = ([], 0)
+        for (index, size) in sizes.enumerated() {
+            let existing: LabClass? = index == 0 ? try classes.classes().first : nil
+            let id: Int64 = try (existing ?? classes.addClass(named: "Class \(index + 1)", clock: clock)).id
+            try store.write { db in
+                let instructor: Person = try add("Instructor \(index + 1)", as: .instructor, to: id, clock: clock, db)
+                filled.append((id, instructor))
+                for number in count..<count + size {
+                    let person: Person = try add("Learner \(number)", as: .learner, to: id, clock: clock, db)
+                    if number < templates { originals.append(person) }
+                }
+            }
+            count += size
+        }
+        try LargeClass.addWork(on: labs, for: originals, in: store) { ($0 + 1) * $1 / originals.count }
+        try store.write { db in try copyWork(of: originals, db) }
+        return filled
+    }
+
+    private static func add(_ name: String, as role: Role, to id: Int64, clock: Int64, _ db: Database) throws -> Person
+    {
+        let person: Person = try ProgressStore.addPerson(named: name, clock: clock, db)
+        try db.execute(
+            sql: """
+                INSERT INTO member (class, person, role, joined) VALUES (?1, ?2, ?3, ?4);
+                INSERT INTO link (hash, person, created) VALUES (?5, ?2, ?4);
+                INSERT INTO session (hash, person, created, expires) VALUES (?5, ?2, ?4, ?6)
+                """,
+            arguments: [id, person.id, role.rawValue, clock, Token.hash(name), clock + ProgressStore.sessionSeconds])
+        return person
+    }
+
+    /// A copy's id and seed are derived from its owner's id.
+    private static func copyWork(of originals: [Person], _ db: Database) throws {
+        let columns = "course, lab, mode, practice, number, options, behaviour, logic, text, began, selected, status"
+        for (remainder, original) in originals.enumerated() {
+            let people = """
+                role = '\(Role.learner.rawValue)' AND member.person % \(originals.count) = \(remainder)
+                AND NOT \(db.dialect.isOneOf("member.person", originals.map(\.id)))
+                """
+            let query = "SELECT id FROM attempt WHERE learner = ?"
+            for (index, source) in try Int64.fetchAll(db, sql: query, arguments: [original.learner]).enumerated() {
+                let id = "member.person * \(labs.count) + \(index)"
+                try db.execute(
+                    sql: """
+                        INSERT INTO attempt (id, learner, seed, last_input, \(columns))
+                            SELECT \(id), learner.id, CAST(member.person AS TEXT), last_input, \(columns)
+                            FROM member JOIN learner USING (person) CROSS JOIN attempt
+                            WHERE \(people) AND attempt.id = \(source);
+                        INSERT INTO line (attempt, n, json) SELECT \(id), n, json FROM member CROSS JOIN line
+                            WHERE \(people) AND attempt = \(source) ORDER BY 1, 2
+                        """)
+            }
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package import Foundation
+package import Postgres
+
+/// What the benchmark `serve` measures.
+package struct ServeSetup: Sendable {
+    let program: URL
+    let database: PostgresURL?
+    private let divisor: Int
+
+    /// - Parameters:
+    ///   - program: The server; this program by default.
+    ///   - divisor: Divides the numbers of learners and rounds, for a quick trial.
+    package init(program: URL? = nil, database: PostgresURL? = nil, divisor: Int = 1) {
+        self.program = program ?? URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
+        (self.database, self.divisor) = (database, max(divisor, 1))
+    }
+
+    func scaled(_ count: Int) -> Int { max(count / divisor, 1) }
+}
