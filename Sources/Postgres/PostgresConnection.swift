@@ -42,6 +42,9 @@ package final class PostgresConnection: SQLConnection, @unchecked Sendable {
             ("tcp_user_timeout", "'30000'"),
             ("bytea_output", "'hex'"), ("extra_float_digits", "'1'"), ("standard_conforming_strings", "'on'"),
             ("jit", "'off'"),
+            // Our queries are written for lookups by index. The planner would rather read all people to list one class,
+            // and a prepared statement keeps a scan that was planned while its table was small.
+            ("enable_seqscan", "'off'"), ("enable_hashjoin", "'off'"), ("enable_mergejoin", "'off'"),
         ]
         return "SELECT " + settings.map { "set_config('\($0.0)', \($0.1), FALSE)" }.joined(separator: ", ")
     }

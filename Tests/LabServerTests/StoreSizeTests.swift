@@ -3,10 +3,13 @@ import HTTPTypes
 import LabHosting
 import Progress
 import SQLCore
+import TestStores
 import Testing
 
 /// Compares the steps of SQLite's virtual machine for the same requests, with and without other people in the store.
-@Suite("The cost of a request does not depend on other classes")
+@Suite(
+    "The cost of a request does not depend on other classes",
+    .disabled(if: TestStore.isPostgres, "uses statistics of SQLite"))
 struct StoreSizeTests {
     private static let otherClasses = 100
     private static let otherPeople = 300

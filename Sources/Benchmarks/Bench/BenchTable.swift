@@ -7,8 +7,9 @@ package enum BenchTable {
             .init("name"), .init("value", isNumeric: true), .init("wanted", isNumeric: true), .init("unit"),
             .init("conditions and peers"),
         ])
+        let used: Int = 26 + (results.map(\.name.count).max() ?? 0) + (results.map(\.unit.count).max() ?? 0)
         for result in results {
-            let conditions = TextWrapping.wrap(result.conditions, width: max(surface.width - 52, 40))
+            let conditions = TextWrapping.wrap(result.conditions, width: max(surface.width - used, 20))
             table.append([
                 result.name, figure(result.value), result.wanted.map(figure) ?? "", result.unit, conditions.first ?? "",
             ])
