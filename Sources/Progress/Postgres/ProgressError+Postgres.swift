@@ -1,4 +1,4 @@
-import Postgres
+package import Postgres
 
 extension ProgressError {
     /// Translates an error from a transaction.
@@ -31,7 +31,7 @@ extension ProgressError {
 }
 
 extension PostgresError {
-    var detail: String {
+    package var detail: String {
         switch self {
         case .refused(let detail), .unreachable(let detail), .connectionLost(let detail),
             .commitUnconfirmed(let detail):

@@ -1,5 +1,6 @@
 import Foundation
 import Postgres
+import Progress
 import SQLCore
 import SystemIO
 
@@ -77,12 +78,8 @@ struct TemporarySchema: Sendable {
     private static func connect<Value>(to url: PostgresURL, _ body: (Database) throws -> Value) throws -> Value {
         do {
             return try body(Database(PostgresConnection(url)))
-        } catch PostgresError.libraryMissing {
-            throw BenchError("Cannot use \(url): libpq is not installed.")
-        } catch PostgresError.unreachable(let detail) {
-            throw BenchError("Cannot connect to \(url): \(detail)")
-        } catch PostgresError.statement(_, let detail) {
-            throw BenchError("Cannot use a temporary schema in \(url): \(detail)")
+        } catch let error as PostgresError {
+            throw BenchError("Cannot use a temporary schema in \(url): \(error.detail)")
         }
     }
 }
