@@ -1,6 +1,8 @@
 import GRDB
 import LabEngine
 import LabHosting
+import SQLCore
+import TestStores
 import Testing
 
 @testable import Progress
@@ -76,7 +78,9 @@ struct InputTests {
         }
     }
 
-    @Test("An input whose line does not fit on the disk changes nothing, and can be typed again")
+    @Test(
+        "An input whose line does not fit on the disk changes nothing, and can be typed again",
+        .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func full() async throws {
         let shop = try Shop()
         defer { shop.remove() }
@@ -103,7 +107,7 @@ struct InputTests {
         let host = shop.host()
         let attempts = ["ann", "bob", "cai", "dan"].map { host.attempt(Shop.key($0)) }
         for attempt in attempts { try await attempt.run("1", after: 0) }
-        try await shop.store.sqlite!.write { db in
+        try shop.store.write { db in
             try db.execute(
                 sql: "UPDATE line SET json = '{' WHERE attempt = (SELECT id FROM attempt WHERE learner = 'bob')")
         }

@@ -3,6 +3,7 @@ import Foundation
 import HTTPTypes
 import LabHosting
 import Progress
+import TestStores
 import Testing
 
 @testable import LabServer
@@ -12,7 +13,9 @@ struct AccountTests {
     private static let shop = "/labs/sample/shop"
     private static let day: Int64 = 24 * 60 * 60
 
-    @Test("A newcomer sees a personal link, which is not stored and outlasts the session")
+    @Test(
+        "A newcomer sees a personal link, which is not stored and outlasts the session",
+        .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func signOut() async throws {
         let site = try Site.shared()
         defer { site.remove() }

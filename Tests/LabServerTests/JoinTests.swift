@@ -2,6 +2,7 @@ import Classroom
 import HTTPTypes
 import LabHosting
 import Progress
+import TestStores
 import Testing
 
 @testable import LabServer
@@ -134,7 +135,7 @@ struct JoinTests {
 
     @Test("The limits hold for two servers together, and spare a code that is in use at the address")
     func limits() throws {
-        let store = try ProgressStore()
+        let store = try TestStore.open()
         let (limiters, now) = ([JoinLimiter(store), JoinLimiter(store)], Int64(1_000_000))
         var calls = 0
         func admits(_ code: JoinCode?, browser: String, address: String, at time: Int64) -> Bool {

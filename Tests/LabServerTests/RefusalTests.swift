@@ -1,6 +1,7 @@
 import Foundation
 import Hummingbird
 import NIOCore
+import TestStores
 import Testing
 
 @testable import LabServer
@@ -150,7 +151,9 @@ struct RefusalTests {
         #expect(try await site.get("/", headers: headers).status == 200)
     }
 
-    @Test("The cause of a server error goes to the log, not to the learner")
+    @Test(
+        "The cause of a server error goes to the log, not to the learner",
+        .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func logged() async throws {
         let site = try Site()
         defer { site.remove() }

@@ -3,6 +3,7 @@ import Foundation
 import LabEngine
 import LabHosting
 import Progress
+import TestStores
 import Testing
 
 @Suite("A running server follows a merge, a rename and a restored backup")
@@ -38,7 +39,9 @@ struct StoreChangeTests {
         #expect(submission.header.salt == small.labClass.salt(learner: "Learner 08", lab: "sample/shop"))
     }
 
-    @Test("While the file is gone nothing is accepted; with a backup in its place, work continues from there")
+    @Test(
+        "While the file is gone nothing is accepted; with a backup in its place, work continues from there",
+        .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func restored() async throws {
         let small = try await SmallClass()
         let site = small.site

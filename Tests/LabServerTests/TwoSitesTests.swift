@@ -4,6 +4,7 @@ import LabEngine
 import LabHosting
 import Progress
 import SQLCore
+import TestStores
 import Testing
 
 @testable import LabServer
@@ -154,7 +155,7 @@ struct TwoSitesTests {
 
     @Test("A check that makes no progress ends when any server cancels it")
     func cancelling() async throws {
-        let classes = ClassStore(try ProgressStore())
+        let classes = ClassStore(try TestStore.open())
         let id = try classes.addClass(named: "Class", clock: 0).id
         func isLeased() throws -> Bool {
             try classes.progress.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") } == 1
