@@ -12,7 +12,7 @@ package struct StoreCopy: Sendable, Encodable {
     package let rows: Int
 
     /// Their rows belong to the processes that use the source.
-    static let transientTables: Set<String> = ["lease"]
+    static let transientTables: Set<String> = ["lease", "rate_limit", "running_input", "stop_signal"]
 
     /// The destination gets everything or nothing.
     package static func run(from source: StoreLocation, to destination: StoreLocation) throws(ProgressError)

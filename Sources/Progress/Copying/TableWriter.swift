@@ -22,8 +22,6 @@ struct TableWriter {
                 rest = rest.dropFirst(size)
             }
         }
-        // Statements for PostgreSQL are queued in memory until a result is needed.
-        _ = try Int.fetchOne(db, sql: "SELECT 1")
     }
 
     /// A file of an earlier version can have text with U+0000, which is replaced like that of a new row.

@@ -123,7 +123,7 @@ struct Run: ParsableCommand {
         if identity.practiceSeed != seed {
             notice.append("This seed belongs to a graded attempt, so practice uses different values.")
         }
-        if player.isTyped { store.createHistoryFolder() }
+        if player.isTyped, !plain { store.createHistoryFolder() }
         let result = try player.play(
             PersistedSession(attempt), player.display(call), resumeCommand: call.text, notice: notice,
             history: store.history(of: learner))
