@@ -112,7 +112,14 @@ extension ClassGrades {
         var all: [Int64: [String: GradeToSend]] = [:]
         for row in rows {
             all[row.member.person.id] = row.grades.compactMapValues { grade in
-                grade.work.map { GradeToSend(points: $0.points, maxPoints: $0.maxPoints, reached: $0.reached) }
+                if let work = grade.work {
+                    return GradeToSend(points: work.points, maxPoints: work.maxPoints, reached: work.reached)
+                }
+                // All work looks like this to a server that was started without the lab's folder.
+                let hasUnknownLab: Bool = grade.omissions.contains {
+                    if case .modifiedCopy = $0 { true } else { false }
+                }
+                return hasUnknownLab ? GradeToSend(points: 0, maxPoints: 0, reached: nil) : nil
             }
         }
         return all

@@ -55,7 +55,7 @@ struct PassbackPageTests {
         let page: String = try await graded.get("platform").body
         #expect(page.contains("&lt;u&gt;No") && !page.contains("<u>") && !page.contains("<i>07"))
         #expect(page.ranges(of: "Refused.").count == 50)
-        let older = try #require(page.firstMatch(of: /platform\?before=\d+/)).0
+        let older = try #require(page.firstMatch(of: /platform\?before=\d+/)).output
         #expect(try await graded.get(String(older)).body.ranges(of: "Refused.").count == 10)
 
         #expect(try await graded.post("platform", ["do": "replace"]).status == 400)

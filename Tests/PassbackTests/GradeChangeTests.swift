@@ -126,6 +126,15 @@ struct GradeChangeTests {
         #expect(try course.report.columns.map(\.isDeleted) == [true])
     }
 
+    @Test func aServerWithoutTheLabChangesNoGrade() throws {
+        let course = try PlatformCourse()
+        try course.solve(as: course.launch("ada"))
+        try course.run()
+        try course.launch("ada")
+        try course.server(hasLabs: false).run(.regrade)
+        #expect(try course.report.count(.sent) == 1)
+    }
+
     @Test func aStalledServerCannotQueueAnOlderGrade() throws {
         let course = try PlatformCourse()
         let ada: Person = try course.launch("ada")

@@ -85,8 +85,11 @@ final class PlatformCourse: Sendable {
 
     /// Another server on the same store. `afterGrading` runs between reading grades and queueing them.
     func server(
-        transport: ServiceClient.Transport? = nil, afterGrading: @escaping @Sendable () throws -> Void = {}
+        transport: ServiceClient.Transport? = nil, hasLabs: Bool = true,
+        afterGrading: @escaping @Sendable () throws -> Void = {}
     ) -> PassbackJobs {
+        if !hasLabs { try? FileManager.default.removeItem(at: root.appending(path: "labs")) }
+        let library = LabSearchPath(from: root)
         let (classes, platform, rules) = (classes, platform, CourseRules(store: classes.progress, library: library))
         let labs = PassbackJobs.Labs(
             grades: { labClass, people in

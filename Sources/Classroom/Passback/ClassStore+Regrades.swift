@@ -16,6 +16,7 @@ package struct Regrade: Sendable {
 /// What the gradebook shows for a learner and a lab.
 package struct GradeToSend: Sendable {
     package let points: Int
+    /// Zero if the work cannot be graded. The platform then keeps what it has.
     package let maxPoints: Int
     /// When the points were reached, in seconds since 1970.
     package let reached: Int64?
