@@ -17,7 +17,7 @@ struct DeepLinkRoutes: Sendable {
     func add(to router: Router<SiteContext>) {
         router.post(RouterPath(Self.path)) { request, context -> Response in
             let fields: FormFields = try await services.forms.fields(of: request)
-            return try await services.query(for: context.clientAddress(of: request)) {
+            return try await services.query(for: context.anonymousOwner(of: request)) {
                 try complete(fields, $0, context)
             }
         }
