@@ -10,14 +10,17 @@ from playwright.sync_api import Locator, sync_playwright
 LIMIT_MS = 60_000
 PROXY_HOST = "labs.localhost"
 # The pages load nothing from elsewhere, and neither shall the browser.
-OPTIONS = [f"--host-resolver-rules=MAP {PROXY_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
+OPTIONS = [f"--host-resolver-rules=MAP {PROXY_HOST} 127.0.0.1, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
 MAX_TABS = 200
 
 
 class Browser:
+    def __init__(self, *options: str):
+        self.options = list(options)
+
     def __enter__(self) -> "Browser":
         self.playwright = sync_playwright().start()
-        options = OPTIONS + (["--no-sandbox"] if os.geteuid() == 0 else [])
+        options = OPTIONS + self.options + (["--no-sandbox"] if os.geteuid() == 0 else [])
         self.chromium = self.playwright.chromium.launch(executable_path="/usr/bin/chromium", args=options)
         self.people: list[Person] = []
         return self

@@ -9,14 +9,14 @@ from pathlib import Path
 PACKAGES = ["playwright==1.66.1", "axe-playwright-python==0.1.8", "pillow==13.0.0"]
 
 
-def enter(folder: Path):
+def enter(folder: Path, packages: list[str] = PACKAGES):
     """Runs this program again with the packages, unless it has them already."""
     if Path(sys.prefix).resolve() == folder.resolve():
         return
     python, installed = folder / "bin/python", folder / "installed"
-    if not installed.exists() or installed.read_text().split() != PACKAGES:
+    if not installed.exists() or installed.read_text().split() != packages:
         venv.create(folder, clear=True, with_pip=True)
-        subprocess.run([python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", *PACKAGES], check=True)
-        installed.write_text("\n".join(PACKAGES))
+        subprocess.run([python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", *packages], check=True)
+        installed.write_text("\n".join(packages))
     sys.stdout.flush()
     os.execv(python, [str(python), *sys.argv])

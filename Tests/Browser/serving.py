@@ -38,12 +38,15 @@ class Terminal:
 class Server:
     """Runs between `with` and its end, on a free port of the loopback interface."""
 
+    # A file for its log, instead of this process's standard error.
+    log = None
+
     def __init__(self, program: Path, folder: Path, *arguments: str | Path):
         self.folder = folder
         self.command = [program, *arguments, "--port", "0"]
 
     def __enter__(self) -> Self:
-        self.process = subprocess.Popen(self.command, cwd=self.folder, stdout=subprocess.PIPE, text=True)
+        self.process = subprocess.Popen(self.command, cwd=self.folder, stdout=subprocess.PIPE, stderr=self.log, text=True)
         for line in self.process.stdout:
             if address := re.search(r"http://127\.0\.0\.1:\d+", line):
                 self.address = address[0]

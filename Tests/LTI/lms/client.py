@@ -67,6 +67,7 @@ class Client:
             headers["Cookie"] = "; ".join(sent)
         if fields is not None:
             headers["Content-Type"] = "application/x-www-form-urlencoded"
+            headers["Origin"] = "{0.scheme}://{0.netloc}".format(urlsplit(source or url))
         connection = HTTPConnection("127.0.0.1", target.port, timeout=120)
         try:
             body = None if fields is None else urlencode(fields, doseq=True)

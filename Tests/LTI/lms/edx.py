@@ -17,6 +17,7 @@ class OpenEdX:
 
     def __init__(self, folder: Path):
         self.database, self.log = folder / "edx.sqlite", folder / "edx.log"
+        self.client_id: str | None = None
 
     def __enter__(self) -> Self:
         assert PYTHON.exists(), "Open edX's package is not installed. Run .ci/setup test."
@@ -39,8 +40,9 @@ class OpenEdX:
     def install(self, url: str):
         """Enters the settings of a ShardLab server, and sets `options` for `shardlab lti add`."""
         found = self.get("install", **{name: value for name, value in vars(Tool.at(url)).items() if name.endswith("_url")})
+        self.client_id = found["client_id"]
         self.options = [
-            "--name", "Open edX", "--issuer", self.address, "--client-id", found["client_id"], "--auth-url", found["oidc_callback"],
+            "--name", "Open edX", "--issuer", self.address, "--client-id", self.client_id, "--auth-url", found["oidc_callback"],
             "--token-url", found["token_url"], "--jwks-url", found["keyset_url"], "--deployment", found["deployment_id"]]
 
     def launch_url(self, user: str, name: str, role: str = "student", **flags) -> str:

@@ -2,6 +2,7 @@
 
 import json
 import re
+import socket
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -13,6 +14,8 @@ from urllib.parse import parse_qsl, urlsplit
 @dataclass
 class Request:
     method: str
+    # With the query.
+    target: str
     path: str
     query: dict[str, str]
     headers: Message
@@ -32,7 +35,7 @@ class Request:
 class Response(Exception):
     """A handler returns or raises it. A string is sent as HTML, and anything else but bytes as JSON."""
 
-    def __init__(self, body: object = b"", status: int = 200, headers: dict[str, str] | None = None):
+    def __init__(self, body: object = b"", status: int = 200, headers: dict[str, str | list[str]] | None = None):
         kind = "text/html; charset=utf-8" if isinstance(body, str) else "application/json"
         self.body = body if isinstance(body, bytes) else (body if isinstance(body, str) else json.dumps(body)).encode()
         self.status, self.headers = status, {"Content-Type": kind, **(headers or {})}
@@ -53,12 +56,14 @@ class Fault:
 
 @dataclass
 class Listener:
-    """Its host is `localhost`, so for a browser it is another site than a tool at 127.0.0.1."""
+    """With the host `localhost`, a browser treats it as another site than a tool at 127.0.0.1."""
     handle: Callable[[Request], Response] = lambda request: Response({})
+    host: str = "localhost"
     port: int = 0
     requests: list[Request] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
     server: ThreadingHTTPServer | None = None
+    reservation: socket.socket | None = None
 
     def __enter__(self) -> "Listener":
         self.start()
@@ -69,9 +74,11 @@ class Listener:
 
     @property
     def address(self) -> str:
-        return f"http://localhost:{self.port}"
+        return f"http://{self.host}:{self.port}"
 
     def start(self):
+        if self.reservation:
+            self.reservation.close()
         self.server = ThreadingHTTPServer(("127.0.0.1", self.port), Handler)
         self.server.listener, self.port = self, self.server.server_port
         threading.Thread(target=self.server.serve_forever, args=(0.02,), daemon=True).start()
@@ -84,6 +91,10 @@ class Listener:
             self.server.shutdown()
             self.server.server_close()
             self.server = None
+            # Connections are refused, and no other program gets the port while the tool still calls it.
+            self.reservation = socket.socket()
+            self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            self.reservation.bind(("127.0.0.1", self.port))
 
     def respond(self, request: Request) -> Response | None:
         self.requests.append(request)
@@ -101,15 +112,16 @@ class Listener:
 class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         target, body = urlsplit(self.path), self.rfile.read(int(self.headers["Content-Length"] or 0))
-        request = Request(self.command, target.path, dict(parse_qsl(target.query, True)), self.headers, body)
+        request = Request(self.command, self.path, target.path, dict(parse_qsl(target.query, True)), self.headers, body)
         response = self.server.listener.respond(request)
         request.status = response.status if response else 0
         if not response:
             return
         try:
             self.send_response(response.status)
-            for name, value in {**response.headers, "Content-Length": str(len(response.body))}.items():
-                self.send_header(name, value)
+            for name, values in {**response.headers, "Content-Length": str(len(response.body))}.items():
+                for value in [values] if isinstance(values, str) else values:
+                    self.send_header(name, value)
             self.end_headers()
             self.wfile.write(response.body)
         except ConnectionError:

@@ -108,9 +108,11 @@ class Model(Launches, Services, Registration):
                     with self.lock:
                         return handler(request, *match.groups())
             self.require(request.path == "/favicon.ico", f"there is no route {request.method} {request.path}", 404)
-            return Response(b"", 404)
+            return Response(b"", 204)
         except Response as response:
             return response
+        except OSError:
+            return self.error(503, "The tool's key set cannot be fetched")
         except (KeyError, TypeError, ValueError) as error:
             self.violations.append(f"{request.method} {request.path} is malformed: {error!r}")
             return self.error(400, "The request is malformed")

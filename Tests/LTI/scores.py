@@ -1,0 +1,111 @@
+"""Which scores reach the platform's gradebook."""
+
+from datetime import UTC, datetime, timedelta
+
+from abilities import expect
+from checks import World, check, eventually, expect_equal
+from lms import Canvas, Moodle, names
+from lms.courses import Result
+from people import Class, Instructor, Visitor
+from servers import LAB
+
+
+@check("grades rise with each step, and staff get none", Canvas, Moodle)
+def rising(world: World, kind):
+    lesson = Class(world, kind())
+    lesson.column.allowed_attempts = 1
+    learner = lesson.learner()
+    Visitor(lesson.platform, lesson.link, lesson.course.enrol("Assistant", names.ASSISTANT)).solve_steps()
+    learner.solve_steps()
+    lesson.wait_for_grade(learner, 25)
+    lesson.platform.expire_tokens()
+    learner.solve_steps()
+    lesson.wait_for_grade(learner, 50)
+    learner.solve_steps(2)
+    lesson.wait_for_grade(learner, 100)
+    lesson.instructor.wait_until_idle()
+    lesson.expect_rising_scores()
+    expect_equal({request.json["userId"] for request in lesson.platform.requests("/scores")}, {learner.user.id}, "Who was graded")
+    for score in lesson.column.scores:
+        expect(score["gradingProgress"] == "FullyGraded" and ("submission" in score or not score["scoreGiven"]), f"A score is incomplete: {score}")
+    comments = lesson.column.results[learner.user.id].comments
+    expect_equal(len(comments), len(set(comments)), "The number of comments")
+
+
+@check("a grade that was entered on the platform is kept", Canvas, Moodle)
+def manual_grade(world: World, kind):
+    lesson = Class(world, kind())
+    learner = lesson.learner()
+    learner.solve_steps()
+    lesson.wait_for_grade(learner, 25)
+    lesson.column.grade_manually(learner.user, 90)
+    learner.solve_steps()
+    eventually(lambda: lesson.instructor.queue["kept"], 1, "Kept grades")
+    lesson.instructor.wait_for_text("90 of 100")
+    expect_equal(lesson.column.grade(learner.user), 90, "The grade")
+
+
+@check("a score with a later timestamp on the platform is kept", Canvas, Moodle)
+def later_timestamp(world: World, kind):
+    lesson = Class(world, kind())
+    # Without the results, only the refusal tells ShardLab.
+    lesson.platform.tool.scopes.remove(names.RESULT_SCOPE)
+    learner = lesson.learner()
+    lesson.column.results[learner.user.id] = Result(75, datetime.now(UTC) + timedelta(hours=1))
+    learner.solve_steps()
+    eventually(lambda: lesson.instructor.queue["kept"], 1, "Kept grades")
+    expect_equal(lesson.column.grade(learner.user), 75, "The grade")
+
+
+@check("refusals are shown, and can be sent again")
+def refusals(world: World):
+    lesson = Class(world, Canvas())
+    lesson.column.is_published = False
+    learner, leaver = lesson.learner(), lesson.learner("Learner 02")
+    lesson.instructor.wait_until_idle()
+    del lesson.course.roles[leaver.user]
+    learner.solve_steps()
+    leaver.solve_steps()
+    lesson.instructor.wait_for_text("not published")
+    lesson.instructor.wait_for_text("not a student")
+    lesson.column.is_published = True
+    lesson.instructor.press("send")
+    lesson.wait_for_grade(learner, 25)
+
+
+@check("a withheld scope is shown, and stops nothing else", Canvas, Moodle)
+def withheld_scope(world: World, kind):
+    lesson = Class(world, kind())
+    learner = lesson.learner()
+    lesson.instructor.wait_until_idle()
+    lesson.platform.tool.scopes = {names.RESULT_SCOPE}
+    lesson.platform.expire_tokens()
+    learner.solve_steps()
+    lesson.instructor.wait_for_text("permission")
+    lesson.platform.tool.scopes = {names.SCORE_SCOPE}
+    lesson.send_again_until(learner, 25)
+
+
+@check("a column is found by its resource id, on any page")
+def column_without_launch(world: World):
+    platform, _ = world.connect(Canvas())
+    course = platform.add_course()
+    in_module = course.add_link(LAB, points=None)
+    learner = Visitor(platform, in_module, course.enrol("Learner 01"))
+    learner.solve_steps()
+    expect_equal(course.line_items, [], "Columns")
+    for number in range(25):
+        course.add_line_item({"label": f"Quiz {number}", "scoreMaximum": 10, "resourceId": f"quiz-{number}"})
+    column = course.add_link(LAB).line_item
+    Instructor(platform, course)
+    eventually(lambda: column.grade(learner.user), 25, "The grade")
+
+
+@check("a copied course gets its own grades")
+def copied_course(world: World):
+    lesson = Class(world, Moodle())
+    copy = lesson.platform.add_course("Next term", copy_of=lesson.course)
+    learner = Visitor(lesson.platform, copy.links[0], copy.enrol("Next learner"))
+    learner.solve_steps()
+    eventually(lambda: copy.line_items[0].grade(learner.user), 25, "The grade in the copy")
+    expect_equal(lesson.column.scores, [], "Scores in the old course")
