@@ -16,7 +16,8 @@ package final class ServiceClient: Sendable {
     /// A platform refuses an assertion from the future, and its clock may be behind ours.
     private static let backdatingSeconds: Int64 = 30
     private static let assertionSeconds: Int64 = 300
-    private static let withheldSeconds: Int64 = 60
+    /// Short, so that "Send again" works right after an administrator has granted the scope.
+    private static let withheldSeconds: Int64 = 3
 
     package let platform: Platform
     private let transport: Transport
