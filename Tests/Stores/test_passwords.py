@@ -52,7 +52,7 @@ class Passwords(StoreCase):
             if "data-dir" in options:
                 self.assertIn("store", options, words)
             if words != ("help",):
-                self.check(*words, f"--stroe={UNREACHABLE[0]}", status=2)
+                self.check(*words, *UNREACHABLE, f"postgress://me:{FIRST}@{CLOSED}/db", status=2)
 
     def test_malformed_urls(self):
         for url in MALFORMED + UNREACHABLE:
