@@ -1,5 +1,6 @@
 import Grading
 package import Hummingbird
+import LTI
 package import LabHosting
 
 /// The site of `shardlab serve`.
@@ -21,6 +22,7 @@ package struct LabSite: Sendable {
     /// Replays uploads, and the attempts of a class that is verified.
     var grader: Grader
     var packChecker: PackChecker
+    var platformKeys = KeySetCache()
     let labs: LabProvider
     private let access: Access
     private let forms: FormReader
@@ -55,7 +57,7 @@ package struct LabSite: Sendable {
             monitoring.addMetrics(to: router)
             ClassRoutes(services: services, labs: labs, grader: grader).add(to: router)
             PackRoutes(services: services, labs: labs, checker: packChecker).add(to: router)
-            LTIRoutes(authenticator: authenticator, labs: labs).add(to: router)
+            LTIRoutes(authenticator: authenticator, labs: labs, keys: platformKeys).add(to: router)
         }
         // Middleware applies only to the routes that are added after it.
         if let workers { router.add(middleware: WorkerMiddleware(workers: workers, forms: forms)) }

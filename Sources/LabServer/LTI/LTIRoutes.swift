@@ -10,11 +10,12 @@ import Progress
 struct LTIRoutes: Sendable {
     let authenticator: Authenticator
     let labs: LabProvider
+    let keys: KeySetCache
 
     func add(to router: Router<SiteContext>) {
         let services: SiteServices = authenticator.services
         LoginRoutes(services: services).add(to: router)
-        LaunchRoutes(authenticator: authenticator, labs: labs).add(to: router)
+        LaunchRoutes(authenticator: authenticator, labs: labs, keys: keys).add(to: router)
         DeepLinkRoutes(services: services, labs: labs).add(to: router)
         RegistrationRoutes(services: services).add(to: router)
         router.get(RouterPath(ToolURLs.jwksPath)) { request, context -> Response in

@@ -9,7 +9,7 @@ import Progress
 struct LaunchRoutes: Sendable {
     let authenticator: Authenticator
     let labs: LabProvider
-    let keys = KeySetCache()
+    let keys: KeySetCache
 
     private var services: SiteServices { authenticator.services }
 
