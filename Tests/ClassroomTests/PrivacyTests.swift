@@ -133,7 +133,7 @@ struct PrivacyTests {
         #expect(try classes.deleteClass(labClass.id) == [person])
         #expect(try !filled.contains("Learner 07") && !filled.contains("Databases"))
         #expect(try classes.deleteClass(other.id) == [shared])
-        #expect(try filled.counts().filter { $0.value > 0 } == ["learner": 1, "name_key": 1])
+        #expect(try filled.counts().filter { $0.value > 0 } == ["learner": 1, "name_key": 1, "platform": 1])
     }
 
     @Test("While an attempt is in use, nothing of its class is deleted")

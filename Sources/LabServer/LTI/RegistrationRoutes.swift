@@ -58,8 +58,8 @@ struct RegistrationRoutes: Sendable {
               ShardLab's page "Learning platforms". Launches are refused until then.</p>
             """
         let content: Markup = """
-            <p class="lead">ShardLab now knows <b>\(platform.name)</b>. Finish here, and then turn the tool on in the
-              platform.</p>
+            <p class="lead"><b>\(platform.name)</b> was added. Finish here, and then enable the tool in
+              the platform.</p>
             \(if: platform.deployments.isEmpty, deployment)
             <p class="buttons"><button class="main" id="close" type="button">Finish</button></p>
             """

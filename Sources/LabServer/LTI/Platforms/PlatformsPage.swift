@@ -2,7 +2,6 @@ import Classroom
 import Foundation
 import LTI
 import LabViews
-import Wording
 
 /// The administrator's list of learning platforms, and what is needed to register one.
 struct PlatformsPage {
@@ -45,8 +44,8 @@ struct PlatformsPage {
             <dl class="platform-facts">
               <dt>Issuer</dt><dd>\(platform.issuer)</dd>
               <dt>Client ID</dt><dd>\(platform.clientID)</dd>
-              <dt>In use</dt><dd>\(counted(platform.deployments.count, "deployment")),
-                \(classCount == 1 ? "1 class" : "\(classCount) classes")</dd>
+              <dt>Deployments</dt><dd>\(platform.deployments.count)</dd>
+              <dt>Classes</dt><dd>\(classCount)</dd>
             </dl>
             <details\(if: isRefused || platform.deployments.isEmpty, " open")><summary>Settings</summary>
               <form method="post" action="\(Self.path)">
@@ -86,7 +85,7 @@ struct PlatformsPage {
             "<div class=\"field\"><span>\($0.label)</span>\(Markup.copyable($0.url, label: $0.label))</div>"
         }
         let insecure: Markup = """
-            <p class="notice">Platforms require HTTPS. Start the server with <code>--public-url</code>.</p>
+            <p class="notice">Platforms require HTTPS. Pass an HTTPS address to <code>--public-url</code>.</p>
             """
         return .box(
             "ShardLab's addresses",
