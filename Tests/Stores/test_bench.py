@@ -21,11 +21,11 @@ class BenchTests(StoreCase):
 
     def test_existing_data_stays_as_it_is(self):
         self.solve("Ann")
-        before = self.json("learners", "export", "Ann")
+        before = self.call("learners", "export", "Ann").stdout
         parts = ["--part", "moving", "--part", "campus", "--part", "database"]
         url = self.url + "?options=-csearch_path%3Dpublic"
         results = {each["name"]: each for each in self.json("bench", "serve", "--store", url, *parts, "--divisor", "50")}
-        self.assertEqual((self.names(), self.json("learners", "export", "Ann")), (["Ann"], before))
+        self.assertEqual((self.names(), self.call("learners", "export", "Ann").stdout), (["Ann"], before))
         self.assertEqual(self.postgres.query(self.url, "SELECT COUNT(*) FROM class"), ["0"])
         self.assert_nothing_is_left()
         self.assertLessEqual({"sqlite-campus", "postgres-campus", "postgres-server-cpu"}, set(results))
