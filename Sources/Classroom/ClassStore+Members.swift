@@ -22,7 +22,7 @@ package struct Member: Sendable, Hashable {
 package struct Membership: Sendable, Hashable {
     package let labClass: LabClass
     package let role: Role
-    /// When the person last came from the class's course in a platform; 0 if never.
+    /// When the person last launched this class from a platform; 0 if never.
     let lastLaunch: Int64
     /// Changes whenever the class's `Schedule` does.
     package let scheduleRevision: String
@@ -36,7 +36,7 @@ package struct Membership: Sendable, Hashable {
 extension ClassStore {
     private static let members = "SELECT * FROM member JOIN learner USING (person) WHERE class = ?"
 
-    /// All, or some of them. Sorted by name.
+    /// All members, or only the given people. Sorted by name.
     package func members(of classID: Int64, people: [Int64]? = nil) throws(ProgressError) -> [Member] {
         try progress.read { db in
             let query = "\(Self.members) AND \(db.dialect.isAmong("person", people)) ORDER BY lower(name), person"

@@ -9,7 +9,7 @@ package struct ClassSize: Sendable, Hashable {
 }
 
 extension ClassStore {
-    /// By the class's id.
+    /// Keyed by class id.
     package func sizes(of classIDs: [Int64]) throws(ProgressError) -> [Int64: ClassSize] {
         try progress.read { db in
             let members = "role = ? AND \(db.dialect.isOneOf("class", classIDs))"

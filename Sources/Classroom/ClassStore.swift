@@ -15,7 +15,7 @@ package struct ClassStore: Sendable {
         try progress.read { db in try Row.fetchAll(db, sql: "SELECT * FROM class ORDER BY id").map(LabClass.init) }
     }
 
-    /// Those that anybody can join without a code. Oldest first.
+    /// The classes that anybody can join without a code. Oldest first.
     package func openClasses() throws(ProgressError) -> [LabClass] {
         try progress.read { db in
             let query = "SELECT * FROM class WHERE admission = '\(LabClass.Admission.open.rawValue)' ORDER BY id"

@@ -22,8 +22,8 @@ package struct ScheduledClass: Sendable {
 }
 
 extension Enrolment {
-    /// In the last of the classes that has the lab, preferably one that they do not teach; nil if there is none. A class that
-    /// they have launched from a platform more recently counts as later.
+    /// In the last of the classes that has the lab, preferably one that they do not teach; nil if there is none. A
+    /// class that they have launched from a platform more recently counts as later.
     package init?(of person: Person, lab: String, in classes: [ScheduledClass]) {
         let candidates = classes.filter { $0.schedule.contains(lab) }
             .sorted { $0.membership.lastLaunch < $1.membership.lastLaunch }

@@ -9,7 +9,7 @@ package struct Platform: Sendable, Hashable {
     package var tokenURL: String
     package var jwksURL: String
     package var deployments: [String]
-    /// Further origins of its services. A hosted Canvas has them on the school's own host.
+    /// Additional origins of its services. A hosted Canvas has them on the school's own host.
     package var serviceOrigins: [String]
     /// What requests for access tokens name as their audience, if it is not `tokenURL`. Brightspace has its own.
     package var audience: String?

@@ -5,7 +5,7 @@ package struct ToolURLs: Sendable, Hashable {
     package static let jwksPath = "/lti/jwks"
     package static let registrationPath = "/lti/register"
 
-    /// The public URL, without a final slash.
+    /// The public URL, without a trailing slash.
     package let base: String
 
     package init(base: String) {

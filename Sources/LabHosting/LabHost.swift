@@ -17,7 +17,7 @@ package final class LabHost: Sendable {
         package let handledInputs: Int
         /// Stored inputs that were run again to open an attempt, or to catch up with another process.
         package let replayedInputs: Int
-        /// Not a total: those that are in memory now.
+        /// A gauge: the number currently in memory.
         package let openAttempts: Int
     }
 

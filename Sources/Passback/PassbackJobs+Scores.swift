@@ -5,7 +5,7 @@ import LTI
 import Synchronization
 
 extension PassbackJobs {
-    /// Requests to one platform at a time.
+    /// The maximum number of concurrent requests to one platform.
     static let parallelRequests = 4
     static let batchSize = 64
 

@@ -115,7 +115,7 @@ extension ClassGrades {
                 if let work = grade.work {
                     return GradeToSend(points: work.points, maxPoints: work.maxPoints, reached: work.reached)
                 }
-                // All work looks like this to a server that was started without the lab's folder.
+                // This applies to all work if the server was started without the lab's folder.
                 let hasUnknownLab: Bool = grade.omissions.contains {
                     if case .modifiedCopy = $0 { true } else { false }
                 }

@@ -4,7 +4,8 @@ import Foundation
 import Progress
 import Synchronization
 
-/// Runs the jobs of `PassbackJobs` in the background, each on its own thread, so that a slow platform delays nothing else.
+/// Runs the jobs of `PassbackJobs` in the background, each on its own thread, so that a slow platform delays nothing
+/// else.
 ///
 /// Leases keep several servers from doing the same job. No grade depends on them.
 package final class PassbackService: Sendable {
@@ -12,7 +13,7 @@ package final class PassbackService: Sendable {
         var running: Set<PassbackJobs.Job> = []
         /// Until then, errors are not logged: a server without platforms reports those of its store elsewhere.
         var hasHadJob = false
-        /// The last error of each job, and for nil of the scheduler, so that it is logged once.
+        /// The last error of each job, so that it is logged once. The key nil is the scheduler.
         var errors: [PassbackJobs.Job?: String] = [:]
     }
 
@@ -21,7 +22,7 @@ package final class PassbackService: Sendable {
     private static let renewalInterval = 5
     /// A request that takes longer during shutdown is abandoned, and repeated later.
     private static let stopSeconds = 2
-    /// Grading parses labs, which needs as much as a main thread has.
+    /// Grading parses labs, which needs as much stack as the main thread has.
     private static let stackBytes = 8 << 20
 
     private let passback: PassbackJobs

@@ -23,11 +23,11 @@ final class ScoreDelivery: Sendable {
         self.client = client
     }
 
-    /// - Throws: `ServiceError` if a later try may succeed.
+    /// - Throws: `ServiceError` if a retry may succeed.
     func send(_ queued: QueuedScore) throws -> ScoreOutcome {
         guard queued.scopes.contains(.scores) else { return .refused(ServiceError.withheld(.scores).description) }
         let existing: Existing = try existingGrade(for: queued, mayBeCached: true)
-        // An earlier score that is still on its way must find a later timestamp, even if the points are right for now.
+        // An earlier score that is still in flight must find a later timestamp, even if the points are right for now.
         let outcome: ScoreOutcome? = Self.outcome(of: queued, given: existing)
         if let outcome, outcome != .sent || queued.offered.count == 1 { return outcome }
         if case .unreadable = existing, queued.isConfirmed { return .sent }

@@ -1,6 +1,6 @@
 /// The state of one process's pool, and totals since it was created.
 package struct PoolStatistics: Sendable, Hashable, Codable {
-    /// The most connections that it opens.
+    /// The maximum number of connections.
     package var size = 0
     package var open = 0
     package var inUse = 0

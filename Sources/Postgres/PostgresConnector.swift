@@ -35,7 +35,7 @@ final class PostgresConnector: Sendable {
         do {
             return try PostgresConnection(url, timeouts: timeouts)
         } catch {
-            // A refusal, such as for too many connections, leaves those that are open working.
+            // A refusal, such as for too many connections, does not affect open connections.
             if case .refused = error {} else { setOutage(error) }
             throw error
         }

@@ -1,4 +1,4 @@
-/// No text contains the password.
+/// No message contains the password.
 package enum PostgresError: Error, Sendable, Hashable {
     /// No connection can be used until a setting changes, such as the URL, the password or the database's encoding.
     case refused(String)

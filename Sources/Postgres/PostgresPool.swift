@@ -95,7 +95,7 @@ package final class PostgresPool: Sendable {
         }
     }
 
-    /// What has ended one idle connection has probably ended the others.
+    /// If one idle connection was dropped, the others probably were too.
     private func reconnect() throws -> PostgresConnection {
         closeIdleConnections()
         try connector.checkReachable()

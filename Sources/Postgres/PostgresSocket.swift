@@ -88,7 +88,7 @@ final class PostgresSocket {
     private func transfer() throws(PostgresError) {
         let unsent: Int32 = libpq.PQflush(handle)
         try check(unsent >= 0)
-        // Writing may have read the answer.
+        // Writing may already have read the response.
         guard libpq.PQisBusy(handle) == 1 else { return }
         var socket = pollfd(fd: libpq.PQsocket(handle), events: Int16(POLLIN | (unsent > 0 ? POLLOUT : 0)), revents: 0)
         try check(socket.fd >= 0)
@@ -96,7 +96,7 @@ final class PostgresSocket {
         while case let ready = poll(&socket, 1, Int32(timeouts.silence * 1_000)), ready <= 0 {
             let isInTime: Bool = !limitsAnswerTime || ContinuousClock.now < deadline
             if isInTime, ready < 0 || libpq.isResponding(url, timeouts) { continue }
-            if poll(&socket, 1, 0) <= 0 { throw .unreachable("the server does not answer") }
+            if poll(&socket, 1, 0) <= 0 { throw .unreachable("the server is not responding") }
         }
         try check(libpq.PQconsumeInput(handle) == 1)
     }

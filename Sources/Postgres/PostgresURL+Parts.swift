@@ -5,7 +5,8 @@ extension PostgresURL {
     /// a host, a port or a database, as for `postgres://me:se/cret@db`.
     package var isWellFormed: Bool { Parts(textWithPassword) != nil }
 
-    /// Unlike `description`, it keeps parameters such as `sslmode`, so it can be used to connect. Nil if it is malformed.
+    /// Unlike `description`, it keeps parameters such as `sslmode`, so it can be used to connect. Nil if it is
+    /// malformed.
     package var textWithoutPassword: String? {
         guard var parts = Parts(textWithPassword) else { return nil }
         parts.password = nil

@@ -2,7 +2,7 @@ package import LabEngine
 package import LabFormat
 import LabShell
 
-/// A learner's open attempt: its session, and the store that takes its next lines.
+/// A learner's open attempt: its session, and the store that saves its next lines.
 package final class Attempt: Sendable {
     package enum Opener: Sendable {
         /// Locks the attempt for this run.

@@ -2,7 +2,7 @@ import Foundation
 import Postgres
 import SQLCore
 
-/// Why the store cannot be used. Each text says what to do, and stored work is never lost.
+/// Why the store cannot be used. Each message says what to do, and stored work is never lost.
 package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     case damaged(path: String, detail: String)
     case newer(path: String)

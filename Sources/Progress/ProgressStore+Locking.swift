@@ -2,7 +2,7 @@ import LabEngine
 import SQLCore
 
 /// A terminal locks its attempt. Servers take no lock: they only check that no terminal has one, and rely on
-/// `append` to refuse a line that another server has overtaken.
+/// `append` to refuse a line if another server has appended one first.
 extension ProgressStore {
     /// Finds or begins the attempt of `header` and locks it for this run; the lock is nil for a store in memory.
     ///

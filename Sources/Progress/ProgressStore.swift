@@ -10,7 +10,7 @@ package struct ProgressStore: Sendable {
 
     /// Where the SQLite file is; nil for a store in memory or in PostgreSQL.
     package let folder: URL?
-    /// Where a store in PostgreSQL has the history of terminals, which is local to a machine.
+    /// Where the command history is kept for a store in PostgreSQL. It is local to a machine.
     package var historyFolder: URL?
     let backend: any StoreBackend
 
@@ -44,7 +44,7 @@ package struct ProgressStore: Sendable {
         (folder, backend) = (nil, try PostgresBackend(url, creates: creates, timeouts: timeouts))
     }
 
-    /// Of this process. Nil for SQLite.
+    /// For this process only. Nil for SQLite.
     package var statistics: PoolStatistics? { (backend as? PostgresBackend)?.pool.statistics }
 
     /// `report` gets a line for the log when the database is lost or opened again. It must not use the store.
@@ -52,7 +52,8 @@ package struct ProgressStore: Sendable {
         backend.onReopening(report)
     }
 
-    /// Runs `body` in a transaction that is rolled back if it throws. `savesInput` words errors for a learner's input.
+    /// Runs `body` in a transaction that is rolled back if it throws. `savesInput` selects the error messages for an
+    /// input.
     package func write<T>(
         _ kind: TransactionKind, savesInput: Bool = false, _ body: (Database) throws -> T
     ) throws(ProgressError) -> T {

@@ -1,4 +1,4 @@
-/// What is known about a transaction in a database server that has failed.
+/// What is known about a failed transaction on a database server.
 package enum WriteOutcome: Sendable, Hashable {
     case notWritten
     case inputNotSaved
@@ -6,7 +6,7 @@ package enum WriteOutcome: Sendable, Hashable {
     case unconfirmed
     case inputUnconfirmed
 
-    /// For the person who made the request. It names nothing of the database.
+    /// For the person who made the request. It reveals no details of the database.
     package var advice: String {
         switch self {
         case .notWritten: "Try again in a moment."

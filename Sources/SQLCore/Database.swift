@@ -12,7 +12,7 @@ package final class Database {
         let dialect: Dialect
     }
 
-    /// Some queries contain lists of ids, so their number has no bound.
+    /// Some queries contain lists of ids, so their number is unbounded.
     package static let maxCachedStatements = 500
     private static let parsed = Mutex<[Key: [ParsedStatement]]>([:])
 
@@ -29,7 +29,7 @@ package final class Database {
     /// The number of rows that the last INSERT, UPDATE or DELETE has changed.
     package var changesCount: Int { connection.changesCount }
 
-    /// For a migration or a copy, whose statements can take as long as the store is large.
+    /// For a migration or a copy, whose statements take time proportional to the size of the store.
     package func removeTimeLimits() throws { try connection.removeTimeLimits() }
 
     /// Runs one or more statements. An error fails the transaction, but a later call may be the one that throws it.

@@ -4,7 +4,7 @@ package import Progress
 import SQLCore
 
 /// The grade files that were previewed last. Learners keep working, and a download must still be what its preview
-/// showed, on whichever server.
+/// showed, on any server.
 extension ClassStore {
     package static let maxPreviewsPerClass = 8
     package static let previewSeconds: Int64 = 3_600

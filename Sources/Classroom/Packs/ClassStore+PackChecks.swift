@@ -42,7 +42,7 @@ extension ClassStore {
                 arguments: [state.rawValue, try JSONLine.encode(report), id])
             guard state == .current else { return }
             try Self.makeRoom(in: pack.classID, db)
-            // Its labs are now foreign to the other classes.
+            // Its labs are now excluded from the other classes.
             try ProgressStore.markSchedulesChanged(db)
         }
     }

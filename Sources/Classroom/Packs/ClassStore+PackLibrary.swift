@@ -38,7 +38,7 @@ extension ClassStore {
         return library
     }
 
-    /// Unlike a folder, a database cannot be handed in.
+    /// Unlike a folder, a database cannot be submitted.
     private func isTrusted(by server: LabSearchPath) -> Bool {
         if case .postgres = progress.location { return true }
         let own: String? = progress.folder.map { InstalledPacks(dataFolder: $0).path }

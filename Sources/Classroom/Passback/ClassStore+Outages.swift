@@ -10,7 +10,7 @@ enum Backoff {
     static func seconds(after failures: Int, limit: Int64 = maxSeconds) -> Int64 { min(1 << min(failures, 30), limit) }
 }
 
-/// A platform that cannot be used. Nothing is sent to it until the next try.
+/// A platform that cannot be used. Nothing is sent to it until the next retry.
 package struct PlatformOutage: Sendable, Hashable {
     package let since: Int64
     package let nextTry: Int64
@@ -69,7 +69,7 @@ extension ClassStore {
         }
     }
 
-    /// Call it when the platform has answered. A pause that another request has just started stays.
+    /// Call it when the platform has answered. A pause that another request has just started is kept.
     package func endOutage(of platform: Int64, now: Int64) throws(ProgressError) {
         try progress.write(.concurrent) { db in
             try db.execute(
@@ -77,7 +77,7 @@ extension ClassStore {
         }
     }
 
-    /// Allows the next try at once.
+    /// Allows an immediate retry.
     static func endPause(for classID: Int64, _ db: Database) throws {
         try db.execute(
             sql: """

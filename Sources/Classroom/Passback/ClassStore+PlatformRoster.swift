@@ -30,12 +30,12 @@ extension ClassStore {
         return listed
     }
 
-    /// Ends an update whose pages have all arrived. Members have left if the platform calls them inactive, or if an
+    /// Ends an update whose pages have all arrived. Members have left if the platform marks them inactive, or if an
     /// earlier roster had them and this one does not. Those who have launched since `started` stay.
     ///
     /// Somebody who has left keeps their work, as a learner. Without any work, they are removed.
     ///
-    /// - Parameter inactive: Subjects.
+    /// - Parameter inactive: The subjects of the inactive members.
     package func finishRoster(
         of classID: Int64, active: Set<Int64>, inactive: Set<String>, started: Int64
     ) throws(ProgressError) {

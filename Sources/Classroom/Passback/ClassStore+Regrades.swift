@@ -29,7 +29,7 @@ package struct GradeToSend: Sendable {
 extension ClassStore {
     /// Keeps transactions short.
     static let rowsPerTransaction = 200
-    /// A class in use is also graded this often without a noted change, which covers an edited lab.
+    /// An active class is also regraded at this interval without a recorded change, in case a lab was edited.
     private static let reconcileSeconds: Int64 = 600
 
     /// Read the grades after this, and pass them to `queue`.

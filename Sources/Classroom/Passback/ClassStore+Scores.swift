@@ -4,7 +4,7 @@ import SQLCore
 extension ClassStore {
     /// For each class.
     package static let maxScoreLogEntries = 10_000
-    /// A refused score is tried again after about an hour, then two, up to a day; this often in all.
+    /// The maximum number of tries for a refused score. The delay starts at about an hour and doubles, up to a day.
     private static let maxRefusals = 12
 
     /// New scores are due at time 0, so they come before retries and repeated checks.

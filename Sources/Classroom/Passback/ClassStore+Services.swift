@@ -57,7 +57,7 @@ extension ClassStore {
         if db.changesCount > 0 { try ProgressStore.noteGradeChange(in: classID, db) }
     }
 
-    /// Takes the line items that a platform has listed. Those that it no longer lists get no scores.
+    /// Stores the line items that a platform has listed. Those that it no longer lists get no scores.
     ///
     /// - Parameter labs: The resource ids that name a lab.
     package func setLineItems(_ items: [LineItem], from list: PlatformList, labs: Set<String>) throws(ProgressError) {

@@ -6,7 +6,7 @@ import SQLCore
 package struct PassbackReport: Sendable {
     package struct Column: Sendable {
         package let lab: String
-        /// Its name on the platform, if that has listed it.
+        /// Its name on the platform, if the platform has listed it.
         package let label: String?
         package let isDeleted: Bool
         package fileprivate(set) var counts: [ScoreState: Int] = [:]

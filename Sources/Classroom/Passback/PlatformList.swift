@@ -46,7 +46,7 @@ extension ClassStore {
     /// If a server dies during a fetch, another one repeats it after this time.
     private static let fetchSeconds: Int64 = 120
 
-    /// Has the list fetched as soon as possible.
+    /// Schedules an immediate fetch of the list.
     package func request(_ kind: PlatformList.Kind, of classID: Int64) throws(ProgressError) {
         try progress.write { db in
             try Self.request(kind, of: classID, db)
@@ -87,7 +87,7 @@ extension ClassStore {
         }
     }
 
-    /// Takes the platform's list that has been due longest. Pass it to `finishFetch` afterwards.
+    /// Claims the platform's most overdue list. Pass it to `finishFetch` afterwards.
     package func startFetch(from platform: Int64, now: Int64) throws(ProgressError) -> PlatformList? {
         try progress.write(.concurrent) { db in
             let query = """

@@ -4,7 +4,7 @@ import SQLCore
 package enum ScoreState: String, Sendable, CaseIterable {
     case waiting
     case sent
-    /// It is tried again with growing delays, after a launch, and on request.
+    /// It is retried with backoff, after a launch, and on request.
     case refused
     /// The platform has a grade that we did not send, and keeps it.
     case kept
@@ -37,7 +37,7 @@ package struct QueuedScore: Sendable {
 
     package var score: Score { Score(Double(points), of: Double(maxPoints)) }
 
-    /// The platform has accepted this very score before.
+    /// The platform has accepted this exact score before.
     package var isConfirmed: Bool { wasSent && offered.count == 1 }
 
     static let query = """
@@ -65,7 +65,7 @@ package struct QueuedScore: Sendable {
     }
 }
 
-/// What became of an attempt to send a score.
+/// The outcome of an attempt to send a score.
 package enum ScoreOutcome: Sendable, Hashable {
     case sent
     case failed(String)

@@ -57,7 +57,7 @@ struct ScoreUpdate {
         return unwanted.map { ScoreUpdate(key: $0, person: 0, grade: nil) } + updates
     }
 
-    /// The stamp rises by at least a second, whatever the clock says, because Moodle compares whole seconds.
+    /// The stamp increases by at least a second, regardless of the clock, because Moodle compares whole seconds.
     func apply(in classID: Int64, now: Int64, _ db: Database) throws {
         guard let grade else {
             return try db.execute(

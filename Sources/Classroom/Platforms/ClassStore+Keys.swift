@@ -9,7 +9,7 @@ extension ClassStore {
     /// The key that all servers on this store sign with. It is generated on first use.
     package func signingKey(clock: Int64) throws -> SigningKey { try publishedKeys(clock: clock)[0] }
 
-    /// The signing key, and then the previous one, whose messages may still be on their way.
+    /// The signing key, and then the previous one, whose messages may still be in flight.
     package func publishedKeys(clock: Int64) throws -> [SigningKey] {
         var stored: [Data] = try progress.read { try Data.fetchAll($0, sql: Self.newestKeys) }
         if stored.isEmpty {

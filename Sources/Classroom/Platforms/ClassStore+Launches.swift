@@ -6,12 +6,12 @@ import SQLCore
 package struct Arrival: Sendable {
     package let person: Person
     package let labClass: LabClass
-    /// Never that of administrator.
+    /// Never the administrator role.
     package let role: Role
 }
 
 extension ClassStore {
-    /// Uses up the launch's nonce, and creates or updates its class, person and membership.
+    /// Consumes the launch's nonce, and creates or updates its class, person and membership.
     ///
     /// - Parameter expires: When the login that the nonce belongs to expires.
     /// - Throws: `LTIError` if the nonce has been used, or the person has no role in the course.

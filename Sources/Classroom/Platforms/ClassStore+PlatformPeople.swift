@@ -2,7 +2,7 @@ package import LTI
 package import Progress
 import SQLCore
 
-/// People who come from a platform. Only its id for them identifies them, never a name.
+/// People who come from a platform. They are identified only by the platform's user id, never by name.
 extension ClassStore {
     /// For somebody whose name is withheld or cannot be used.
     private static let placeholderName = "Participant"
@@ -86,7 +86,7 @@ extension ClassStore {
         return LearnerName.normalized(start).flatMap { LearnerName.isReserved($0) ? nil : $0 }
     }
 
-    /// Names are unique in each class, so a namesake gets a number.
+    /// Names are unique in each class, so a duplicate name gets a number.
     private static func giveFreeName(
         like name: String, to person: inout Person, joining classID: Int64?, _ db: Database
     ) throws {

@@ -55,7 +55,8 @@ extension ClassStore {
         }
     }
 
-    /// - Throws: `ProgressError.rejected` if a setting is not valid, or the issuer and client id are registered already.
+    /// - Throws: `ProgressError.rejected` if a setting is not valid, or the issuer and client id are registered
+    ///   already.
     @discardableResult
     package func register(_ platform: Platform, clock: Int64) throws(ProgressError) -> RegisteredPlatform {
         let platform: Platform = try Self.validated(platform)
@@ -82,7 +83,7 @@ extension ClassStore {
         }
     }
 
-    /// Changes any setting but the issuer and the client id, to which people's identities belong.
+    /// Changes any setting except the issuer and the client id, which people's identities depend on.
     @discardableResult
     package func changePlatform(
         _ id: Int64, _ change: (inout Platform) -> Void

@@ -11,7 +11,7 @@ extension ClassStore {
         return code
     }
 
-    /// Uses up a code, and returns when it would have expired. Nil if it is not valid, which needs no write.
+    /// Consumes a code, and returns when it would have expired. Nil if it is not valid, which needs no write.
     package func takeRegistrationCode(_ code: String, clock: Int64) throws(ProgressError) -> Int64? {
         let rows = "FROM registration_code WHERE hash = ? AND expires > ?"
         let arguments: StatementArguments = [Token.hash(code), clock]

@@ -21,7 +21,7 @@ package final class ClassReplayer: Sendable {
         (self.classes, self.grader, self.report) = (classes, grader, report)
     }
 
-    /// From now on, this continues what a restart, a storage error or another server has left.
+    /// Starts resuming replays left unfinished by a restart, a storage error or another server.
     package func start() {
         resumeAll()
         Lease.poll(for: self) { $0.resumeAll() }

@@ -1,7 +1,7 @@
 /// A link to a lab that a platform adds to its course.
 package struct DeepLink: Sendable, Hashable {
     static let type: JSON = "ltiResourceLink"
-    /// Platforms store titles in columns of this many code points.
+    /// Platforms limit titles to this many code points.
     private static let maxTitleLength = 255
 
     private let lab: String

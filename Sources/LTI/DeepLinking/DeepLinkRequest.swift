@@ -2,7 +2,7 @@
 package struct DeepLinkRequest: Sendable {
     private static let claimPrefix = "https://purl.imsglobal.org/spec/lti-dl/claim/"
     private static let responseSeconds: Int64 = 10 * 60
-    /// Platforms refuse a token that is issued in their future.
+    /// Platforms reject a token whose issue time is ahead of their clock.
     private static let backdatingSeconds: Int64 = 60
 
     /// Where the browser posts the response.

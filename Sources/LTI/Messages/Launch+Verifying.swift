@@ -2,7 +2,7 @@ extension Launch {
     /// How far a platform's clock may differ from ours.
     package static let maxSkewSeconds: Int64 = 5 * 60
 
-    /// Checks everything but whether the nonce has been used before.
+    /// Checks everything except whether the nonce has been used before.
     ///
     /// - Parameters:
     ///   - key: The platform's key with the token's key id; nil if it has none.
@@ -17,7 +17,7 @@ extension Launch {
         self.init(verified: token.claims)
         try checkParties(platform)
         try checkTimes(clock: Double(clock))
-        guard claims["nonce"].string == nonce else { throw LTIError("The token's nonce is not that of this login.") }
+        guard claims["nonce"].string == nonce else { throw LTIError("The token's nonce does not match this login.") }
         try checkMessage()
     }
 

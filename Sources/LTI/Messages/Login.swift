@@ -1,4 +1,4 @@
-/// A login that waits for its launch. It travels as the signed `state`, so starting one stores nothing.
+/// A login that is waiting for its launch. It is sent as the signed `state`, so starting one stores nothing.
 package struct Login: Sendable {
     /// Long enough to sign in to the platform in between.
     package static let lifetimeSeconds: Int64 = 15 * 60

@@ -62,7 +62,7 @@ extension ServiceClient {
 
     static func list(_ value: JSON, count: inout Int, limit: Int, of name: String) throws -> [JSON] {
         guard case .array(let elements) = value else {
-            throw ServiceError(.failed, "The platform's answer is not a list of \(name).")
+            throw ServiceError(.failed, "The platform's response is not a list of \(name).")
         }
         count += elements.count
         guard count <= limit else {

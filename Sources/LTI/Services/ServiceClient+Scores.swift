@@ -80,9 +80,9 @@ extension ServiceClient {
         let url = "\(base)\(base.contains("?") ? "&" : "?")user_id=\(Self.encoded(subject))"
         var (scores, count): ([String: Score], Int) = ([:], 0)
         try forEachPage(at: url, scope: .results, type: "application/vnd.ims.lis.v2.resultcontainer+json") { page in
-            // Something else than a list counts as a refusal, so that it does not hold up the scores.
+            // Anything other than a list counts as a refusal, so that it does not hold up the scores.
             guard case .array = page else {
-                throw ServiceError(.refused(status: nil), "The platform's answer is not a list of grades.")
+                throw ServiceError(.refused(status: nil), "The platform's response is not a list of grades.")
             }
             for result in try Self.list(page, count: &count, limit: Self.maxMembers, of: "grades") {
                 let maximum: Double = Self.number(result["resultMaximum"]) ?? 1

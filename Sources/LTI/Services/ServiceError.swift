@@ -17,7 +17,7 @@ package struct ServiceError: Error, Sendable, Hashable, CustomStringConvertible 
     package let kind: Kind
     /// Whole sentences.
     package let description: String
-    /// The start of what the platform answered, on one line.
+    /// The start of the platform's response, on one line.
     package let detail: String
 
     package init(_ kind: Kind, _ description: String, detail: String = "") {
@@ -49,7 +49,7 @@ package struct ServiceError: Error, Sendable, Hashable, CustomStringConvertible 
 
     package var isRefusal: Bool { if case .refused = kind { true } else { false } }
 
-    /// Each platform has its own form of errors, so this takes the texts of any JSON. A page of HTML is left out.
+    /// Each platform has its own error format, so this extracts the strings from any JSON. HTML is ignored.
     private static func detail(of response: HTTPClient.Response) -> String {
         let start: Data = response.body.prefix(16 << 10)
         let text: String =

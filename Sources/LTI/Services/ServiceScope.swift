@@ -6,7 +6,7 @@ package enum ServiceScope: String, Sendable, CaseIterable {
     case scores = "https://purl.imsglobal.org/spec/lti-ags/scope/score"
     case members = "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly"
 
-    /// Completes "permission to".
+    /// Completes the phrase "permission to".
     var purpose: String {
         switch self {
         case .lineItems, .readLineItems: "list grade columns"

@@ -18,7 +18,7 @@ package struct TicketSigner: Sendable, Hashable {
 
     package func claims(of ticket: String, for purpose: String, clock: Int64) throws(LTIError) -> JSON {
         let parts: [String] = ticket.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-        // Comparing codes of the codes takes a time that says nothing about the right one.
+        // Compares MACs of the MACs, so that the timing reveals nothing about the correct one.
         guard parts.count == 2, code(of: parts[1], for: "") == code(of: code(of: parts[0], for: purpose), for: ""),
             let content = Data(base64URL: parts[0]).flatMap(JSON.init(data:))?.elements, content.count == 2
         else { throw LTIError("The \(purpose) was not started on this server.") }

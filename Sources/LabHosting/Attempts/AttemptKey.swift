@@ -37,7 +37,7 @@ package struct AttemptKey: Sendable, Hashable {
         PersistedSession.isStored(mode: mode, startsAtStep: start != nil) && StartingPoint.hosted(as: lab) == nil
     }
 
-    /// The name under which the store has its scratch work and its running input.
+    /// The key for its scratch work and its running input in the store.
     var scratch: Scratch {
         Scratch(learner: learner, lab: lab, variant: mode.rawValue + (practiceSeed.map { " \($0)" } ?? ""))
     }

@@ -3,12 +3,12 @@ import Progress
 import Synchronization
 
 extension HostedAttempt {
-    /// How often a form may lose the race for the next line before its page counts as outdated.
+    /// How many times a form may lose the race for the next line before its page counts as outdated.
     private static let maxConflicts = 8
 
     /// Handles inputs from a page that showed `version`: on the copy if the page showed that.
     ///
-    /// The same inputs from the same page are handled once, however often they arrive and on whichever servers.
+    /// The same inputs from the same page are handled once, even if they arrive repeatedly or on different servers.
     package func submit(_ inputs: [TypedInput], version: PageVersion) async throws(HostingError) -> LiveAttempt {
         let pending = PendingInput(text: inputs.last?.text ?? "", version: version, count: inputs.count)
         slot.state.withLock { $0.pending.append(pending) }

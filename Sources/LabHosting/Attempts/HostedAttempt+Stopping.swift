@@ -3,7 +3,8 @@ import Synchronization
 
 /// Stop, and the page's "Running", for an input on any server.
 ///
-/// A quick input writes nothing for this. A slow one is announced in the store, and its server polls for a `StopSignal`.
+/// A quick input writes nothing for this. A slow one is announced in the store, and its server polls for a
+/// `StopSignal`.
 extension HostedAttempt {
     private static let pollInterval = Duration.milliseconds(300)
     /// Well within `RunningInput.lifetimeSeconds`.

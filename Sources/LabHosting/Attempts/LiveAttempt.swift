@@ -16,7 +16,7 @@ package struct LiveAttempt: Sendable {
     package internal(set) var otherAttempts: [OtherAttempt] = []
     private var storedBox = CopyOnWrite(Stored())
 
-    /// What it is compared with the store by, besides its journals.
+    /// The state that is compared with the store, in addition to its journals.
     struct Stored: Sendable {
         /// The state of the other attempts when they were read.
         var siblings: [WorkHead.Sibling] = []
@@ -59,7 +59,7 @@ package struct LiveAttempt: Sendable {
         continued(to: try own.handling(typed, clock: clock))
     }
 
-    /// The attempt after further inputs to the learner's own workspace. A copy does not outlast them.
+    /// The attempt after further inputs to the learner's own workspace. They discard any copy.
     func continued(to workspace: Workspace) -> LiveAttempt {
         let added: Int = workspace.session.journal.lines.count - session.journal.lines.count
         guard added > 0 else { return self }

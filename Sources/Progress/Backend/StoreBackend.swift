@@ -5,7 +5,8 @@ protocol StoreBackend: Sendable {
     /// For messages: a path, or a URL without its password.
     var name: String { get }
 
-    /// Commits when `body` returns, and rolls back when it throws. `savesInput` words errors for a learner's input.
+    /// Commits when `body` returns, and rolls back when it throws. `savesInput` selects the error messages for an
+    /// input.
     func transaction<T>(
         _ kind: TransactionKind, savesInput: Bool, _ body: (Database) throws -> T
     ) throws(ProgressError) -> T

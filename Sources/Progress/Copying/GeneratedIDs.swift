@@ -8,7 +8,7 @@ enum GeneratedIDs {
         FROM information_schema.columns WHERE table_schema = current_schema() AND is_identity = 'YES'
         """
 
-    /// The highest id that was ever given out, by table.
+    /// The highest id that was ever assigned, by table.
     static func highest(_ db: Database) throws -> [String: Int64] {
         let query: String =
             db.dialect == .sqlite

@@ -2,7 +2,7 @@ import Foundation
 import Postgres
 import SQLCore
 
-/// Copies a whole store as of one moment, between SQLite and PostgreSQL in any direction. The source is not changed.
+/// Copies a snapshot of a whole store between SQLite and PostgreSQL, in either direction. The source is not changed.
 package struct StoreCopy: Sendable, Encodable {
     /// Without passwords.
     package let from: String
@@ -14,7 +14,7 @@ package struct StoreCopy: Sendable, Encodable {
     /// Their rows belong to the processes that use the source.
     static let transientTables: Set<String> = ["lease", "rate_limit", "running_input", "stop_signal"]
 
-    /// The destination gets everything or nothing.
+    /// The copy is atomic.
     package static func run(from source: StoreLocation, to destination: StoreLocation) throws(ProgressError)
         -> StoreCopy
     {

@@ -3,7 +3,7 @@ import GRDB
 import Postgres
 import SQLCore
 
-/// A store as of one moment, with the tables of this version. Reading it does not hold up the servers that use the store.
+/// A consistent view of a store, with the tables of this version. Reading it does not block running servers.
 struct StoreSnapshot {
     private enum Source {
         /// A temporary copy of the file.
@@ -54,7 +54,7 @@ struct StoreSnapshot {
             where error.resultCode == .SQLITE_FULL || error.extendedResultCode == .SQLITE_IOERR_WRITE
         {
             throw ProgressError.rejected(
-                "There is no room for a temporary copy of \(path). Set TMPDIR to a folder with more space.")
+                "There is not enough space for a temporary copy of \(path). Set TMPDIR to a folder with more space.")
         }
         return copy
     }

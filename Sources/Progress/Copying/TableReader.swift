@@ -3,13 +3,13 @@ import SQLCore
 /// Reads a table in the order of its key, a few megabytes at a time.
 struct TableReader {
     static let maxRows = 1_024
-    /// A row that is larger comes alone.
+    /// A larger row is read in a batch of its own.
     static let maxBytes = 4 << 20
 
     private let table: Table
     /// The key of the last row that was read.
     private var position: [SQLValue] = []
-    /// Follows the size of the rows, so that large ones are not measured again and again.
+    /// Adapts to the size of the rows, so that large ones are not measured repeatedly.
     private var lookahead = 16
 
     init(_ table: Table) {

@@ -6,9 +6,9 @@ import Synchronization
 
 /// Locks an attempt for one run with an advisory lock, which the database releases when the run's connection ends.
 ///
-/// The lock does not survive a restart of the database. A line is still only appended after the one that its run knows.
+/// The lock does not survive a restart of the database. Appending still checks that the run has seen the last line.
 final class AdvisoryAttemptLock: StoreLock {
-    /// Has the connection that holds the lock. Nil once it is released.
+    /// Owns the connection that holds the lock. Nil once it is released.
     private let session: Mutex<PostgresPool?>
 
     /// - Throws: `ProgressError.attemptTaken` if the attempt is locked already.
@@ -31,7 +31,8 @@ final class AdvisoryAttemptLock: StoreLock {
         }
     }
 
-    /// Runs take turns to check and lock. The last lock waits only for transactions that have called `isFree`.
+    /// Checking and locking are serialized across runs. The last lock waits only for transactions that have called
+    /// `isFree`.
     private static func lock(_ attempt: SavedAttempt, _ db: Database) throws {
         try db.execute(sql: "SELECT pg_advisory_xact_lock(hashtextextended('run', ?))", arguments: [attempt.id])
         if let holder = try holder(of: attempt, db) {

@@ -30,7 +30,7 @@ final class PostgresBackend: StoreBackend {
         }
     }
 
-    /// Another server may be migrating, and for longer than a lock is usually waited for.
+    /// Another server may be migrating, which can take longer than the usual lock timeout.
     private func migrate() throws {
         let start: [String] = ["BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE", "SET LOCAL lock_timeout = 0"]
         try pool.transaction(start: start, isReadOnly: false) { db in

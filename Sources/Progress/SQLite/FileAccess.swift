@@ -1,4 +1,4 @@
-// The compiler takes `stat` for a part of whichever C module was built with its header first.
+// The compiler treats `stat` as part of whichever C module was built with its header first.
 import CDispatch
 import Foundation
 

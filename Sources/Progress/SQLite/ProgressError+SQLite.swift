@@ -20,7 +20,7 @@ extension ProgressError {
         case .SQLITE_IOERR where Self.isWriteFailure(error.extendedResultCode):
             self = savesInput ? .unwritten(path: path, detail: detail) : .noRoom(path: path, detail: detail)
         case .SQLITE_FULL: self = savesInput ? .full(path: path) : .noRoom(path: path, detail: detail)
-        // A sound file never gives these: a table or column is missing, or an index contradicts its table.
+        // An intact file never causes these: a table or column is missing, or an index contradicts its table.
         case .SQLITE_NOTADB, .SQLITE_CORRUPT, .SQLITE_ERROR, .SQLITE_CONSTRAINT, .SQLITE_MISMATCH, .SQLITE_SCHEMA,
             .SQLITE_FORMAT, .SQLITE_TOOBIG:
             self = .damaged(path: path, detail: detail)

@@ -1,4 +1,4 @@
-// The compiler takes `stat` for a part of whichever C module was built with its header first.
+// The compiler treats `stat` as part of whichever C module was built with its header first.
 import CDispatch
 import Foundation
 import GRDB
@@ -21,7 +21,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
 
     private let path: String
     private let folder: URL?
-    /// Held while the folder's lock is waited for, so that this program's threads need not poll for it among themselves.
+    /// Held while waiting for the folder's lock, so that this program's threads need not poll for it among themselves.
     private let mutex = NSLock()
     private(set) var database: DatabaseQueue
     private var file: FileID?
@@ -91,7 +91,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         folder.flatMap { AttemptLock.holder(of: attempt, in: $0) }
     }
 
-    /// Rewrites the file, so that nothing of deleted rows stays in it.
+    /// Rewrites the file, so that no data from deleted rows remains in it.
     func cleanUp(afterDeleting attempts: [SavedAttempt]) {
         guard let folder else { return }
         for attempt in attempts { AttemptLock.removeFile(of: attempt, in: folder) }

@@ -2,11 +2,11 @@ import SQLCore
 
 /// A form that a server has been working on for a while.
 package struct RunningInput: Sendable, Hashable {
-    /// Unless its server announces it again, it no longer counts after this time.
+    /// It expires after this time unless its server announces it again.
     package static let lifetimeSeconds = 10
 
     package let token: String
-    /// Of the page that sent the form.
+    /// The version of the page that sent the form.
     package let version: Int
     /// How many inputs the form has.
     package let inputs: Int

@@ -18,7 +18,7 @@ package final class Lease: Sendable {
 
     /// Nil if another holder has it.
     ///
-    /// - Parameter whenRenewed: Called after each try to renew it, also one that has failed.
+    /// - Parameter whenRenewed: Called after each renewal attempt, even a failed one.
     package init?(
         _ name: String, in store: ProgressStore, whenRenewed: @escaping @Sendable (Lease) -> Void = { _ in }
     ) throws(ProgressError) {

@@ -1,7 +1,7 @@
 import SQLCore
 
 extension ProgressStore {
-    /// Lets `update` read and change the expiry times of some names, as one step across all servers.
+    /// Lets `update` read and change the expiry times of some names, atomically across all servers.
     ///
     /// It may be called twice. If it changes nothing, nothing is written. Times are in milliseconds since 1970.
     package func updateRateLimits<Value>(

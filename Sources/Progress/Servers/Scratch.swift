@@ -4,12 +4,12 @@ package import LabEngine
 package struct Scratch: Sendable, Hashable {
     /// A `token` is random, and tells the work apart from earlier and later work under the same name.
     package enum Change: Sendable {
-        /// `origin` identifies the state that the first input applies to. This replaces work with another origin, and is
-        /// refused if there is work with the same.
+        /// `origin` identifies the state that the first input applies to. This replaces work with another origin, and
+        /// is refused if there is work with the same origin.
         case start(token: String, origin: String, firstLine: JournalLine? = nil, addsLearner: Bool)
         /// `index` counts from 1.
         case append(JournalLine, index: Int, token: String)
-        /// Nil removes the work whatever its token.
+        /// Nil removes the work regardless of its token.
         case remove(token: String?)
     }
 

@@ -3,7 +3,7 @@ package import SQLCore
 /// Notes that grades may have to be sent to a platform. Each note is written in the transaction that changes the grade,
 /// so that a crash cannot separate the two. Classes without a platform get none.
 extension ProgressStore {
-    /// A run of changes, such as a verification, has its class graded at most this often.
+    /// The minimum interval between regrades of a class during a burst of changes, such as a verification.
     package static let regradePauseSeconds = 3
 
     /// Any grade of the class may have changed.
