@@ -1,4 +1,6 @@
 import LabHosting
+import Postgres
+import Progress
 
 /// The values of metrics without labels. Those of several processes add up.
 struct Figures: Sendable, Codable, Equatable {
@@ -15,6 +17,18 @@ struct Figures: Sendable, Codable, Equatable {
 extension Figures {
     /// Those of this process. It does not use the database.
     init(of host: LabHost) {
-        self.init(values: [:])
+        let hosted: LabHost.Statistics = host.statistics
+        values = [
+            .inputs: Double(hosted.handledInputs), .replayedInputs: Double(hosted.replayedInputs),
+            .openAttempts: Double(hosted.openAttempts),
+        ]
+        guard let pool = host.store.statistics else { return }
+        values[.connections] = Double(pool.open)
+        values[.connectionsInUse] = Double(pool.inUse)
+        values[.connectionLimit] = Double(pool.size)
+        values[.transactions] = Double(pool.transactions)
+        values[.failedTransactions] = Double(pool.failedTransactions)
+        values[.transactionSeconds] = pool.transactionSeconds
+        values[.connectionWaitSeconds] = pool.waitSeconds
     }
 }

@@ -5,6 +5,8 @@ enum Metric: String, Sendable, Codable, CaseIterable {
     case draining
     case requests = "http_requests_total"
     case requestSeconds = "http_request_duration_seconds"
+    case inputs = "inputs_total"
+    case replayedInputs = "replayed_inputs_total"
     case openAttempts = "open_attempts"
     case workers
     case workerFailures = "worker_failures_total"
@@ -12,6 +14,13 @@ enum Metric: String, Sendable, Codable, CaseIterable {
     case workerMemory = "worker_memory_bytes"
     case workerMemoryLimit = "worker_memory_limit_bytes"
     case storeUp = "store_up"
+    case connections = "store_connections"
+    case connectionsInUse = "store_connections_in_use"
+    case connectionLimit = "store_connection_limit"
+    case transactions = "store_transactions_total"
+    case failedTransactions = "store_failed_transactions_total"
+    case transactionSeconds = "store_transaction_seconds_total"
+    case connectionWaitSeconds = "store_connection_wait_seconds_total"
 
     var name: String { "shardlab_" + rawValue }
     var isCounter: Bool { rawValue.hasSuffix("_total") }
@@ -24,6 +33,8 @@ enum Metric: String, Sendable, Codable, CaseIterable {
         case .draining: "1 while the server is stopping."
         case .requests: "Answered requests."
         case .requestSeconds: "Time until the response was ready."
+        case .inputs: "Inputs of learners that were handled."
+        case .replayedInputs: "Stored inputs that ran again, to open an attempt or to catch up with another server."
         case .openAttempts: "Attempts in the workers' memory."
         case .workers: "Running worker processes."
         case .workerFailures: "Workers that crashed, were killed or could not start. Each is replaced."
@@ -31,6 +42,13 @@ enum Metric: String, Sendable, Codable, CaseIterable {
         case .workerMemory: "Resident memory of all workers."
         case .workerMemoryLimit: "Above this, the largest worker is killed."
         case .storeUp: "1 if the database answers."
+        case .connections: "Open connections to PostgreSQL."
+        case .connectionsInUse: "Connections that are in a transaction."
+        case .connectionLimit: "The most connections that the pools open."
+        case .transactions: "Transactions in PostgreSQL."
+        case .failedTransactions: "Transactions that failed because of the database."
+        case .transactionSeconds: "Time spent in transactions."
+        case .connectionWaitSeconds: "Time spent waiting for a connection."
         }
     }
 }

@@ -63,7 +63,12 @@ struct Serve: ParsableCommand {
 
     func run() throws {
         try operation.startLog()
-        try workers.runIfWorker(data: data, labs: labs)
+        do {
+            try workers.runIfWorker(data: data, labs: labs)
+        } catch let error as any UserError {
+            ServerLog.error("A worker cannot start. \(error.message)")
+            throw ExitStatus.usageError
+        }
         let metricsToken = try operation.metricsToken()
         try data.checkIsUnambiguous()
         let library = try labs.searchPath(data)
@@ -92,6 +97,7 @@ struct Serve: ParsableCommand {
         Lease.releaseAll()
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.
+        guard store.folder != nil else { return }
         try Problem.wrapping { () throws(ProgressError) in _ = try store.serverAddress() }
     }
 }
