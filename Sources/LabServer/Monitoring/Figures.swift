@@ -1,3 +1,4 @@
+import Classroom
 import LabHosting
 import Postgres
 import Progress
@@ -15,6 +16,13 @@ struct Figures: Sendable, Codable, Equatable {
 }
 
 extension Figures {
+    init(of grades: PassbackFigures) {
+        values = [
+            .waitingGrades: Double(grades.waiting), .oldestGradeSeconds: Double(grades.oldestWaitingSeconds),
+            .refusedGrades: Double(grades.refused), .unavailablePlatforms: Double(grades.unavailablePlatforms),
+        ]
+    }
+
     /// Those of this process. It does not use the database.
     init(of host: LabHost) {
         let hosted: LabHost.Statistics = host.statistics

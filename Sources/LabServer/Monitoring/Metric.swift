@@ -21,6 +21,10 @@ enum Metric: String, Sendable, Codable, CaseIterable {
     case failedTransactions = "store_failed_transactions_total"
     case transactionSeconds = "store_transaction_seconds_total"
     case connectionWaitSeconds = "store_connection_wait_seconds_total"
+    case waitingGrades = "grades_waiting"
+    case oldestGradeSeconds = "grades_oldest_waiting_seconds"
+    case refusedGrades = "grades_refused"
+    case unavailablePlatforms = "platforms_unavailable"
 
     var name: String { "shardlab_" + rawValue }
     var isCounter: Bool { rawValue.hasSuffix("_total") }
@@ -49,6 +53,10 @@ enum Metric: String, Sendable, Codable, CaseIterable {
         case .failedTransactions: "Transactions that failed because of the database."
         case .transactionSeconds: "Time spent in transactions."
         case .connectionWaitSeconds: "Time spent waiting for a connection."
+        case .waitingGrades: "Grades that have not been sent to their platform yet."
+        case .oldestGradeSeconds: "The age of the oldest of them."
+        case .refusedGrades: "Grades that a platform has refused."
+        case .unavailablePlatforms: "Platforms whose last request failed."
         }
     }
 }

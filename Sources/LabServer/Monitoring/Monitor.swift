@@ -1,3 +1,4 @@
+import Classroom
 import Foundation
 import LabEngine
 import LabHosting
@@ -15,12 +16,16 @@ package final class Monitor: Sendable {
     private let workers: WorkerPool?
     private let startTime = Date()
     private let store: Probe<Result<Void, ProgressError>>
+    private let grades: Probe<Figures>
     private let wasStoreUp = Atomic(true)
 
     init(host: LabHost, workers: WorkerPool?) {
         (self.host, self.workers) = (host, workers)
         store = Probe(lifetime: .milliseconds(500)) { [store = host.store] in
             Result { () throws(ProgressError) in _ = try store.serverAddress() }
+        }
+        grades = Probe(lifetime: .seconds(1)) { [classes = ClassStore(host.store)] in
+            (try? classes.passbackFigures(now: PersistedSession.now())).map { Figures(of: $0) }
         }
     }
 
@@ -44,6 +49,7 @@ package final class Monitor: Sendable {
             .storeUp: isUp ? 1 : 0,
         ])
         page.add(own + Figures(of: host) + (workers?.figures ?? Figures()))
+        if isUp, let queue = await grades.value() { page.add(queue) }
         requests.write(to: &page)
         return page
     }
