@@ -95,7 +95,7 @@ def stop(cluster: Cluster, _: Person, learner: Person):
 
 def playback(cluster: Cluster, _: Person, learner: Person):
     learner.path = "/labs/scale-out/overview"
-    for line in ['sh.shardCollection("shop.kept", { _id: "hashed" })', "wait(20)"]:
+    for line in ['sh.shardCollection("shard_test.test_coll", { key: 1 })', 'wait("10s")']:
         learner.type(line)
     first, second = twice(learner, f"{learner.path}/film")
     expect('class="frame"' in first and first == second, "the servers play different frames")

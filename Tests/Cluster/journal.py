@@ -15,7 +15,7 @@ from postgres import Postgres
 from program import Program
 
 LINES = [
-    "db.kept.insertOne({ at: new Date(), chance: Math.random() })", "db.kept.find()", "wait(3)", "sh.status()",
+    "db.kept.insertOne({ at: new Date(), chance: Math.random() })", "db.kept.find()", 'wait("3s")', "sh.status()",
     "total = db.kept.countDocuments() + 1", "db.kept.updateMany({}, { $inc: { seen: 1 } })", "notDefined",
 ]
 QUERY = "SELECT json FROM line ORDER BY attempt, n"
