@@ -13,6 +13,7 @@ from program import LIMIT_SECONDS, Program
 
 # More than a server has threads for its queries.
 BLOCKED_REQUESTS = 100
+LOGGED = ["The database does not answer.", "The database answers again."]
 
 
 def prove(program: Program, postgres: Postgres, _: random.Random) -> str:
@@ -75,8 +76,8 @@ def while_down(cluster: Cluster, learner: Person, instructor: Person):
 def recover(cluster: Cluster, learner: Person):
     for node in cluster.nodes:
         node.wait_until_ready()
-        messages = [event["message"] for event in node.events() if event["message"].startswith("The database")]
-        expect(messages[-2:] == ["The database does not answer.", "The database answers again."], f"logged: {messages}")
+        messages = [event["message"] for event in node.events() if event["message"] in LOGGED]
+        expect(messages[-2:] == LOGGED, f"logged: {messages}")
     cluster.wait_for_proxy()
     learner.insert()
     learner.insert()
