@@ -20,7 +20,7 @@ enum SessionCookie {
     }
 
     /// Browsers send a cookie to all ports of a host, so its name includes the port. That is the port of the public
-    /// URL, because a load balancer may send each server its own in the `Host` header.
+    /// URL, because a load balancer may put each server's own port in the `Host` header.
     private static func name(_ authority: String) -> String {
         let port = authority.split(separator: ":").last.flatMap { Int($0) } ?? 80
         return "shardlab-\(port)"

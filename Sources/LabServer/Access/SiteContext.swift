@@ -27,7 +27,7 @@ package struct SiteContext: RequestContext {
     var publicURL: SiteURL?
     /// The site's address as the browser knows it.
     var siteURL = SiteURL(isSecure: false, authority: "localhost")
-    /// Besides those on this machine.
+    /// In addition to the proxies on this machine.
     var trustedProxies: [AddressRange] = []
     /// Nil if nobody is signed in.
     var knownVisitor: Visitor?

@@ -18,7 +18,7 @@ final class JoinLimiter: Sendable {
 
     private static let refillMs: Int64 = 60_000
     private static let inUseMs: Int64 = 30 * 60_000
-    /// A code that stays in use is noted again this often, because that is a write.
+    /// A code that stays in use is recorded again only this often, because that needs a write.
     private static let renewalMs: Int64 = 5 * 60_000
 
     /// Its entry in the store is the time at which it is full again.

@@ -23,7 +23,7 @@ enum LTIPage {
         let advice: String =
             isRegistration
             ? "Correct this and try again, or ask ShardLab's administrator for a new registration link."
-            : "Go back to your course and open the link again. If this message comes back, send it to your instructor."
+            : "Go back to your course and open the link again. If this error persists, send it to your instructor."
         let content: Markup = "<p class=\"lead\" role=\"alert\">\(error.description)</p><p class=\"dim\">\(advice)</p>"
         return .page(page("The \(subject) was refused", content: content), status: status)
     }
@@ -32,7 +32,7 @@ enum LTIPage {
     static func newWindow(login: String, inFrame: String) -> Response {
         let content: Markup = """
             <div id="before">
-              <p class="lead">ShardLab runs in a window of its own. Your course stays open here.</p>
+              <p class="lead">ShardLab runs in its own window. Your course stays open here.</p>
               <p class="buttons">
                 <a class="button main" id="new-window" href="\(login)" target="_blank" rel="noopener">Open in a new window</a>
               </p>

@@ -33,12 +33,12 @@ extension SiteContext {
 
     var isLTI: Bool { endpointPath?.hasPrefix("/lti/") ?? false }
 
-    /// Requests without a session take turns at the store by their address, so a flood delays only its sender.
+    /// Requests without a session queue for the store by client address, so a flood delays only its sender.
     func anonymousOwner(of request: Request) -> String { "\n\(clientAddress(of: request))" }
 }
 
 extension Request {
-    /// Browsers only say so over HTTPS and to loopback.
+    /// Browsers send this header only over HTTPS or to a loopback address.
     var isFramed: Bool {
         HTTPField.Name("Sec-Fetch-Dest").flatMap { headers[$0] }.map(["iframe", "frame"].contains) ?? false
     }

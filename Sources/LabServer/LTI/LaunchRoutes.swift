@@ -60,7 +60,7 @@ struct LaunchRoutes: Sendable {
                 // Without HTTPS, browsers send the cookie only with a form from this site.
                 guard !context.siteURL.isSecure, request.headers[.origin] != nil, fields[Self.resentField] == nil else {
                     throw LTIError(
-                        "The login was started in another browser, or its cookie was blocked or used already.")
+                        "The login was started in another browser, or its cookie was blocked or already used.")
                 }
                 return LTIPage.resending([("state", state), ("id_token", text), (Self.resentField, "1")])
             }

@@ -3,7 +3,7 @@ import Hummingbird
 import LTI
 import Progress
 
-/// Binds a login to the browser that started it, so that nobody can sign another person in to their own account.
+/// Binds a login to the browser that started it, so that an attacker cannot sign a victim in to another account.
 ///
 /// Each login has its own cookie, because several tabs may be signing in at once.
 struct LoginCookie {

@@ -29,7 +29,7 @@ struct RegistrationRoutes: Sendable {
             try $0.takeRegistrationCode(code, clock: PersistedSession.now())
         }
         guard let expires = taken else {
-            throw LTIError("The registration link is not valid. It has expired, or has been used already.")
+            throw LTIError("The registration link is not valid. It has expired, or has already been used.")
         }
         do {
             return Self.finished(try await perform(registration))
@@ -55,7 +55,7 @@ struct RegistrationRoutes: Sendable {
     private static func finished(_ platform: Platform) -> Response {
         let deployment: Markup = """
             <p class="notice">The platform has not sent a deployment ID. After you have installed the tool, add the ID on
-              ShardLab's page "Learning platforms". Launches are refused until then.</p>
+              ShardLab's "Learning platforms" page. Launches are refused until then.</p>
             """
         let content: Markup = """
             <p class="lead"><b>\(platform.name)</b> was added. Finish here, and then enable the tool in

@@ -15,7 +15,7 @@ struct VerifiedLaunch: Sendable {
     let person: Person
     let labClass: LabClass
     let role: Role
-    /// The linked lab and course. Each is nil if the class cannot have it.
+    /// The linked lab and course. Each is nil if it is not available to the class.
     private(set) var lab: String?
     private(set) var course: String?
     /// The page that the link opens for a learner; nil for the catalogue.

@@ -3,11 +3,11 @@ import LabHosting
 import Postgres
 import Progress
 
-/// The values of metrics without labels. Those of several processes add up.
+/// The values of metrics without labels. Values from several processes are summed.
 struct Figures: Sendable, Codable, Equatable {
     var values: [Metric: Double] = [:]
 
-    /// What remains of a process that has ended.
+    /// The values that still count after a process has exited.
     var counters: Figures { Figures(values: values.filter { $0.key.isCounter }) }
 
     static func + (left: Figures, right: Figures) -> Figures {
@@ -23,7 +23,7 @@ extension Figures {
         ]
     }
 
-    /// Those of this process. It does not use the database.
+    /// The values for this process. It does not use the database.
     init(of host: LabHost) {
         let hosted: LabHost.Statistics = host.statistics
         values = [

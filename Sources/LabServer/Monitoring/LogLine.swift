@@ -3,7 +3,7 @@ import Logging
 
 /// One event as a line of logfmt or JSON. Whatever its values contain, it stays one line with the same fields.
 struct LogLine {
-    /// With its line break. A pipe never mixes writes of this size with those of other processes.
+    /// Includes the line break. A pipe never interleaves writes of this size with those of other processes.
     static let maxBytes = 4_096
     static let maxValueBytes = 2_000
 

@@ -1,4 +1,4 @@
-/// What `/metrics` reports. The raw value is the name without its prefix, and that of a counter ends in `_total`.
+/// What `/metrics` reports. The raw value is the name without its prefix, and a counter's name ends in `_total`.
 enum Metric: String, Sendable, Codable, CaseIterable {
     case build = "build_info"
     case startTime = "start_time_seconds"
@@ -45,16 +45,16 @@ enum Metric: String, Sendable, Codable, CaseIterable {
         case .serverMemory: "Resident memory of the server process."
         case .workerMemory: "Resident memory of all workers."
         case .workerMemoryLimit: "Above this, the largest worker is killed."
-        case .storeUp: "1 if the database answers."
+        case .storeUp: "1 if the database is responding."
         case .connections: "Open connections to PostgreSQL."
         case .connectionsInUse: "Connections that are in a transaction."
-        case .connectionLimit: "The most connections that the pools open."
+        case .connectionLimit: "Maximum number of connections in all pools."
         case .transactions: "Transactions in PostgreSQL."
         case .failedTransactions: "Transactions that failed because of the database."
         case .transactionSeconds: "Time spent in transactions."
         case .connectionWaitSeconds: "Time spent waiting for a connection."
         case .waitingGrades: "Grades that have not been sent to their platform yet."
-        case .oldestGradeSeconds: "The age of the oldest of them."
+        case .oldestGradeSeconds: "Age of the oldest grade that is waiting to be sent."
         case .refusedGrades: "Grades that a platform has refused."
         case .unavailablePlatforms: "Platforms whose last request failed."
         }

@@ -32,7 +32,7 @@ package final class Monitor: Sendable {
     /// Why the server should get no requests; nil if it is ready.
     func obstacle() async -> String? {
         if isDraining.load(ordering: .relaxed) { return "draining" }
-        guard await isStoreUp() else { return "the database does not answer" }
+        guard await isStoreUp() else { return "the database is not responding" }
         workers?.replaceEndedWorkers()
         return workers?.isWorking == false ? "no worker is running" : nil
     }
@@ -64,7 +64,7 @@ package final class Monitor: Sendable {
         let isUp: Bool = cause == nil
         if wasStoreUp.exchange(isUp, ordering: .relaxed) != isUp {
             Logger.server.warning(
-                isUp ? "The database answers again." : "The database does not answer.",
+                isUp ? "The database is responding again." : "The database is not responding.",
                 metadata: cause.map { ["cause": .string($0)] })
         }
         return isUp

@@ -7,7 +7,7 @@ package struct MetricsToken: Sendable {
     package static let variable = "SHARDLAB_METRICS_TOKEN"
     package static let minLength = 16
 
-    /// Comparing hashes takes a time that reveals nothing about the token.
+    /// Hashes are compared, so the timing reveals nothing about the token.
     private let hash: String
 
     /// Nil if it is too short, or cannot be sent in a header.

@@ -1,7 +1,7 @@
 import Dispatch
 import Synchronization
 
-/// Runs a blocking query for callers who must not wait long. However many ask, one query runs at a time.
+/// Runs a blocking query for callers who must not wait long. Only one query runs at a time.
 final class Probe<Value: Sendable>: Sendable {
     private struct State {
         var last: (value: Value?, time: ContinuousClock.Instant)?

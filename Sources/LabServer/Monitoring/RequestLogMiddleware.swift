@@ -40,7 +40,7 @@ struct RequestLogMiddleware: RouterMiddleware {
 }
 
 extension SiteContext {
-    /// Every line that is logged for the request has it, also in a worker.
+    /// Included in every log line for the request, even in a worker.
     var requestID: String? {
         get { logger[metadataKey: "request"]?.description }
         set { logger[metadataKey: "request"] = newValue.map { .string($0) } }

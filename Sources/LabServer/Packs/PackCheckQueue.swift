@@ -45,7 +45,7 @@ final class PackCheckQueue: Sendable {
         (self.classes, self.checker) = (classes, checker)
     }
 
-    /// From now on, this continues what a restart, a storage error or another server has left.
+    /// From now on, resumes checks left unfinished by a restart, a storage error or another server.
     func start() {
         resumeIfPending()
         Lease.poll(for: self) { $0.resumeIfPending() }

@@ -16,7 +16,7 @@ enum MessagePage {
     static func unavailable(_ text: String, isForm: Bool) -> String {
         let retry: Markup =
             isForm
-            ? "<p>Reload this page to send what you entered again.</p>"
+            ? "<p>Reload this page to resubmit what you entered.</p>"
             : "<p class=\"buttons\"><a class=\"button main\" href=\"\">Try again</a></p>"
         return page("Temporarily unavailable", "<p class=\"lead\" role=\"alert\">\(text)</p>\(retry)")
     }

@@ -26,7 +26,7 @@ final class Shutdown: Sendable {
         (self.monitor, self.drainSeconds, self.whenOverdue) = (monitor, drainSeconds, whenOverdue)
     }
 
-    /// The signals are handled as long as the result is kept.
+    /// The signals are handled as long as the result is retained.
     func handleSignals() -> [any DispatchSourceSignal] {
         [SIGTERM, SIGINT].map { (number: Int32) in
             let source: any DispatchSourceSignal = DispatchSource.makeSignalSource(signal: number, queue: queue)

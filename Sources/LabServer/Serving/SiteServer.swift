@@ -55,7 +55,7 @@ package struct SiteServer: Sendable {
     ) throws(Failure) {
         let outcome = Outcome()
         let shutdown = Shutdown(monitor: monitor, drainSeconds: drainSeconds) {
-            Logger.server.warning("Stopping although requests are still in progress.")
+            Logger.server.warning("Stopping with requests still in progress.")
             outcome.hasEnded.signal()
         }
         let signals: [any DispatchSourceSignal] = shutdown.handleSignals()

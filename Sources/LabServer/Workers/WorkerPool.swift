@@ -31,7 +31,7 @@ package final class WorkerPool: Sendable {
         var lastRequest = 0
         /// The counters of the workers that have ended.
         var ended = Figures(values: [.workerFailures: 0])
-        /// Whether the last worker that has started or failed to start has started.
+        /// Whether the most recent attempt to start a worker succeeded.
         var canStartWorkers = false
     }
 

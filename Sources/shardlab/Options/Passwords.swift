@@ -2,9 +2,9 @@ import Foundation
 import Postgres
 import Synchronization
 
-/// Takes the passwords of databases out of the arguments before they are parsed, so that no message can repeat one.
+/// Removes database passwords from the arguments before they are parsed, so that no message can repeat one.
 enum Passwords {
-    /// What was typed, by the text that has replaced it.
+    /// The original arguments, keyed by the text that replaced them.
     private static let originals = Mutex<[String: String]>([:])
 
     /// The arguments without passwords. From now on, `ps` shows them like this too.

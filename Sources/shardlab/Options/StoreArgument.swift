@@ -45,7 +45,7 @@ enum StoreArgument {
         namesDatabase(text) ? .postgres(try url(text, option: option)) : .folder(text)
     }
 
-    /// Whether an argument that can also be a path is meant as a database, even if it is malformed.
+    /// Whether an argument that can also be a path is meant to be a database URL, even if it is malformed.
     static func namesDatabase(_ text: String) -> Bool {
         if PostgresURL(text) != nil || Passwords.original(of: text) != nil { return true }
         return text.hasPrefix(StoreLocation.variablePrefix) && FileFacts(text) == nil

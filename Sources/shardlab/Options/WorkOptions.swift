@@ -34,7 +34,7 @@ struct WorkOptions: ParsableArguments {
     @Option(
         name: .customLong("store"),
         help: ArgumentHelp(
-            "The PostgreSQL database to read: a URL, or env:NAME. Defaults to $\(StoreLocation.variable). With files, they are also graded against its uploaded packs.",
+            "The PostgreSQL database to read: a URL, or env:NAME. Defaults to $\(StoreLocation.variable). Any files are also graded against its uploaded packs.",
             valueName: "url"))
     var database: String?
 

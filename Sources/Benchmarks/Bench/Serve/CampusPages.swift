@@ -84,7 +84,7 @@ struct CampusPages {
 
     private static func dashboard(_ path: String) -> String { "\(path)?lab=\(Campus.labs[0])" }
 
-    /// The servers take turns, so that a busy moment of the machine affects both.
+    /// The servers take turns, so that a load spike on the machine affects both.
     private mutating func measure(_ sites: [Visitors]) throws {
         var samples: [[Page: [Double]]] = [[:], [:]]
         for round in 0..<rounds {

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Something that a benchmark must undo, also when it is interrupted: a server, a folder or a schema.
+/// Something that a benchmark must undo, even when it is interrupted: a server, a folder or a schema.
 struct Cleanup: Sendable {
     typealias Action = @Sendable () -> Void
 

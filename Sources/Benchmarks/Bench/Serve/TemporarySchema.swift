@@ -6,7 +6,7 @@ import SystemIO
 
 /// An empty schema in a database whose other data must stay untouched.
 struct TemporarySchema: Sendable {
-    /// Connections to it see only this schema, and carry its name as their application's.
+    /// Connections to it see only this schema, and use its name as their application name.
     let url: PostgresURL
     private let name: String
     private let cleanup: Cleanup
@@ -51,7 +51,7 @@ struct TemporarySchema: Sendable {
         }
     }
 
-    /// Of a parameter that occurs twice, libpq uses the last value, so the URL's own options are repeated.
+    /// If a parameter occurs twice, libpq uses the last value, so the URL's own options are repeated.
     private static func url(_ database: PostgresURL, selecting name: String) -> PostgresURL {
         let text: String = database.textWithPassword
         let address: Substring = text.firstMatch(of: /^[a-z]+:\/\/(?:[^@\/]*@)?(.*)/)?.1 ?? ""

@@ -74,7 +74,7 @@ struct DeepLinkRoutes: Sendable {
         return Self.response(LTIPage.page("Returning to your course", content: form), selection)
     }
 
-    /// A hosted Canvas shows the frame on the school's own host, which only the return address may name.
+    /// A hosted Canvas shows the frame on the school's own host, which may appear only in the return URL.
     private static func response(_ page: String, _ selection: LabSelection, status: HTTPResponse.Status = .ok)
         -> Response
     {

@@ -9,7 +9,7 @@ import Wording
 struct LabPickerPage {
     let selection: LabSelection
     let catalogue: Catalogue
-    /// Those of the server. The thumbnail of an uploaded lab needs a session, which a frame does not have.
+    /// The server's own labs. The thumbnail of an uploaded lab needs a session, which a frame does not have.
     let publicLabs: Catalogue
 
     private var isMultiple: Bool { selection.request.acceptsMultiple }

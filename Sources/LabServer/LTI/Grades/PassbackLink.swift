@@ -3,7 +3,7 @@ import LTI
 import LabViews
 import Wording
 
-/// Leads an instructor from the gradebook to the page about the class's platform.
+/// Links from the gradebook to the page about the class's platform.
 struct PassbackLink {
     private let path: String
     private let platform: String

@@ -85,9 +85,9 @@ struct PersonForm {
         let target = try request.member(request.staff.id("into"))
         guard target.person.id != person.id else { throw SiteError(.badRequest, "Choose another person.") }
         try checkAuthority(over: target.person)
-        // Each account would then open the other's later courses, with the other's role.
+        // Each account would then get access to the other's future courses, with the other's role.
         guard try request.visitor.isAdministrator || ![person, target.person].allSatisfy(classes.hasPlatformAccount)
-        else { throw SiteError(.forbidden, "Both have an account on a learning platform. Ask an administrator.") }
+        else { throw SiteError(.forbidden, "Both people have accounts on a learning platform. Ask an administrator.") }
         guard request.fields.isConfirmed else {
             return ask(
                 "Merge \(person.name) into \(target.person.name)?",

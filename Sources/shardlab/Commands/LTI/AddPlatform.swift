@@ -93,11 +93,11 @@ struct PlatformOptions: ParsableArguments {
     @Option(
         name: .customLong("service-origin"),
         help: ArgumentHelp(
-            "Another host of its grade and roster services, such as https://school.instructure.com. Repeatable.",
+            "Another host for its grade and roster services, such as https://school.instructure.com. Repeatable.",
             valueName: "url"))
     var serviceOrigins: [String] = []
 
-    @Option(help: "The name that pages show.")
+    @Option(help: "The platform's display name.")
     var name: String?
 
     @Option(help: "The audience for token requests, if it is not the token URL. Brightspace has one.")
