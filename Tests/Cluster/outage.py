@@ -13,7 +13,7 @@ from program import LIMIT_SECONDS, Program
 
 # More than a server has threads for its queries.
 BLOCKED_REQUESTS = 100
-LOGGED = ["The database does not answer.", "The database answers again."]
+LOGGED = ["The database is not responding.", "The database is responding again."]
 
 
 def prove(program: Program, postgres: Postgres, _: random.Random) -> str:
@@ -43,7 +43,7 @@ def prove(program: Program, postgres: Postgres, _: random.Random) -> str:
 def expect_not_ready(cluster: Cluster):
     for node in cluster.nodes:
         wait_until(
-            lambda: get(node.port, "/readyz") == (503, "not ready: the database does not answer\n"),
+            lambda: get(node.port, "/readyz") == (503, "not ready: the database is not responding\n"),
             f"{node.name} is ready without its database")
         expect(get(node.port, "/healthz") == (200, "ok\n"), f"{node.name} is not healthy")
         expect(scrape(node)["shardlab_store_up"] == 0, "the metrics say that the database is up")
