@@ -98,8 +98,8 @@ final class PlatformCourse: Sendable {
                 return grades
             }, ids: { _ in ["t/base", "t/more"] })
         return PassbackJobs(
-            classes: classes, labs: labs, clock: { platform.now }, transport: transport ?? platform.send
-        ) { _, _ in }
+            classes: classes, labs: labs, clock: { platform.now }, transport: transport ?? platform.send,
+            log: { _, _ in })
     }
 
     static func roles(_ role: String) -> JSON { [.string("http://purl.imsglobal.org/vocab/lis/v2/membership#\(role)")] }
