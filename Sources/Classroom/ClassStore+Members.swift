@@ -27,6 +27,8 @@ package struct Membership: Sendable, Hashable {
     /// Changes whenever the class's `Schedule` does.
     package let scheduleRevision: String
 
+    package var hasLaunched: Bool { lastLaunch > 0 }
+
     fileprivate init(_ row: Row, role: Role, lastLaunch: Int64 = 0) throws {
         (labClass, self.role, self.lastLaunch) = (try LabClass(row), role, lastLaunch)
         scheduleRevision = try row.decode(forColumn: "schedule_revision")
@@ -119,6 +121,6 @@ extension ClassStore {
                 ON CONFLICT (class, person) DO UPDATE SET role = excluded.role
                 """,
             arguments: [classID, person, min(role, .instructor).rawValue, clock])
-        try ProgressStore.noteGradeChange(of: person, in: classID, db)
+        try ProgressStore.recordGradeChange(of: person, in: classID, db)
     }
 }

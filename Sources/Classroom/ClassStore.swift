@@ -71,7 +71,7 @@ package struct ClassStore: Sendable {
                 labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
                 labClass.countsHomeWork, labClass.timeZone, labClass.id,
             ])
-        try ProgressStore.noteGradeChange(in: labClass.id, db)
+        try ProgressStore.recordGradeChange(in: labClass.id, db)
     }
 
     static func labClass(id: Int64, _ db: Database) throws -> LabClass? {

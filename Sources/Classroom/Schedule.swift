@@ -56,7 +56,7 @@ extension ClassStore {
             if let hasAllLabs {
                 try db.execute(sql: "UPDATE class SET has_all_labs = ? WHERE id = ?", arguments: [hasAllLabs, classID])
             }
-            try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.recordGradeChange(in: classID, db)
             try ProgressStore.markSchedulesChanged(of: classID, db)
             try db.execute(sql: "DELETE FROM assignment WHERE class = ?", arguments: [classID])
             for (lab, due) in deadlines {
@@ -77,7 +77,7 @@ extension ClassStore {
                 sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 arguments: [classID, lab])
             guard db.changesCount > 0 else { continue }
-            try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.recordGradeChange(in: classID, db)
             try ProgressStore.markSchedulesChanged(of: classID, db)
         }
     }
@@ -91,7 +91,7 @@ extension ClassStore {
             try db.execute(
                 sql: "DELETE FROM extension WHERE class = ? AND person = ? AND lab = ?",
                 arguments: [classID, person, lab])
-            try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.recordGradeChange(in: classID, db)
             try ProgressStore.markSchedulesChanged(of: classID, db)
         }
     }
@@ -109,7 +109,7 @@ extension ClassStore {
             for person in people {
                 for (lab, due) in deadlines { try db.execute(sql: insert, arguments: [classID, person, lab, due]) }
             }
-            try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.recordGradeChange(in: classID, db)
         }
     }
 }

@@ -18,7 +18,7 @@ extension PassbackJobs {
                 try classes.endOutage(of: platform, now: start)
             } catch let error as ServiceError {
                 try classes.finishFetch(of: list, .failure(error), now: now())
-                if case .unavailable = error.kind { return try noteOutage(of: platform, error) }
+                if case .unavailable = error.kind { return try recordOutage(of: platform, error) }
             }
         }
     }

@@ -49,7 +49,7 @@ extension PassbackJobs {
             let result: Batch.State = batch.state.withLock { $0 }
             if let error = result.storeError { throw error }
             if result.hasAnswer { try classes.endOutage(of: platform, now: start) }
-            if let outage = result.outage { return try noteOutage(of: platform, outage) }
+            if let outage = result.outage { return try recordOutage(of: platform, outage) }
         }
     }
 

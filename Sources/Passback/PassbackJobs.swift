@@ -85,8 +85,8 @@ package final class PassbackJobs: Sendable {
             platform, transport: transport, key: { [classes] in try classes.signingKey(clock: time()) }, now: time)
     }
 
-    func noteOutage(of platform: Int64, _ error: ServiceError) throws {
-        guard try classes.noteOutage(of: platform, error, now: now()) else { return }
+    func recordOutage(of platform: Int64, _ error: ServiceError) throws {
+        guard try classes.recordOutage(of: platform, error, now: now()) else { return }
         log("Cannot use an LTI platform's services.", ["platform": String(platform), "reason": error.description])
     }
 

@@ -21,7 +21,7 @@ struct PlatformTests {
     private func launch(
         _ subject: String, name: String? = "Ann Lee", as role: String = "Learner", in context: String = "c1",
         nonce: String = Token.random(), clock: Int64 = 100
-    ) throws -> Arrival {
+    ) throws -> AcceptedLaunch {
         let core = "https://purl.imsglobal.org/spec/lti/claim/"
         let claims: JSON = [
             "sub": .string(subject), "name": name.map(JSON.string) ?? .null, "nonce": .string(nonce),
@@ -81,11 +81,11 @@ struct PlatformTests {
     }
 
     @Test func aRoleFollowsThePlatform() throws {
-        let arrival: Arrival = try launch("u1", as: "Administrator")
-        #expect(try classes.roles(of: arrival.person.id) == [arrival.labClass.id: .instructor])
-        #expect(!arrival.person.isAdministrator)
+        let accepted: AcceptedLaunch = try launch("u1", as: "Administrator")
+        #expect(try classes.roles(of: accepted.person.id) == [accepted.labClass.id: .instructor])
+        #expect(!accepted.person.isAdministrator)
         try launch("u1")
-        #expect(try classes.roles(of: arrival.person.id) == [arrival.labClass.id: .learner])
+        #expect(try classes.roles(of: accepted.person.id) == [accepted.labClass.id: .learner])
         #expect(throws: LTIError.self) { try launch("u2", as: "Mentor") }
     }
 
@@ -106,10 +106,10 @@ struct PlatformTests {
     }
 
     @Test func mergeRemovalAndDeletion() throws {
-        let arrival: Arrival = try launch("u1")
-        let classID: Int64 = arrival.labClass.id
+        let accepted: AcceptedLaunch = try launch("u1")
+        let classID: Int64 = accepted.labClass.id
         let local = try #require(try classes.addMember(named: "Annie", to: classID, clock: 1))
-        try filled.store.merge(person: arrival.person.id, into: local.id)
+        try filled.store.merge(person: accepted.person.id, into: local.id)
         #expect(try launch("u1").person == local)
         try classes.removeMember(local.id, from: classID)
         #expect(try launch("u1").person == local && classes.member(local.id, of: classID) != nil)

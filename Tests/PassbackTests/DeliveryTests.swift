@@ -25,7 +25,7 @@ struct DeliveryTests {
         try course.run(after: 7 * 86_400)
         #expect(course.platform.requests.count < 300)
         #expect(try course.report.outage != nil && course.log.count <= 6)
-        let figures: PassbackFigures = try course.classes.passbackFigures(now: course.platform.now)
+        let figures: PassbackMetrics = try course.classes.passbackMetrics(now: course.platform.now)
         #expect(figures.waiting == 2 && figures.oldestWaitingSeconds > 7 * 86_400 && figures.unavailablePlatforms == 1)
         course.platform.setFault(nil)
         try course.run(after: 60)

@@ -121,11 +121,12 @@ final class PlatformCourse: Sendable {
             ],
             "\(core)-nrps/claim/namesroleservice": ["context_memberships_url": "\(origin)/members\(platform.query)"],
         ])
-        let arrival: Arrival = try classes.accept(launch, from: platformID, expires: platform.now, clock: platform.now)
+        let accepted: AcceptedLaunch = try classes.accept(
+            launch, from: platformID, expires: platform.now, clock: platform.now)
         try classes.recordServices(
-            of: launch, lab: lab, person: arrival.person.id, role: arrival.role, in: arrival.labClass.id,
+            of: launch, lab: lab, person: accepted.person.id, role: accepted.role, in: accepted.labClass.id,
             clock: platform.now)
-        return arrival.person
+        return accepted.person
     }
 
     /// Earns one more point, which is 25%.

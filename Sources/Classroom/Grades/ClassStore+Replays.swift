@@ -69,7 +69,7 @@ extension ClassStore {
                     WHERE class = ? AND attempt = ?
                     """,
                 arguments: [check?.inputs, check?.points, check?.problem, classID, id])
-            try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.recordGradeChange(in: classID, db)
         }
     }
 

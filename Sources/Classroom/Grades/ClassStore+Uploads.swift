@@ -75,7 +75,7 @@ extension ClassStore {
                     WHERE id = ?
                     """,
                 arguments: [try JSONLine.encode(result), person, upload.id])
-            try Self.noteGradeChange(by: upload, db)
+            try Self.recordGradeChange(by: upload, db)
         }
     }
 
@@ -84,7 +84,7 @@ extension ClassStore {
         try progress.write { db in
             for upload in uploads {
                 try db.execute(sql: "UPDATE upload SET person = ? WHERE id = ?", arguments: [person, upload.id])
-                try Self.noteGradeChange(by: upload, db)
+                try Self.recordGradeChange(by: upload, db)
             }
         }
     }
@@ -93,21 +93,21 @@ extension ClassStore {
     package func setDecision(_ counts: Bool?, of upload: Upload) throws(ProgressError) {
         try progress.write { db in
             try db.execute(sql: "UPDATE upload SET counts = ? WHERE id = ?", arguments: [counts, upload.id])
-            try Self.noteGradeChange(by: upload, db)
+            try Self.recordGradeChange(by: upload, db)
         }
     }
 
     package func delete(_ uploads: [Upload]) throws(ProgressError) {
         try progress.erase { db in
             for upload in uploads {
-                try Self.noteGradeChange(by: upload, db)
+                try Self.recordGradeChange(by: upload, db)
                 try db.execute(sql: "DELETE FROM upload WHERE id = ?", arguments: [upload.id])
             }
             return []
         }
     }
 
-    private static func noteGradeChange(by upload: Upload, _ db: Database) throws {
-        try ProgressStore.noteGradeChange(inClasses: "SELECT class FROM upload WHERE id = ?", of: upload.id, db)
+    private static func recordGradeChange(by upload: Upload, _ db: Database) throws {
+        try ProgressStore.recordGradeChange(inClasses: "SELECT class FROM upload WHERE id = ?", of: upload.id, db)
     }
 }

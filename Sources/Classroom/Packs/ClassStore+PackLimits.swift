@@ -50,7 +50,7 @@ extension ClassStore {
     /// - Parameter labs: Those of the version that replaces it.
     static func retire(_ pack: UploadedPack, keeping labs: [String], clock: Int64, _ db: Database) throws {
         try db.execute(sql: "UPDATE pack SET state = 'retired', retired = ? WHERE id = ?", arguments: [clock, pack.id])
-        try ProgressStore.noteGradeChange(in: pack.classID, db)
+        try ProgressStore.recordGradeChange(in: pack.classID, db)
         for lab in pack.report?.labs ?? [] where !labs.contains(lab) {
             if try !hasWork(on: lab, in: pack.classID, db) {
                 try db.execute(

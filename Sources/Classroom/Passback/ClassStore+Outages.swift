@@ -51,7 +51,7 @@ extension ClassStore {
     }
 
     /// Pauses all requests to a platform. Returns whether the outage or its cause is new.
-    package func noteOutage(of platform: Int64, _ error: ServiceError, now: Int64) throws(ProgressError) -> Bool {
+    package func recordOutage(of platform: Int64, _ error: ServiceError, now: Int64) throws(ProgressError) -> Bool {
         try progress.write(.concurrent) { db in
             let query = "SELECT * FROM platform_outage WHERE platform = ?"
             let known: Row? = try Row.fetchOne(db, sql: query, arguments: [platform])

@@ -54,14 +54,14 @@ extension ClassStore {
         for start in stride(from: 0, to: left.count, by: Self.membersPerTransaction) {
             try progress.write { db in
                 for person in left[start...].prefix(Self.membersPerTransaction) {
-                    try Self.noteLeaving(of: person, from: classID, db)
+                    try Self.recordDeparture(of: person, from: classID, db)
                 }
             }
         }
-        try progress.write(.concurrent) { db in try ProgressStore.noteGradeChange(in: classID, db) }
+        try progress.write(.concurrent) { db in try ProgressStore.recordGradeChange(in: classID, db) }
     }
 
-    private static func noteLeaving(of person: Int64, from classID: Int64, _ db: Database) throws {
+    private static func recordDeparture(of person: Int64, from classID: Int64, _ db: Database) throws {
         let member = "class = :class AND person = :person"
         let noAttempts = """
             NOT EXISTS (SELECT 1 FROM learner AS worker JOIN attempt ON attempt.learner = worker.id

@@ -42,10 +42,11 @@ extension ClassStore {
                 let notes: [Row] = try Row.fetchAll(
                     db, sql: "SELECT id, person FROM grade_change WHERE class = ? LIMIT 5000", arguments: [id])
                 let people = Set<Int64>(try notes.map { try $0.decode(atIndex: 1) })
-                let isWhole: Bool = try row.decode(Int64?.self, forColumn: "due") ?? .max <= now || people.count > 200
+                let isFullRegrade: Bool =
+                    try row.decode(Int64?.self, forColumn: "due") ?? .max <= now || people.count > 200
                 let idle: Int64 = now - (try row.decode(Int64.self, forColumn: "used"))
                 return Regrade(
-                    classID: id, people: isWhole ? nil : people.sorted(),
+                    classID: id, people: isFullRegrade ? nil : people.sorted(),
                     notes: try notes.map { try $0.decode(atIndex: 0) },
                     changes: try row.decode(forColumn: "changes"), version: try row.decode(forColumn: "version"),
                     isInUse: !notes.isEmpty || idle <= PlatformList.inUseSeconds)
@@ -84,7 +85,7 @@ extension ClassStore {
 
     private static func finish(_ regrade: Regrade, now: Int64, _ db: Database) throws {
         for note in regrade.notes { try db.execute(sql: "DELETE FROM grade_change WHERE id = ?", arguments: [note]) }
-        if !regrade.notes.isEmpty { try noteUse(of: regrade.classID, now: now, db) }
+        if !regrade.notes.isEmpty { try recordUse(of: regrade.classID, now: now, db) }
         guard regrade.people == nil else { return }
         try db.execute(
             sql: """

@@ -83,7 +83,7 @@ extension ClassStore {
                     WHERE class = ?1 AND state <> 'suspended'
                     """,
                 arguments: [classID, now])
-            try ProgressStore.noteGradeChange(in: classID, db)
+            try ProgressStore.recordGradeChange(in: classID, db)
             try Self.request(.columns, of: classID, db)
             try Self.endPause(for: classID, db)
         }

@@ -25,14 +25,14 @@ extension ClassStore {
                     UPDATE score SET due = 0 WHERE class = :class AND person = :person AND state = 'refused'
                     """,
                 arguments: member)
-            try ProgressStore.noteGradeChange(of: person, in: classID, db)
+            try ProgressStore.recordGradeChange(of: person, in: classID, db)
             if let scopes = claims.scopes { try Self.setScopes(scopes, of: classID, db) }
             if let url = claims.lineItemURL, let lab { try Self.setLineItem(url, lab: lab, in: classID, db) }
             for (kind, url) in [(PlatformList.Kind.columns, claims.lineItemsURL), (.roster, claims.membersURL)] {
                 guard let url else { continue }
                 try Self.setList(kind, url: url, of: classID, isRequested: role > .learner, db)
             }
-            try Self.noteUse(of: classID, now: clock, db)
+            try Self.recordUse(of: classID, now: clock, db)
         }
     }
 
@@ -54,7 +54,7 @@ extension ClassStore {
                 WHERE line_item.lab <> excluded.lab OR line_item.is_deleted
                 """,
             arguments: [classID, url, lab])
-        if db.changesCount > 0 { try ProgressStore.noteGradeChange(in: classID, db) }
+        if db.changesCount > 0 { try ProgressStore.recordGradeChange(in: classID, db) }
     }
 
     /// Stores the line items that a platform has listed. Those that it no longer lists get no scores.
@@ -82,7 +82,7 @@ extension ClassStore {
                     arguments: values)
             }
             if try String.fetchSet(db, sql: query, arguments: [list.classID]) != before {
-                try ProgressStore.noteGradeChange(in: list.classID, db)
+                try ProgressStore.recordGradeChange(in: list.classID, db)
             }
         }
     }

@@ -73,7 +73,7 @@ extension ClassStore {
     }
 
     /// Resumes the periodic work of a class.
-    static func noteUse(of classID: Int64, now: Int64, _ db: Database) throws {
+    static func recordUse(of classID: Int64, now: Int64, _ db: Database) throws {
         try db.execute(
             sql: "UPDATE platform_service SET used = ?2, due = COALESCE(due, ?2) WHERE class = ?1",
             arguments: [classID, now])

@@ -3,7 +3,7 @@ package import Progress
 import SQLCore
 
 /// Who has launched, and into which class.
-package struct Arrival: Sendable {
+package struct AcceptedLaunch: Sendable {
     package let person: Person
     package let labClass: LabClass
     /// Never the administrator role.
@@ -15,21 +15,21 @@ extension ClassStore {
     ///
     /// - Parameter expires: When the login that the nonce belongs to expires.
     /// - Throws: `LTIError` if the nonce has been used, or the person has no role in the course.
-    package func accept(_ launch: Launch, from platform: Int64, expires: Int64, clock: Int64) throws -> Arrival {
+    package func accept(_ launch: Launch, from platform: Int64, expires: Int64, clock: Int64) throws -> AcceptedLaunch {
         guard let role = Role(platformRoles: launch.member.roles) else {
             throw LTIError("The user has no role as a learner, assistant or instructor in this course.")
         }
-        let arrival: Arrival? = try progress.write { db in
+        let accepted: AcceptedLaunch? = try progress.write { db in
             guard try Self.takeNonce(launch.claims["nonce"].string ?? "", expires: expires, clock: clock, db) else {
                 return nil
             }
             let labClass: LabClass = try Self.labClass(for: launch, from: platform, clock: clock, db)
             let person = try Self.enrol(launch.member, as: role, from: platform, in: labClass.id, clock: clock, db)
-            try Self.noteLaunch(by: person.id, in: labClass.id, clock: clock, db)
-            return Arrival(person: person, labClass: labClass, role: role)
+            try Self.recordLaunch(by: person.id, in: labClass.id, clock: clock, db)
+            return AcceptedLaunch(person: person, labClass: labClass, role: role)
         }
-        guard let arrival else { throw LTIError("The launch was replayed: its nonce has been used already.") }
-        return arrival
+        guard let accepted else { throw LTIError("The launch was replayed: its nonce has been used already.") }
+        return accepted
     }
 
     /// A nonce is kept for as long as a server with a slow clock would accept its login.
@@ -69,7 +69,7 @@ extension ClassStore {
     }
 
     /// A person's launches stay in order, also within one second and across servers.
-    private static func noteLaunch(by person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
+    private static func recordLaunch(by person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
         let others = "SELECT COALESCE(MAX(launched), 0) FROM platform_member WHERE person = ? AND class <> ?"
         let latest: Int64 = try Int64.fetchOne(db, sql: others, arguments: [person, classID]) ?? 0
         try db.execute(

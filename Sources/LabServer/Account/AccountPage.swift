@@ -12,6 +12,10 @@ struct AccountPage {
         (visitor, memberships, link) = (try context.visitor, try context.account.memberships, context.personalLink)
     }
 
+    private static let returnByPlatform = "To come back, open a lab from your learning platform."
+
+    private var hasPlatform: Bool { memberships.contains(where: \.hasLaunched) }
+
     func markup(notice: Notice?) -> String {
         SiteFrame.page(
             "Your account", visitor: visitor, style: "account-page",
@@ -77,11 +81,14 @@ struct AccountPage {
 
     /// It does not show the link, because often it is the next user of the computer who opens it.
     func signOut(next: ReturnPath?) -> String {
-        question(
+        let byLink: Markup = """
+            To come back you need your personal link, so <a href="\(AccountRoutes.path)#personal-link">save it first</a>.
+            """
+        let advice: Markup = hasPlatform ? "\(Self.returnByPlatform)" : byLink
+        return question(
             "Sign out?",
             """
-            <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>. All work is saved. To come
-              back you need your personal link, so <a href="\(AccountRoutes.path)#personal-link">save it first</a>.</p>
+            <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>. All work is saved. \(advice)</p>
             <form class="buttons" method="post" action="\(AccountRoutes.signOutPath)">
               \(next.hiddenField)
               <button class="main">Sign out</button>
@@ -100,7 +107,8 @@ struct AccountPage {
     func askToSignOutEverywhere() -> String {
         confirmation(
             "Sign out everywhere", .signOutEverywhere,
-            "All browsers will be signed out, including this one. To come back you need your personal link.")
+            "All browsers will be signed out, including this one. "
+                + (hasPlatform ? Self.returnByPlatform : "To come back you need your personal link."))
     }
 
     private func confirmation(_ label: String, _ action: AccountRoutes.Action, _ consequence: String) -> String {

@@ -66,9 +66,9 @@ struct LaunchRoutes: Sendable {
             }
         }
         let verified: VerifiedLaunch = try await services.query(for: "\n\(launch.member.subject)") { classes in
-            let arrival = try classes.accept(
+            let accepted = try classes.accept(
                 launch, from: platform.id, expires: login.expires, clock: PersistedSession.now())
-            return try VerifiedLaunch(launch, from: platform, arrival, labs: labs)
+            return try VerifiedLaunch(launch, from: platform, accepted, labs: labs)
         }
         var response: Response = try await respond(to: verified, request, context)
         response.setCookie(cookie.holding(nil, at: context.siteURL))

@@ -22,9 +22,9 @@ struct VerifiedLaunch: Sendable {
     private(set) var path: String?
 
     /// Adds the linked labs to the class. It blocks.
-    init(_ launch: Launch, from platform: RegisteredPlatform, _ arrival: Arrival, labs: LabProvider) throws {
+    init(_ launch: Launch, from platform: RegisteredPlatform, _ accepted: AcceptedLaunch, labs: LabProvider) throws {
         (self.launch, self.platform) = (launch, platform)
-        (person, labClass, role) = (arrival.person, arrival.labClass, arrival.role)
+        (person, labClass, role) = (accepted.person, accepted.labClass, accepted.role)
         guard launch.message == .resourceLink, launch.lab != nil || launch.course != nil else { return }
         let classes = ClassStore(labs.store)
         let schedule: Schedule = try classes.schedule(of: labClass)

@@ -18,9 +18,9 @@ struct Exposition {
         text += "\(metric.name)\(suffix)\(list.isEmpty ? "" : "{\(list)}") \(number)\n"
     }
 
-    mutating func add(_ figures: Figures) {
+    mutating func add(_ metrics: MetricValues) {
         for metric in Metric.allCases {
-            guard let value = figures.values[metric] else { continue }
+            guard let value = metrics.values[metric] else { continue }
             declare(metric)
             sample(metric, value)
         }

@@ -16,7 +16,7 @@ package final class Monitor: Sendable {
     private let workers: WorkerPool?
     private let startTime = Date()
     private let store: Probe<Result<Void, ProgressError>>
-    private let grades: Probe<Figures>
+    private let grades: Probe<MetricValues>
     private let wasStoreUp = Atomic(true)
 
     init(host: LabHost, workers: WorkerPool?) {
@@ -25,12 +25,12 @@ package final class Monitor: Sendable {
             Result { () throws(ProgressError) in _ = try store.serverAddress() }
         }
         grades = Probe(lifetime: .seconds(1)) { [classes = ClassStore(host.store)] in
-            (try? classes.passbackFigures(now: PersistedSession.now())).map { Figures(of: $0) }
+            (try? classes.passbackMetrics(now: PersistedSession.now())).map { MetricValues(of: $0) }
         }
     }
 
     /// Why the server should get no requests; nil if it is ready.
-    func obstacle() async -> String? {
+    func notReadyReason() async -> String? {
         if isDraining.load(ordering: .relaxed) { return "draining" }
         guard await isStoreUp() else { return "the database is not responding" }
         workers?.replaceEndedWorkers()
@@ -42,13 +42,13 @@ package final class Monitor: Sendable {
         page.declare(.build)
         page.sample(.build, labels: [("version", Release.version)], 1)
         let isUp: Bool = await isStoreUp()
-        let own = Figures(values: [
+        let own = MetricValues(values: [
             .startTime: startTime.timeIntervalSince1970.rounded(.down),
             .draining: isDraining.load(ordering: .relaxed) ? 1 : 0,
             .serverMemory: Double(ProcessMemory.bytes(of: getpid())),
             .storeUp: isUp ? 1 : 0,
         ])
-        page.add(own + Figures(of: host) + (workers?.figures ?? Figures()))
+        page.add(own + MetricValues(of: host) + (workers?.metrics ?? MetricValues()))
         if isUp, let queue = await grades.value() { page.add(queue) }
         requests.write(to: &page)
         return page

@@ -32,8 +32,8 @@ struct MonitoringRoutes: Sendable {
     func addUnchecked(to router: Router<SiteContext>) {
         router.get("/healthz") { _, _ -> Response in .text("ok\n") }
         router.get("/readyz") { _, _ -> Response in
-            guard let obstacle = await monitor.obstacle() else { return .text("ok\n") }
-            return .text("not ready: \(obstacle)\n", status: .serviceUnavailable)
+            guard let notReadyReason = await monitor.notReadyReason() else { return .text("ok\n") }
+            return .text("not ready: \(notReadyReason)\n", status: .serviceUnavailable)
         }
         router.add(middleware: ScraperMiddleware(routes: self))
     }

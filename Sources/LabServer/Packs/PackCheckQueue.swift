@@ -75,7 +75,7 @@ final class PackCheckQueue: Sendable {
         while claimWork() {
             do {
                 guard try classes.nextPendingPack() != nil,
-                    let lease = try Lease("pack checks", in: classes.progress, whenRenewed: stopIfUnwanted)
+                    let lease = try Lease("pack checks", in: classes.progress, whenRenewed: stopIfCancelled)
                 else { continue }
                 defer { lease.release() }
                 while lease.isHeld, let pack = try classes.nextPendingPack() {
@@ -90,7 +90,7 @@ final class PackCheckQueue: Sendable {
     }
 
     /// Another server may have cancelled the check, or taken it over.
-    private func stopIfUnwanted(_ lease: Lease) {
+    private func stopIfCancelled(_ lease: Lease) {
         guard let id = state.withLock({ $0.running?.pack }) else { return }
         if !lease.isHeld || (try? classes.isPending(pack: id)) == false { cancel(id) }
     }

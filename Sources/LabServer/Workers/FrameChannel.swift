@@ -28,7 +28,7 @@ struct FrameChannel: Sendable {
 }
 
 struct Frame: Sendable {
-    /// The number that marks frames with a worker's `Figures`. Requests are numbered from 1.
+    /// The number that marks frames with a worker's `MetricValues`. Requests are numbered from 1.
     static let report = 0
 
     let number: Int

@@ -57,12 +57,12 @@ package struct SiteWorker: Sendable {
     }
 
     /// Sends this process's metrics whenever they have changed. The first report says that the worker has started.
-    private func report(to server: FrameChannel, after last: Figures?) {
-        let figures = Figures(of: services.host)
-        if figures != last, let bytes = try? JSONEncoder().encode(figures) {
+    private func report(to server: FrameChannel, after last: MetricValues?) {
+        let metrics = MetricValues(of: services.host)
+        if metrics != last, let bytes = try? JSONEncoder().encode(metrics) {
             server.send(Frame(number: Frame.report, payload: ByteBuffer(bytes: bytes)))
         }
-        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(1)) { report(to: server, after: figures) }
+        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(1)) { report(to: server, after: metrics) }
     }
 
     /// Empty if there is no response, which the server reports as its own error.

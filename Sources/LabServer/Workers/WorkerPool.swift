@@ -21,7 +21,7 @@ package final class WorkerPool: Sendable {
         let channel: FrameChannel
         var isRetired = false
         /// Nil until it has started.
-        var figures: Figures?
+        var metrics: MetricValues?
     }
 
     private struct State {
@@ -30,7 +30,7 @@ package final class WorkerPool: Sendable {
         var calls: [Int: Call] = [:]
         var lastRequest = 0
         /// The counters of the workers that have ended.
-        var ended = Figures(values: [.workerFailures: 0])
+        var ended = MetricValues(values: [.workerFailures: 0])
         /// Whether the most recent attempt to start a worker succeeded.
         var canStartWorkers = false
     }
@@ -67,17 +67,17 @@ package final class WorkerPool: Sendable {
 
     /// False if no worker is running and none can be started. A crash alone must not take a server out of service.
     var isWorking: Bool {
-        state.withLock { $0.canStartWorkers || $0.workers.values.contains { $0.figures != nil } }
+        state.withLock { $0.canStartWorkers || $0.workers.values.contains { $0.metrics != nil } }
     }
 
-    var figures: Figures {
-        let (workers, ended): ([Worker], Figures) = state.withLock { (Array($0.workers.values), $0.ended) }
-        let own = Figures(values: [
-            .workers: Double(workers.count { $0.figures != nil }),
+    var metrics: MetricValues {
+        let (workers, ended): ([Worker], MetricValues) = state.withLock { (Array($0.workers.values), $0.ended) }
+        let own = MetricValues(values: [
+            .workers: Double(workers.count { $0.metrics != nil }),
             .workerMemory: Double(workers.map(\.process.memoryBytes).reduce(0, +)),
             .workerMemoryLimit: Double(plan.capBytes),
         ])
-        return workers.compactMap(\.figures).reduce(own + ended, +)
+        return workers.compactMap(\.metrics).reduce(own + ended, +)
     }
 
     /// Otherwise only a request for a lab replaces one, and a server that is not ready gets none.
@@ -136,19 +136,20 @@ package final class WorkerPool: Sendable {
     }
 
     private func receiveReport(_ frame: Frame, from worker: Int) {
-        let figures: Figures? = try? JSONDecoder().decode(Figures.self, from: Data(frame.payload.readableBytesView))
+        let metrics: MetricValues? = try? JSONDecoder().decode(
+            MetricValues.self, from: Data(frame.payload.readableBytesView))
         state.withLock { state in
-            state.workers[worker]?.figures = figures
+            state.workers[worker]?.metrics = metrics
             state.canStartWorkers = true
         }
     }
 
     private static func remove(_ number: Int, after failure: WorkerFailure, _ state: inout State) {
         let worker: Worker? = state.workers.removeValue(forKey: number)
-        if let figures = worker?.figures { state.ended = state.ended + figures.counters }
+        if let metrics = worker?.metrics { state.ended = state.ended + metrics.counters }
         if worker?.isRetired != true {
             state.ended.values[.workerFailures, default: 0] += 1
-            if worker?.figures == nil { state.canStartWorkers = false }
+            if worker?.metrics == nil { state.canStartWorkers = false }
         }
         state.schedule.ended(worker: number, failure, now: .now)
     }

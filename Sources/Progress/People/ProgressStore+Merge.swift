@@ -19,7 +19,7 @@ extension ProgressStore {
             }
             try Self.moveAttempts(from: old.learner, to: new.learner, db)
             try Self.moveRows(from: source, to: target, db)
-            try Self.noteGradeChange(inClasses: "SELECT class FROM member WHERE person = ?", of: target, db)
+            try Self.recordGradeChange(inClasses: "SELECT class FROM member WHERE person = ?", of: target, db)
             for name in [old.learner, old.name] { try Self.addFormerName(name, of: target, db) }
             try NameIndex.update(new, db)
             try Setting.replace(learner: old.learner, with: new.learner, db)

@@ -7,12 +7,12 @@ extension ProgressStore {
     package static let regradePauseSeconds = 3
 
     /// Any grade of the class may have changed.
-    package static func noteGradeChange(in classID: Int64, _ db: Database) throws {
-        try noteGradeChange(inClasses: "?", of: classID, db)
+    package static func recordGradeChange(in classID: Int64, _ db: Database) throws {
+        try recordGradeChange(inClasses: "?", of: classID, db)
     }
 
     /// - Parameter query: SQL for the ids of classes, with `id` as its argument.
-    package static func noteGradeChange(inClasses query: String, of id: Int64, _ db: Database) throws {
+    package static func recordGradeChange(inClasses query: String, of id: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
                 UPDATE platform_service SET changes = changes + 1, due = regraded + \(regradePauseSeconds)
@@ -21,7 +21,7 @@ extension ProgressStore {
             arguments: [id])
     }
 
-    package static func noteGradeChange(of person: Int64, in classID: Int64, _ db: Database) throws {
+    package static func recordGradeChange(of person: Int64, in classID: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
                 INSERT INTO grade_change (class, person)
@@ -31,7 +31,7 @@ extension ProgressStore {
     }
 
     /// Only inserts, so that the inputs of a class do not wait for each other.
-    static func noteGradeChange(ofAttempt id: Int64, _ db: Database) throws {
+    static func recordGradeChange(ofAttempt id: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
                 INSERT INTO grade_change (class, person)

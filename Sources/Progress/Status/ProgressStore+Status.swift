@@ -15,7 +15,7 @@ extension ProgressStore {
         let before: (Int, Int, Bool) = (status.points, status.passedSteps, status.inputs > 0)
         status.add(pending.line, pending.outcome)
         if pending.attempt.header.isGraded, before != (status.points, status.passedSteps, status.inputs > 0) {
-            try noteGradeChange(ofAttempt: id, db)
+            try recordGradeChange(ofAttempt: id, db)
         }
         try store(status, of: id, db)
     }

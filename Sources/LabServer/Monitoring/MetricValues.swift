@@ -4,19 +4,19 @@ import Postgres
 import Progress
 
 /// The values of metrics without labels. Values from several processes are summed.
-struct Figures: Sendable, Codable, Equatable {
+struct MetricValues: Sendable, Codable, Equatable {
     var values: [Metric: Double] = [:]
 
     /// The values that still count after a process has exited.
-    var counters: Figures { Figures(values: values.filter { $0.key.isCounter }) }
+    var counters: MetricValues { MetricValues(values: values.filter { $0.key.isCounter }) }
 
-    static func + (left: Figures, right: Figures) -> Figures {
-        Figures(values: left.values.merging(right.values, uniquingKeysWith: +))
+    static func + (left: MetricValues, right: MetricValues) -> MetricValues {
+        MetricValues(values: left.values.merging(right.values, uniquingKeysWith: +))
     }
 }
 
-extension Figures {
-    init(of grades: PassbackFigures) {
+extension MetricValues {
+    init(of grades: PassbackMetrics) {
         values = [
             .waitingGrades: Double(grades.waiting), .oldestGradeSeconds: Double(grades.oldestWaitingSeconds),
             .refusedGrades: Double(grades.refused), .unavailablePlatforms: Double(grades.unavailablePlatforms),

@@ -2,7 +2,7 @@ package import Progress
 import SQLCore
 
 /// The queue of scores in all classes, for monitoring.
-package struct PassbackFigures: Sendable, Hashable {
+package struct PassbackMetrics: Sendable, Hashable {
     package let waiting: Int
     package let refused: Int
     package let kept: Int
@@ -12,7 +12,7 @@ package struct PassbackFigures: Sendable, Hashable {
 }
 
 extension ClassStore {
-    package func passbackFigures(now: Int64) throws(ProgressError) -> PassbackFigures {
+    package func passbackMetrics(now: Int64) throws(ProgressError) -> PassbackMetrics {
         try progress.read { db in
             var (counts, oldest): ([ScoreState?: Int], Int64) = ([:], now)
             let query = "SELECT state, COUNT(*), MIN(stamp) FROM score WHERE state <> 'sent' GROUP BY state"
@@ -21,7 +21,7 @@ extension ClassStore {
                 counts[state] = try row.decode(Int.self, atIndex: 1)
                 if state == .waiting { oldest = try row.decode(atIndex: 2) }
             }
-            return PassbackFigures(
+            return PassbackMetrics(
                 waiting: counts[.waiting] ?? 0, refused: counts[.refused] ?? 0, kept: counts[.kept] ?? 0,
                 oldestWaitingSeconds: max(now - oldest, 0),
                 unavailablePlatforms: try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM platform_outage") ?? 0)
