@@ -87,6 +87,12 @@ final class LaunchRouteTests {
         #expect(site.log.messages == ["LTI launch refused: The launch was replayed: its nonce has been used already."])
     }
 
+    @Test func signingOutPointsBackToThePlatform() async throws {
+        let cookie = try #require(session(in: try await launch(start())))
+        let page = try await site.get("/sign-out", headers: cookie).body
+        #expect(page.contains("open a lab from your learning platform") && !page.contains("personal link"))
+    }
+
     @Test func aLaunchNeedsTheBrowserThatLoggedIn() async throws {
         let (login, other) = (try await start(), try await start())
         for cookie in [other.cookie, login.cookie.prefix { $0 != "=" } + "=guess"] {
