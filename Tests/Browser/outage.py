@@ -1,4 +1,4 @@
-"""A server whose database goes away."""
+"""A server whose database becomes unreachable."""
 
 import sys
 from pathlib import Path

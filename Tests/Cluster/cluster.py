@@ -94,7 +94,7 @@ class Cluster:
 
     def __enter__(self) -> "Cluster":
         try:
-            # Both find an empty database.
+            # Both servers start on an empty database.
             for node in self.nodes:
                 node.start()
             for node in self.nodes:
@@ -120,7 +120,7 @@ class Cluster:
         self.wait_for_proxy()
 
     def wait_for_proxy(self):
-        """Until it sends requests to both servers, which it does in turn if both are ready."""
+        """Waits until the proxy uses both servers. It alternates between them once both are ready."""
         start = len(self.proxy_log.read_text())
 
         def uses_both() -> bool:
@@ -153,7 +153,7 @@ class Cluster:
 
 
 def signal_postgres(postgres: Postgres, number: signal.Signals):
-    """Signals all of its processes. It is stopped meanwhile, so that it starts no others."""
+    """Signals all PostgreSQL processes. The main process is paused first, so that it starts no others."""
     postgres.process.send_signal(signal.SIGSTOP)
     for child in Server(postgres.process, None).workers():
         with contextlib.suppress(ProcessLookupError):

@@ -1,4 +1,4 @@
-"""What begins on one server continues on the other."""
+"""An operation that starts on one server can continue on the other."""
 
 import concurrent.futures
 import io

@@ -1,4 +1,4 @@
-"""Prometheus's parser reads the metrics, they count what has happened, and the log has each request."""
+"""Prometheus can parse the metrics, their counts are correct, and every request is logged."""
 
 import random
 import re
@@ -71,7 +71,7 @@ def counts(cluster: Cluster):
 
 
 def replaced_worker(node: Node):
-    """Counters keep what a worker has counted, and the health check alone replaces it."""
+    """A dead worker's counts are kept, and a health check is enough to trigger its replacement."""
     before = scrape(node)["shardlab_inputs_total"]
     node.kill_worker()
     wait_until(lambda: scrape(node)["shardlab_workers"] == 1, "the worker is not replaced")

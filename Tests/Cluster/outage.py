@@ -1,4 +1,4 @@
-"""While the database is down or hangs, servers say so, and they recover by themselves."""
+"""While the database is down or hangs, servers report it, and they recover automatically."""
 
 import concurrent.futures
 import random
@@ -11,7 +11,7 @@ from people import Person, administrator
 from postgres import PASSWORD, Postgres
 from program import LIMIT_SECONDS, Program
 
-# More than a server has threads for its queries.
+# More than the number of query threads in a server.
 BLOCKED_REQUESTS = 100
 LOGGED = ["The database is not responding.", "The database is responding again."]
 

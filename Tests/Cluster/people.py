@@ -16,7 +16,7 @@ class Person(Learner):
     def __init__(self, cluster: Cluster, name: str, place: str = "lab"):
         super().__init__(name, place)
         self.cluster, self.port, self.cookies, self.connection = cluster, cluster.port, {}, None
-        # Those of the last answer.
+        # The headers of the last response.
         self.headers = {}
 
     def join(self, path: str = "/name") -> "Person":
@@ -32,7 +32,7 @@ class Person(Learner):
         return text
 
     def post(self, path: str, **fields) -> str:
-        """Returns where the form leads."""
+        """Returns the redirect location."""
         status, _, text = self.ask("POST", path, fields)
         expect(status == 303, f"{self.name}: {path} gets {status}: {message(text)}")
         return self.headers["Location"]

@@ -1,4 +1,4 @@
-"""One server after the other is restarted under load, and no request fails."""
+"""No request fails during a rolling restart under load."""
 
 import concurrent.futures
 import random
@@ -15,7 +15,7 @@ DRAIN_SECONDS = "2"
 
 
 def prove(program: Program, postgres: Postgres, _: random.Random) -> str:
-    # With --all, everything has its default: the drain time, the checks and the cookie that chooses a server.
+    # With --all, the defaults are used for the drain time, the checks and the cookie that chooses a server.
     options = [] if program.is_thorough else ["--drain", DRAIN_SECONDS]
     settings = {"SHARDLAB_INTERVAL": "", "SHARDLAB_ALTERNATE": ""} if program.is_thorough else {}
     with Cluster(program, postgres, *options, **settings) as cluster:
@@ -41,7 +41,7 @@ def restart(node: Node):
 
 
 def draining(cluster: Cluster, node: Node):
-    """Seen without the proxy. The drain time is long, and Ctrl-C ends it."""
+    """Bypasses the proxy. The drain time is long, and Ctrl-C ends it."""
     node.kill()
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager, concurrent.futures.ThreadPoolExecutor(1) as pool:
         manager.bind(str(cluster.program.folder / "notify"))

@@ -1,4 +1,4 @@
-"""The list of tests, and what each of them has."""
+"""The test registry and the fixtures of each test."""
 
 import re
 import time
@@ -42,7 +42,7 @@ class World:
 
     @property
     def log(self) -> str:
-        """Of the test's own servers, or else of the shared one."""
+        """The log of the test's own servers, or else of the shared server."""
         own = self.folder / "server.log"
         return (own if own.exists() else self.server.folder / "server.log").read_text()
 
@@ -55,7 +55,7 @@ class World:
         return started
 
     def unregister(self, platform: Model | OpenEdX):
-        """So that the shared server does not keep calling a port that is free again."""
+        """Stops the shared server from calling a port that is free again."""
         if number := self.server.platform_number(platform.client_id):
             self.server.lti("remove", number, "--force")
 
@@ -92,7 +92,7 @@ class Check:
     is_slow: bool = False
 
     def run(self, world: World, pictures: Path) -> str | None:
-        """Returns what is wrong."""
+        """Returns the failure message, or None if the test passes."""
         try:
             with world.stack:
                 self.prove(world)
@@ -115,7 +115,7 @@ ALL: list[Check] = []
 
 
 def check(name: str, *kinds: type[Model], **options):
-    """Registers a test; with kinds of platforms, one for each of them, which it gets as `kind`."""
+    """Registers a test. Given platform kinds, registers one test per kind and passes it as `kind`."""
     def register(prove):
         topic = prove.__module__.replace("_", " ")
         variants = [(f" ({kind.name})", partial(prove, kind=kind)) for kind in kinds] or [("", prove)]

@@ -10,7 +10,7 @@ OTHER_LAB = "scale-out/overview"
 
 
 def choose(lesson: Class, settings: dict | None = None, **fields):
-    """The last page, and the items that the platform has got. Each request comes from a browser without cookies."""
+    """The last page, and the items that the platform received. Each request comes from a browser without cookies."""
     launch = lesson.platform.launch(lesson.course, lesson.instructor.user, settings=settings or {})
     page = Client().submit(Client().open(launch.url), **{"do": "add", **fields})
     return page, launch.response and launch.response[names.DEEP + "content_items"]

@@ -1,4 +1,4 @@
-"""Launches that must work, and who arrives in which class."""
+"""Launches that must work, and which class each person joins."""
 
 import time
 

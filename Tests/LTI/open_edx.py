@@ -1,4 +1,4 @@
-"""The whole path with Open edX's own platform code, in Chromium without third-party cookies."""
+"""An end-to-end test with Open edX's own platform code, in Chromium without third-party cookies."""
 
 from abilities import expect
 from browser import Person

@@ -87,7 +87,7 @@ class Class:
         eventually(lambda: self.column.grade(learner.user), grade, f"The grade of {learner.user.name}")
 
     def send_again_until(self, learner: Visitor, grade: float):
-        """For when the failure that the instructor repairs may not have been recorded yet."""
+        """Presses Send again repeatedly, because the failure may not have been recorded yet."""
         def grade_after_sending() -> float | None:
             self.instructor.press("send")
             time.sleep(0.5)

@@ -48,7 +48,7 @@ def manual_grade(world: World, kind):
 @check("a score with a later timestamp on the platform is kept", Canvas, Moodle)
 def later_timestamp(world: World, kind):
     lesson = Class(world, kind())
-    # Without the results, only the refusal tells ShardLab.
+    # Without the result scope, ShardLab only learns of the later timestamp from the refusal.
     lesson.platform.tool.scopes.remove(names.RESULT_SCOPE)
     learner = lesson.learner()
     lesson.column.results[learner.user.id] = Result(75, datetime.now(UTC) + timedelta(hours=1))

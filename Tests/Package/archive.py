@@ -1,4 +1,4 @@
-"""The archive for other Linux systems, in a root that has none of its libraries."""
+"""The archive for other Linux systems, in a chroot that has none of its libraries."""
 
 import re
 import shutil

@@ -1,4 +1,4 @@
-"""Runs programs inside a folder as the root of the file system."""
+"""Runs programs in a chroot."""
 
 import os
 import subprocess

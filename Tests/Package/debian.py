@@ -41,7 +41,7 @@ def prove(package: Path, root: Root):
 
 
 def prove_installation(program: Path, folder: Path):
-    """Proves that `make uninstall` takes away all that an installation copies."""
+    """Proves that `make uninstall` removes everything that an installation copies."""
     output(SOURCES / ".ci/package/install", program, folder / "usr/local")
     expect(output(folder / "usr/local/bin/shardlab", "list", cwd=folder), LAB)
     output("make", "-C", SOURCES, "uninstall", f"DESTDIR={folder}", "PREFIX=/usr/local")

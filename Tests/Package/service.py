@@ -19,7 +19,7 @@ def assignments(file: Path) -> dict[str, str]:
 
 
 def prove_unit(root: Path):
-    """systemd's own check finds nothing, and only root can read the settings."""
+    """systemd's own check finds no problems, and only root can read the settings."""
     command = ["systemd-analyze", "verify", "--man=no", "--recursive-errors=no", f"--root={root}", root / UNIT]
     result = subprocess.run(command, capture_output=True, text=True)
     if result.returncode or "shardlab.service:" in result.stderr:

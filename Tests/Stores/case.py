@@ -1,4 +1,4 @@
-"""Runs shardlab in a folder of its own, and fails if it ever prints the database's password."""
+"""Runs shardlab in its own folder, and fails if it ever prints the database's password."""
 
 import json
 import subprocess

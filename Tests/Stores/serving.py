@@ -31,7 +31,7 @@ class Server:
         self.port = int(re.search(r"http://127\.0\.0\.1:(\d+)/", self.greeting)[1])
 
     def command_lines(self) -> list[str]:
-        """Of the server and its child processes, as ps shows them."""
+        """The command lines of the server and its child processes, as ps shows them."""
         found = []
         for stat in Path("/proc").glob("[0-9]*/stat"):
             with contextlib.suppress(OSError):

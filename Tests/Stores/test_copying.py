@@ -1,4 +1,4 @@
-"""store copy moves everything or nothing, and leaves its source alone."""
+"""store copy copies everything or nothing, and does not change its source."""
 
 import concurrent.futures
 import contextlib
@@ -12,7 +12,7 @@ from case import ROOT, StoreCase
 from serving import Server, wait_until
 
 RELEASED = ROOT / "Tests/CommandLineTests/Released"
-# A personal link in the folder of 0.2.0.
+# A personal link in the data folder from version 0.2.0.
 LINK = "/me/4EJUH39k-VcJBo7gn93p4g"
 
 
@@ -98,7 +98,7 @@ class Copying(StoreCase):
     def test_failed_copy_leaves_nothing(self):
         self.solve("Ada", "--data-dir", "data")
         self.call("store", "copy", "data", self.url)
-        # The other tables are filled before a row that a trigger drops is missed.
+        # A trigger drops one row, which the copy only detects after it has filled the other tables.
         self.postgres.query(self.url, """
             DELETE FROM learner; DELETE FROM logic; DELETE FROM setting;
             CREATE FUNCTION drop_row() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';

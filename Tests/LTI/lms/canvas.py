@@ -16,7 +16,7 @@ class Canvas(Model):
     name = "Canvas"
     has_separate_auth_host = True
     login_method = "post"
-    # When it creates an assignment. A module accepts several.
+    # An assignment accepts only one item. A module accepts several.
     accepts_multiple = False
     members_per_page, line_items_per_page = 50, 10
     refuses_partial_scopes = True
@@ -56,7 +56,7 @@ class Canvas(Model):
             result.attempts += 1
         if "comment" in score:
             result.comments.append(score["comment"])
-        # Despite its name, this option keeps any score, also one that the tool has sent.
+        # Despite its name, this option keeps any score, even one that the tool has sent.
         if result.score is None or not options.get("prioritize_non_tool_grade"):
             result.score, result.is_manual = value, False
         return Response({"resultUrl": f"{self.site.address}/results/{item.id}"})

@@ -83,7 +83,7 @@ class Client:
             connection.close()
 
     def open(self, url: str, fields: dict | None = None, source: str | None = None, until: str | None = None) -> Page:
-        """Follows redirects, and forms that send themselves. Stops before a form that has the field `until`."""
+        """Follows redirects, and auto-submitting forms. Stops before a form that has the field `until`."""
         page = self.send(url, fields, source)
         for _ in range(MAX_HOPS):
             if location := page.headers["Location"]:
@@ -95,6 +95,6 @@ class Client:
         raise AssertionError(f"{url} leads to more than {MAX_HOPS} redirects.")
 
     def submit(self, page: Page, follows: bool = True, **fields) -> Page:
-        """Sends the page's first form, with its hidden fields and these."""
+        """Submits the page's first form, with its hidden fields and the given ones."""
         form = page.forms[0]
         return (self.open if follows else self.send)(urljoin(page.url, form.action), form.fields | fields, page.url)

@@ -79,7 +79,7 @@ class Course:
         return user
 
     def add_link(self, lab: str, points: float | None = 100) -> Link:
-        """As deep linking does. Without points it has no line item."""
+        """Adds a link as deep linking does. Without points it has no line item."""
         column = {"lineItem": {"scoreMaximum": points, "resourceId": lab}} if points else {}
         return self.add_item({"title": lab, "custom": {"lab": lab}, **column})
 

@@ -13,7 +13,7 @@ PYTHON = Path(__file__).resolve().parents[3] / ".build/tools/edx/bin/python"
 
 
 class OpenEdX:
-    """One course with one LTI block worth 50 points, and the learners u1 to u30. Runs between `with` and its end."""
+    """One course with one LTI block worth 50 points, and the learners u1 to u30. Use it in a `with` statement."""
 
     def __init__(self, folder: Path):
         self.database, self.log = folder / "edx.sqlite", folder / "edx.log"
@@ -21,7 +21,7 @@ class OpenEdX:
 
     def __enter__(self) -> Self:
         assert PYTHON.exists(), "Open edX's package is not installed. Run .ci/setup test."
-        # Isolated, so that the modules in this folder hide none of its own.
+        # Isolated, so that the modules in this folder do not shadow its own.
         command = [PYTHON, "-I", Path(__file__).with_name("edx_site.py"), self.database]
         with self.log.open("w") as log:
             self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)

@@ -10,7 +10,7 @@ from .courses import Course, Link, User, opaque_id
 from .listener import Request, Response
 from .names import CORE, DEEP, GRADE_SCOPES, GRADES, ROSTER, ROSTER_SCOPE
 
-# These must come back unchanged, so they contain what careless encoding would change.
+# These must come back unchanged, so they contain characters that incorrect encoding would change.
 HINT_SUFFIX = ' +&=%2F"<é>'
 
 
@@ -32,11 +32,11 @@ class Launch:
     user: User
     link: Link | None
     url: str
-    # Replace those of the token; None removes one.
+    # Overrides for the token's claims; None removes one.
     claims: dict = field(default_factory=dict)
-    # Replace those of the deep linking settings.
+    # Overrides for the deep linking settings.
     settings: dict = field(default_factory=dict)
-    # Replace those of the login request.
+    # Overrides for the login request's parameters.
     login: dict = field(default_factory=dict)
     sign: Callable[[dict], str] | None = None
     # What was sent to the tool, and the claims of its deep linking response.

@@ -14,13 +14,13 @@ from urllib.parse import parse_qsl, urlsplit
 @dataclass
 class Request:
     method: str
-    # With the query.
+    # Includes the query string.
     target: str
     path: str
     query: dict[str, str]
     headers: Message
     body: bytes
-    # Of the response; None until it is known.
+    # The response's status; None until it is known.
     status: int | None = None
 
     @property
@@ -56,7 +56,7 @@ class Fault:
 
 @dataclass
 class Listener:
-    """With the host `localhost`, a browser treats it as another site than a tool at 127.0.0.1."""
+    """With the host `localhost`, a browser treats it as a different site from a tool at 127.0.0.1."""
     handle: Callable[[Request], Response] = lambda request: Response({})
     host: str = "localhost"
     port: int = 0

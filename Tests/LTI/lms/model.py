@@ -17,7 +17,7 @@ from .tool import Tool
 
 
 class Model(Launches, Services, Registration):
-    """Runs between `with` and its end. `auth` serves login, keys and tokens, and `site` everything else."""
+    """Use it in a `with` statement. `auth` serves login, keys and tokens, and `site` everything else."""
 
     name: str
     has_separate_auth_host: bool
@@ -31,7 +31,7 @@ class Model(Launches, Services, Registration):
         self.courses: dict[str, Course] = {}
         self.key = signing.Key()
         self.published_keys = [self.key]
-        # Messages from the tool that break the specification.
+        # Messages from the tool that violate the specification.
         self.violations: list[str] = []
         self.lock = threading.RLock()
         for part in (Launches, Services, Registration):
@@ -47,12 +47,12 @@ class Model(Launches, Services, Registration):
         self.switch_off()
 
     def install(self, url: str):
-        """Enters the settings of a ShardLab server, whose address has no slash at its end."""
+        """Enters the settings of a ShardLab server, whose address has no trailing slash."""
         self.tool = Tool.at(url)
 
     @property
     def options(self) -> list[str]:
-        """For `shardlab lti add`."""
+        """The options for `shardlab lti add`."""
         services = ["--service-origin", self.site.address] if self.has_separate_auth_host else []
         return [
             "--name", self.name, "--issuer", self.issuer, "--client-id", self.client_id, "--auth-url", self.auth_url,

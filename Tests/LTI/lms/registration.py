@@ -13,9 +13,9 @@ class Registration:
     def __init__(self):
         # Brightspace sends none.
         self.registration_token: str | None = "registration-" + secrets.token_hex(16)
-        # Replace those of the OpenID configuration.
+        # Overrides for the OpenID configuration.
         self.configuration: dict = {}
-        # Older versions of Canvas do not name it; a launch is then the first to do so.
+        # Older versions of Canvas do not report the deployment ID until the first launch.
         self.reports_deployment = True
         self.registered: dict | None = None
 

@@ -26,7 +26,7 @@ class Services:
         self.assertion_ids: set[str] = set()
         # How far the platform's clock is behind the tool's.
         self.clock_lag_seconds = 2
-        # Where the next page of a list is said to be, if not on the site.
+        # Where a list's next-page link points, if not to the site.
         self.next_page_origin: str | None = None
 
     def expire_tokens(self):
