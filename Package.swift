@@ -154,7 +154,7 @@ let package = Package(
         tests(
             "LabServerTests", ["LabServer", "TestStores", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         tests(
-            "CommandLineTests", ["LabEngine", "Archives", grdb],
+            "CommandLineTests", ["Progress", "Archives", grdb],
             reading: ["Transcripts", "WrongAnswers", "Labs", "Packs", "Released"]),
     ]
 )
