@@ -1,3 +1,4 @@
+import Foundation
 import LabLibrary
 import Progress
 
@@ -13,8 +14,8 @@ struct MovedAttempts {
 
     static let inputsBetweenVisits = 3
 
-    private(set) var first = Visits()
-    private(set) var second = Visits()
+    let first: Visits
+    let second: Visits
 
     init(_ setup: ServeSetup, store: BenchStore) throws {
         let home = try ServeProcess(program: setup.program, store: store)
@@ -23,34 +24,42 @@ struct MovedAttempts {
         defer { other.stop() }
         let progress = try store.open()
         let count: Int = setup.scaled(LabsFolder.bundled.ids().count)
-        for learner in try BenchLearner.join(count, at: home, lines: BenchLearner.solution) {
-            var (typed, known) = (0, 0)
-            func move(after inputs: Int, _ visits: inout Visits) throws {
+        let learners: [BenchLearner] = try BenchLearner.join(count, at: home, lines: BenchLearner.solution)
+        var typed = [Int](repeating: 0, count: learners.count)
+        func move(leaving rest: Int, after earlier: Visits) throws -> Visits {
+            var visits = Visits(missing: -earlier.missing)
+            for (index, learner) in learners.enumerated() {
                 let client: ServeClient = try learner.client(of: home)
-                while typed < inputs {
-                    try client.type(learner.lines[typed], on: learner.path, version: typed)
-                    typed += 1
+                while typed[index] < learner.lines.count - rest {
+                    try client.type(learner.lines[typed[index]], on: learner.path, version: typed[index])
+                    typed[index] += 1
                 }
-                let stored: Int = try progress.summaries(learner: learner.name, lab: learner.lab).reduce(0) {
-                    try $0 + progress.lines(of: $1.attempt).count
+                for summary in try progress.summaries(learner: learner.name, lab: learner.lab) {
+                    visits.missing += summary.status.lines
                 }
-                try Self.visit(learner, at: other, &visits)
-                visits.missing += stored - known
-                known = stored
+                visits.times.append(try Self.visit(learner, at: other))
             }
-            try move(after: learner.lines.count - Self.inputsBetweenVisits, &first)
-            try move(after: learner.lines.count, &second)
+            visits.replayed =
+                try Self.replayedInputs(at: other, expecting: earlier.replayed + visits.missing) - earlier.replayed
+            return visits
         }
+        let start: Visits = try move(leaving: Self.inputsBetweenVisits, after: Visits())
+        (first, second) = (start, try move(leaving: 0, after: start))
     }
 
-    private static func visit(_ learner: BenchLearner, at server: ServeProcess, _ visits: inout Visits) throws {
+    private static func visit(_ learner: BenchLearner, at server: ServeProcess) throws -> Double {
         let client = try ServeClient(port: server.port)
         client.acceptsGzip = true
         client.signIn(learner.token)
         // Practice makes the worker parse the lab, which is not part of the move.
         _ = try client.page(learner.path + "?seed=1")
-        let before: Int = try server.replayedInputs()
-        visits.times.append(try client.page(learner.path).seconds)
-        visits.replayed += try server.replayedInputs() - before
+        return try client.page(learner.path).seconds
+    }
+
+    /// Workers report their counters once a second. One more report is awaited, in case there were more replays.
+    private static func replayedInputs(at server: ServeProcess, expecting expected: Int) throws -> Int {
+        for _ in 0..<100 where try server.replayedInputs() < expected { Thread.sleep(forTimeInterval: 0.1) }
+        Thread.sleep(forTimeInterval: 1.5)
+        return try server.replayedInputs()
     }
 }
