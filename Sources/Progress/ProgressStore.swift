@@ -17,6 +17,11 @@ package struct ProgressStore: Sendable {
     /// For messages: a path, or a URL without its password.
     package var name: String { backend.name }
 
+    /// Changes with every exclusive write by any process, but not with inputs. Reading it never waits.
+    ///
+    /// What is read after it can be cached until it changes. Nil if the store cannot tell.
+    package var revision: Int32? { backend.revision }
+
     /// Opens or creates the file in `folder`, and migrates its tables.
     package init(folder: URL) throws(ProgressError) {
         do {

@@ -21,6 +21,20 @@ final class ReplacedFileTests {
 
     deinit { try? FileManager.default.removeItem(at: folder) }
 
+    @Test func theRevisionFollowsPeopleAndBackupsButNotInputs() throws {
+        let (before, other) = (try #require(store.revision), try ProgressStore(existing: folder))
+        let backup = try Data(contentsOf: file)
+        try other.append(Samples.line(1), after: nil, to: attempt)
+        _ = try other.addedPerson(learner: "ann", clock: 1)
+        #expect(store.revision == before)
+        _ = try other.addedPerson(learner: "bob", clock: 1)
+        #expect(store.revision != before)
+        try FileManager.default.removeItem(at: file)
+        #expect(store.revision == nil)
+        try backup.write(to: file)
+        #expect(store.revision == before)
+    }
+
     @Test("Nothing is read, saved or created until it is back")
     func removed() throws {
         let backup = try Data(contentsOf: file)

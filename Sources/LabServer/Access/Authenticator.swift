@@ -21,6 +21,11 @@ struct Account: Sendable {
 ///
 /// Its functions use untyped throws, because typed ones crash the optimiser of Swift 6.3 in their callers.
 final class Authenticator: Sendable {
+    private struct AccountKey: Hashable {
+        let token: String
+        let revision: Int32
+    }
+
     private struct ScheduleKey: Hashable {
         let labClass: LabClass
         let revision: String
@@ -33,6 +38,7 @@ final class Authenticator: Sendable {
     let services: SiteServices
     let joinLimiter: JoinLimiter
     let trustedProxies: [AddressRange]
+    private let accounts = ExpiringCache<AccountKey, Account>(lifetime: .seconds(5))
     private let schedules = ExpiringCache<ScheduleKey, Schedule>(lifetime: .seconds(30))
 
     init(_ access: LabSite.Access, services: SiteServices, trustedProxies: [AddressRange] = []) {
@@ -41,12 +47,17 @@ final class Authenticator: Sendable {
         joinLimiter = JoinLimiter(services.host.store)
     }
 
-    /// Nil for a visitor who is not signed in. It is never cached, because any server may have changed it.
+    /// Nil for a visitor who is not signed in. A change through any server applies at once.
     func account(of request: Request, _ context: SiteContext) async throws -> Account? {
         guard let token = isSingleUser ? "" : SessionCookie.token(in: request, context) else { return nil }
-        return try await services.query(for: token) { [isSingleUser] classes -> Account? in
+        let key: AccountKey? = services.host.store.revision.map { AccountKey(token: token, revision: $0) }
+        if let key, let account = accounts.value(for: key) { return account }
+        let account: Account? = try await services.query(for: token) { [isSingleUser] classes -> Account? in
             try isSingleUser ? Self.owner(in: classes.progress) : Self.account(token, in: classes)
         }
+        // Unknown tokens must not fill the cache.
+        if let key, let account { accounts.insert(account, for: key) }
+        return account
     }
 
     /// The classes with their labs and deadlines, in the same order.

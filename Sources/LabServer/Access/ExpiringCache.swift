@@ -11,13 +11,20 @@ final class ExpiringCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     }
 
     func value(for key: Key, load: () async throws -> Value) async throws -> Value {
-        let now = ContinuousClock.now
-        if let entry = entries.withLock({ $0[key] }), now - entry.loaded < lifetime { return entry.value }
+        if let value = value(for: key) { return value }
         let value = try await load()
+        insert(value, for: key)
+        return value
+    }
+
+    func value(for key: Key) -> Value? {
+        entries.withLock { $0[key] }.flatMap { ContinuousClock.now - $0.loaded < lifetime ? $0.value : nil }
+    }
+
+    func insert(_ value: Value, for key: Key) {
         entries.withLock { entries in
             if entries.count >= capacity { entries = [:] }
-            entries[key] = (value, now)
+            entries[key] = (value, .now)
         }
-        return value
     }
 }

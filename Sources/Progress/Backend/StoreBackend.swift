@@ -5,6 +5,9 @@ protocol StoreBackend: Sendable {
     /// For messages: a path, or a URL without its password.
     var name: String { get }
 
+    /// See `ProgressStore.revision`.
+    var revision: Int32? { get }
+
     /// Commits when `body` returns, and rolls back when it throws. `savesInput` selects the error messages for an
     /// input.
     func transaction<T>(

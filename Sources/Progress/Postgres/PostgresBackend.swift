@@ -9,6 +9,8 @@ final class PostgresBackend: StoreBackend {
 
     let url: PostgresURL
     let name: String
+    /// Reading does not wait for writers here, so nothing needs to be cached.
+    let revision: Int32? = nil
     let pool: PostgresPool
     private let timeouts: PostgresTimeouts
     private let writeLock: WriteLock

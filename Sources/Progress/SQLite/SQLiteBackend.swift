@@ -1,5 +1,3 @@
-// The compiler treats `stat` as part of whichever C module was built with its header first.
-import CDispatch
 import Foundation
 import GRDB
 import SQLCore
@@ -8,28 +6,19 @@ import SQLCore
 ///
 /// `mutex` guards all mutable state.
 final class SQLiteBackend: StoreBackend, @unchecked Sendable {
-    private struct FileID: Equatable {
-        let device: dev_t
-        let inode: ino_t
-
-        init?(_ path: String) {
-            var facts = stat()
-            guard stat(path, &facts) == 0 else { return nil }
-            (device, inode) = (facts.st_dev, facts.st_ino)
-        }
-    }
-
     private let path: String
     private let folder: URL?
     /// Held while waiting for the folder's lock, so that this program's threads need not poll for it among themselves.
     private let mutex = NSLock()
     private(set) var database: DatabaseQueue
     private var file: FileID?
+    private let fileRevision: FileRevision?
     /// A backup that is copied over the file keeps its inode, and may need a migration.
     private var seemedDamaged = false
     private var report: @Sendable (String) -> Void = { _ in }
 
     var name: String { path }
+    var revision: Int32? { fileRevision?.current }
     /// Only the lock file can tell.
     var isUnlocked: String { "FALSE" }
 
@@ -52,14 +41,14 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     }
 
     private init(path: String, in folder: URL, creates: Bool) throws {
-        (self.path, self.folder) = (path, folder)
+        (self.path, self.folder, fileRevision) = (path, folder, FileRevision(path: path))
         let before = FileID(path)
         database = try ProgressFile.open(path, in: folder, creates: creates)
         file = before ?? FileID(path)
     }
 
     private init() throws {
-        (path, folder) = ("memory", nil)
+        (path, folder, fileRevision) = ("memory", nil, nil)
         database = try DatabaseQueue()
         try SQLiteSchema.migrator.migrate(database)
     }
@@ -74,12 +63,28 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         do {
             return try use(for: kind == .reading ? .reading : .writing) { database in
                 kind == .reading
-                    ? try database.read { try body(SQLCore.Database(SQLiteConnection($0))) }
-                    : try database.write { try body(SQLCore.Database(SQLiteConnection($0))) }
+                    ? try database.inDatabase { try Self.read($0, body) }
+                    : try database.write { try Self.write($0, isExclusive: kind == .exclusive, body) }
             }
         } catch {
             throw ProgressError(sqlite: error, path: path, savesInput: savesInput)
         }
+    }
+
+    /// GRDB's own `read` compiles four statements each time, which costs more than most queries.
+    private static func read<T>(_ db: GRDB.Database, _ body: (SQLCore.Database) throws -> T) throws -> T {
+        try db.cachedStatement(sql: "BEGIN").execute()
+        defer { if db.isInsideTransaction { try? db.cachedStatement(sql: "ROLLBACK").execute() } }
+        return try body(SQLCore.Database(SQLiteConnection(db)))
+    }
+
+    private static func write<T>(
+        _ db: GRDB.Database, isExclusive: Bool, _ body: (SQLCore.Database) throws -> T
+    ) throws -> T {
+        let changes: Int = db.totalChangesCount
+        let result: T = try body(SQLCore.Database(SQLiteConnection(db)))
+        if isExclusive, db.totalChangesCount != changes { try FileRevision.change(db) }
+        return result
     }
 
     func lock(_ attempt: SavedAttempt) throws(ProgressError) -> (any StoreLock)? {
