@@ -63,11 +63,12 @@ import Testing
         #expect(files.count == 1, "\(files)")
     }
 
-    /// Queries elsewhere must also work in PostgreSQL.
+    /// Queries elsewhere must also work in PostgreSQL. A copy opens SQLite files of its own.
     @Test func onlyTheSQLiteBackendImportsGRDB() throws {
         let files = try Manifest.loaded.get().modules.flatMap { try imports(of: $0.name) }
             .filter { $0.module.hasPrefix("GRDB") }
-        #expect(!files.isEmpty && files.filter { !$0.file.hasPrefix("Progress/SQLite/") } == [])
+        let folders = Set(files.map { $0.file.split(separator: "/").dropLast().joined(separator: "/") })
+        #expect(folders == ["Progress/SQLite", "Progress/Copying"])
     }
 
     @Test func readsImportsInEveryForm() {
