@@ -24,7 +24,6 @@ struct RoleTests {
             "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{name}", "GET /files/{version}/{name}",
             "GET /labs/{topic}/{name}/thumbnail.svg", "GET /healthz", "GET /readyz",
             "GET /lti/login", "POST /lti/login", "POST /lti/launch", "GET /lti/jwks", "GET /lti/register",
-            "POST /lti/deep-link",
         ]
         /// The routes below these only concern the caller's own work and account.
         static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "account", "join"]
@@ -44,6 +43,8 @@ struct RoleTests {
         static func refusal(of caller: Caller, _ route: RouteTable.Route) -> Int? {
             let name = "\(route.method) \(route.path)"
             if everyone.contains(name) { return nil }
+            // It needs the ticket from a launch, and no session replaces that.
+            if name == "POST /lti/deep-link" { return 403 }
             if caller == .signedOut || caller == .expired { return 401 }
             if route.path == askingForHelp { return caller == .learner ? nil : 403 }
             if caller == .administrator || name == classList { return nil }

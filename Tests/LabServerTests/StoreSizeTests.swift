@@ -15,6 +15,8 @@ struct StoreSizeTests {
     private static let otherPeople = 300
     /// A statement that reads every class or person takes several steps for each of them.
     private static let tolerance = 100
+    /// Merging and deleting are rare, and invalidate the cached schedules of all classes.
+    private static let invalidation = "UPDATE class SET schedule_revision = ?1 WHERE TRUE"
 
     @Test("Learners and instructors")
     func members() async throws {
@@ -40,18 +42,18 @@ struct StoreSizeTests {
             _ = try small.classes.linksWouldEscalate(of: small.first.id, in: nil)
             _ = try site.host.store.formerNames(inClass: small.labClass.id)
             try small.classes.replaceCode(of: small.labClass.id)
-            try site.host.store.merge(person: small.second.id, into: small.first.id)
         }
         #expect(grown == [])
     }
 
-    @Test("Deleting a person or a class")
+    @Test("Merging people, and deleting a person or a class")
     func deletion() async throws {
         let grown: [String] = try await Self.growingStatements { small in
+            try small.site.host.store.merge(person: small.second.id, into: small.first.id)
             try small.classes.deleteMember(small.first.id, of: small.labClass.id)
             try small.classes.deleteClass(small.labClass.id)
         }
-        #expect(grown == [])
+        #expect(grown == [Self.invalidation])
     }
 
     @Test("An administrator's pages read only the list of classes")
