@@ -18,6 +18,8 @@ final class LaunchRouteTests {
     }
 
     private static let key = Result { try SigningKey.generate() }
+    /// Of logins and tokens. In a parallel run, a test can wait for many minutes between two requests.
+    private static let lifetimeSeconds: Int64 = 86_400
     private static let issuer = "https://lms.example.org"
     private static let platform = Platform(
         name: "LMS", issuer: issuer, clientID: "42", authURL: "\(issuer)/auth?site=1", tokenURL: "\(issuer)/token",
@@ -46,8 +48,13 @@ final class LaunchRouteTests {
     private func start() async throws -> Started {
         let answer = try await site.post("/lti/login", Self.login, headers: Self.crossSite)
         let fields: FormFields = try query(of: answer)
+        let signer: TicketSigner = try site.classStore.platforms()[0].tickets
+        let login = try Login(state: fields["state"] ?? "", signer: signer, clock: 0)
+        let extended = Login(
+            platformID: login.platformID, nonce: login.nonce, browser: login.browser,
+            clock: PersistedSession.now() + Self.lifetimeSeconds)
         return Started(
-            state: fields["state"] ?? "", nonce: fields["nonce"] ?? "",
+            state: extended.state(signer: signer), nonce: fields["nonce"] ?? "",
             cookie: String(try #require(answer.headers[.setCookie]).prefix { $0 != ";" }))
     }
 
@@ -58,7 +65,7 @@ final class LaunchRouteTests {
         let (core, now) = ("https://purl.imsglobal.org/spec/lti/claim/", Double(PersistedSession.now()))
         let token: String = try Self.key.get().sign([
             "iss": .string(Self.issuer), "aud": "42", "sub": .string(subject), "nonce": .string(login.nonce),
-            "iat": .number(now), "exp": .number(now + 60), core + "version": "1.3.0",
+            "iat": .number(now), "exp": .number(now + Double(Self.lifetimeSeconds)), core + "version": "1.3.0",
             core + "message_type": "LtiResourceLinkRequest", core + "deployment_id": "1",
             core + "context": ["id": "c1"],
             core + "resource_link": ["id": "r1"], core + "roles": [.string(role)], core + "custom": custom,
