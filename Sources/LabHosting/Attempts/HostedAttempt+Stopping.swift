@@ -47,6 +47,10 @@ extension HostedAttempt {
         guard case .library = host.source else { return }
         var announced: (token: String, time: ContinuousClock.Instant)?
         while (try? await Task.sleep(for: Self.pollInterval)) != nil {
+            // This comes first: a Stop that answers the announcement must not be mistaken for an earlier one.
+            let head: WorkHead? = await host.pages.run(for: key.learner) { try? self.head(of: nil) }
+            guard let head else { continue }
+            notice(head.stop, during: pending)
             let isDue: Bool = announced.map { ContinuousClock.now - $0.time > Self.renewalInterval } ?? true
             if isDue, slot.state.withLock({ $0.pending.first === pending }) {
                 let token: String = announced?.token ?? Token.random()
@@ -56,8 +60,6 @@ extension HostedAttempt {
                         RunningInput(
                             token: token, version: pending.version.number, inputs: pending.count, text: pending.text)))
             }
-            let head: WorkHead? = await host.pages.run(for: key.learner) { try? self.head(of: nil) }
-            if let head { notice(head.stop, during: pending) }
         }
         if let announced { _ = await send(.finished(token: announced.token)) }
     }
