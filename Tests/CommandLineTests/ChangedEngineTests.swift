@@ -151,7 +151,7 @@ extension CommandLineTests {
                     result.error.hasPrefix(
                         "shardlab: Cannot replay your saved work: line 1, state: recorded 0000000000000007, replayed "
                     ))
-                #expect(result.error.contains("Unless the progress file was edited, this is a bug in shardlab"))
+                #expect(result.error.contains("Unless the stored work was edited, this is a bug in shardlab"))
             }
         }
     }

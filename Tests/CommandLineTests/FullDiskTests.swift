@@ -30,7 +30,7 @@ extension CommandLineTests {
             defer { shardlab.remove() }
             try FileManager.default.createDirectory(
                 at: shardlab.folder.appending(path: "disk"), withIntermediateDirectories: true)
-            let probe = try run("unshare -m mount -t tmpfs -o size=256k tmpfs disk", [], in: shardlab)
+            let probe = try run("unshare -m mount -t tmpfs -o size=640k tmpfs disk", [], in: shardlab)
             guard probe.status == 0 else {
                 print("skipped: no small disk can be mounted here: \(probe.error)")
                 return
@@ -39,7 +39,7 @@ extension CommandLineTests {
             try fill(
                 shardlab, data: "disk",
                 command: """
-                    exec unshare -m sh -c 'mount -t tmpfs -o size=256k tmpfs disk || exit 99
+                    exec unshare -m sh -c 'mount -t tmpfs -o size=640k tmpfs disk || exit 99
                     "$0" "$@"; status=$?; cp disk/progress.sqlite kept.sqlite; exit $status' "$0" "$@"
                     """,
                 message: "is full; your last input was not saved or counted. Free some space and enter it again.")

@@ -4,6 +4,7 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 import Synchronization
+import TestStores
 import Testing
 
 @testable import LabServer
@@ -57,7 +58,9 @@ struct MonitoringTests {
         }
     }
 
-    @Test("Without its database a server is healthy but not ready, and says when to try again")
+    @Test(
+        "Without its database a server is healthy but not ready, and says when to try again",
+        .disabled(if: TestStore.isPostgres, "removes the SQLite file"))
     func notReady() async throws {
         let site = try Site.shared()
         site.remove()
