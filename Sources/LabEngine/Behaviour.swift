@@ -7,7 +7,7 @@ import ShardCluster
 ///
 /// It goes up by one whenever a rule of the simulation, the shell or the scoring changes; the golden traces fail until it does.
 package enum Behaviour {
-    package static let current = 11
+    package static let current = 12
 }
 
 /// What inputs mean under a behaviour. A recorded input keeps the meaning that it had when the learner typed it.
@@ -40,10 +40,9 @@ struct InputRules: Sendable {
         rules.reusesNames = behaviour >= 9
         rules.configuresGlobalBalancers = behaviour >= 11
         rules.roundsFigures = behaviour >= 11
-        rules.cluster.targetsLikeMongos = behaviour >= 10
         rules.removesMembersByShortName = behaviour >= 11
         rules.largerDiskEndsFullDisk = behaviour >= 11
-        rules.cluster.readsFindAsQuery = behaviour >= 10
+        rules.cluster = ClusterRules(behaviour: behaviour)
         return rules
     }
 }
