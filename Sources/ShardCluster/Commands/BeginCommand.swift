@@ -45,7 +45,7 @@ extension Cluster {
             }
             if let failure = failure(of: request) { return try run(definition, request, failure, limit: limit) }
             sample(request)
-            if request.client == .shell { noteQuery(request) }
+            if request.client != .trusted { noteQuery(request) }
             let before = limit.map { _ in self }
             let outcome = usesFastPath(request) ? try perform(definition, request) : attempt(request, definition)
             guard case .reply(_, let latency) = outcome, let limit, let before, latency > limit else { return outcome }

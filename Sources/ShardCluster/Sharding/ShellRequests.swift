@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// The last insert and the last query that the learner's shell sent through a router.
+/// The last insert and the last query that the shell or a driver sent through a router.
 ///
 /// Only scenes read this, so it is not part of any hash.
 struct ShellRequests: Sendable {

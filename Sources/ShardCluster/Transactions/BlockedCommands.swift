@@ -35,7 +35,7 @@ extension Cluster {
 
     /// Background loads are left out, because they would fill the log.
     private mutating func logOutside(_ message: TransactionLog.Message, _ request: CommandRequest) {
-        if request.client == .shell { transactions.log.append(message) }
+        if request.client != .trusted { transactions.log.append(message) }
     }
 
     /// Whether a command changes the definition of a collection that an open transaction has written to.

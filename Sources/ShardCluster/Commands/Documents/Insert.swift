@@ -42,7 +42,7 @@ extension Cluster {
                     if isOrdered { break }
                 }
             }
-            if request.client == .shell { noteInsert(documents, route, batch) }
+            if request.client != .trusted { noteInsert(documents, route, batch) }
             let fields = batch.finishing(["n": .int32(Int32(clamping: batch.matched))])
             return .reply(success(fields), latency: batch.latency)
         }
