@@ -45,6 +45,9 @@ static const struct page_file files[] = {
     {"lab-picker.css", CSS, (text){
         #embed "styles/lab-picker.css" suffix(, 0)
     }},
+    {"live-sandbox.css", CSS, (text){
+        #embed "styles/live-sandbox.css" suffix(, 0)
+    }},
     {"preview.css", CSS, (text){
         #embed "styles/preview.css" suffix(, 0)
     }},
@@ -77,6 +80,9 @@ static const struct page_file files[] = {
     }},
     {"live.js", JS, (text){
         #embed "scripts/live.js" suffix(, 0)
+    }},
+    {"live-sandbox.js", JS, (text){
+        #embed "scripts/live-sandbox.js" suffix(, 0)
     }},
     {"lti.js", JS, (text){
         #embed "scripts/lti.js" suffix(, 0)

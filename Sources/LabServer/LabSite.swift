@@ -84,13 +84,18 @@ extension Router<SiteContext> {
         router.add(middleware: SecurityMiddleware(hosts: HostRule(access)))
         router.add(middleware: AccessMiddleware(authenticator: authenticator))
         router.add(middleware: HelpMiddleware(services: authenticator.services))
-        router.get("/files/:name") { request, context in
+        router.addPageFiles()
+        return router
+    }
+
+    /// Adds the routes of style sheets, scripts and the icon.
+    func addPageFiles() {
+        get("/files/:name") { request, context in
             try Response.file(named: context.parameters.get("name") ?? "", for: request)
         }
-        router.get("/files/:version/:name") { request, context in
+        get("/files/:version/:name") { request, context in
             try Response.file(
                 named: context.parameters.get("name") ?? "", version: context.parameters.get("version"), for: request)
         }
-        return router
     }
 }

@@ -5,11 +5,12 @@ const NUMBER = /-?\d+(?:\.\d+)?/g
 
 export const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
-let animation = 0
+/** The running animation of each container. */
+const animations = new WeakMap()
 
 /** Makes the scene inside `container` look like `target`, within `duration` milliseconds. */
 export function showScene(container, target, duration = 0) {
-  cancelAnimationFrame(animation)
+  cancelAnimationFrame(animations.get(container))
   const current = container.firstElementChild
   if (current?.dataset.scene !== target.dataset.scene) {
     container.replaceChildren(document.importNode(target, true))
@@ -17,7 +18,7 @@ export function showScene(container, target, duration = 0) {
   }
   const moves = duration > 0 && !reducedMotion.matches ? [] : null
   update(current, target, moves, duration)
-  if (moves?.length) animate(moves, duration)
+  if (moves?.length) animate(container, moves, duration)
 }
 
 function update(element, target, moves, duration) {
@@ -66,12 +67,12 @@ function interpolation(from, to) {
   return share => pieces.reduce((text, piece, index) => text + number(index - 1, share) + piece)
 }
 
-function animate(moves, duration) {
+function animate(container, moves, duration) {
   const start = performance.now()
   const step = now => {
     const share = Math.min(Math.max(now - start, 0) / duration, 1)
     for (const move of moves) move(share)
-    if (share < 1) animation = requestAnimationFrame(step)
+    if (share < 1) animations.set(container, requestAnimationFrame(step))
   }
-  animation = requestAnimationFrame(step)
+  animations.set(container, requestAnimationFrame(step))
 }

@@ -1,0 +1,35 @@
+package import Hummingbird
+package import LabSandbox
+
+/// Shows the scenes of a sandbox while applications use it. The site cannot change the sandbox.
+package struct LiveSite: Sendable {
+    private let connectionString: String
+    private let snapshot: @Sendable () async -> Sandbox
+    private let events = LiveEvents()
+
+    /// - Parameters:
+    ///   - connectionString: Without a password, since the page needs no sign-in.
+    ///   - snapshot: Returns a copy of the sandbox as it is now.
+    package init(connectionString: String, snapshot: @escaping @Sendable () async -> Sandbox) {
+        (self.connectionString, self.snapshot) = (connectionString, snapshot)
+    }
+
+    package func router() -> Router<SiteContext> {
+        let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
+        router.add(middleware: SecurityHeadersMiddleware())
+        router.add(middleware: ErrorPageMiddleware())
+        router.add(middleware: SecurityMiddleware(hosts: HostRule(.owner)))
+        router.addPageFiles()
+        router.get("/") { request, _ in await page(request) }
+        return router
+    }
+
+    private func page(_ request: Request) async -> Response {
+        let sandbox: Sandbox = await snapshot()
+        let query = request.query
+        let page = LivePage(
+            sandbox: sandbox, connectionString: connectionString, events: events.update(with: sandbox),
+            choice: { query[$0] })
+        return .page(page.markup())
+    }
+}
