@@ -67,7 +67,7 @@ package struct Sandbox: Sendable {
             switch cluster.begin(command, database: database, on: try address(of: node), as: .shell) {
             case .reply(let reply, let latency):
                 advance(to: now + latency)
-                return reply
+                return command.firstKey == "serverStatus" ? withConnections(reply) : reply
             case .waiting(let operation):
                 return try awaitReply(of: operation, every: interval, from: first, look)
             }

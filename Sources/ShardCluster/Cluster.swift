@@ -58,6 +58,8 @@ package struct Cluster: Sendable {
     var sessionCache = SessionCache()
     var querySamplers = NamespaceMap<QuerySampler>()
     var processes = ProcessSettings()
+    var operationCounters = OperationCounters()
+    var indexUses = NamespaceMap<[IndexUse]>()
     /// When commands that wait for the config servers are retried.
     var nextConfigPoll: Micros = 0
     /// Violated invariants, in words.

@@ -96,7 +96,7 @@ extension Cluster {
         }
         guard case .answered(let reply, let latency) = operations[operation] else { return nil }
         operations[operation] = nil
-        return (reply, latency)
+        return (ReplyTail.isMissing(from: reply) ? withClusterTime(reply) : reply, latency)
     }
 
     mutating func answer(_ operation: OperationID, _ reply: BSONDocument, latency: Micros = CommandCosts.metadata) {

@@ -18,6 +18,15 @@ import Testing
         return bench
     }
 
+    @Test func runCommandIsNotARetryableWrite() {
+        var bench = bench()
+        _ = bench.run("sh.shardCollection('bank.b', { n: 1 }); bank.b.insertOne({ n: 1 })")
+        let plain = "bank.runCommand({ update: 'b', updates: [{ q: { n: 1 }, u: { $set: { n: 2 } } }] })"
+        #expect(bench.run(plain + ".writeErrors[0].code") == "20")
+        #expect(bench.run("bank.b.updateOne({ n: 1 }, { $set: { n: 2 } }).modifiedCount") == "1")
+        #expect(bench.run("db.serverStatus().connections.current") == "1")
+    }
+
     @Test func aTransactionIsSeenWhenItIsCommitted() {
         var bench = bench()
         _ = bench.run("s.startTransaction(); t.a.updateOne({ _id: 1 }, { $inc: { v: -5 } })")

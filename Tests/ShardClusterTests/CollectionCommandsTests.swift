@@ -85,7 +85,7 @@ import Testing
 
     /// A command of the server is not taken for a misspelt one.
     @Test mutating func namesWhatTheSandboxLacks() {
-        for name in ["mapReduce", "connPoolStats", "getLog", "setFeatureCompatibilityVersion"] {
+        for name in ["mapReduce", "connPoolStats", "setFeatureCompatibilityVersion"] {
             #expect(refusal([name: 1]) == "115 \(name) is not available in this cluster")
             #expect(CommandTable.definition(of: name) == nil)
         }

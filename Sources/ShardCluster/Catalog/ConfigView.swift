@@ -7,6 +7,22 @@ package enum ConfigView: String, Sendable, CaseIterable {
 
     package static let names = allCases.map(\.rawValue)
 
+    /// The indexes that config servers create. Reads do not use them.
+    var indexes: [IndexSpec] {
+        switch self {
+        case .chunks:
+            [
+                .id, IndexSpec(key: ["uuid": 1, "min": 1], unique: true),
+                IndexSpec(key: ["uuid": 1, "shard": 1, "min": 1], unique: true),
+                IndexSpec(key: ["uuid": 1, "lastmod": 1], unique: true),
+                IndexSpec(key: ["uuid": 1, "shard": 1, "onCurrentShardSince": 1]),
+            ]
+        case .shards: [.id, IndexSpec(key: ["host": 1], unique: true)]
+        case .tags: [.id, IndexSpec(key: ["ns": 1, "min": 1], unique: true), IndexSpec(key: ["ns": 1, "tag": 1])]
+        case .actionlog, .changelog, .collections, .databases, .mongos, .settings, .version: [.id]
+        }
+    }
+
     /// The commands that change its documents.
     var commands: String {
         switch self {

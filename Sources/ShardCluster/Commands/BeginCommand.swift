@@ -15,7 +15,10 @@ extension Cluster {
         let request = CommandRequest(
             calledAs: command.firstKey ?? "", document: command, database: database, node: node ?? defaultNode,
             client: client)
-        return servers.isInUse ? beginOnProcess(request) : start(request)
+        countOperations(of: request)
+        let outcome = servers.isInUse ? beginOnProcess(request) : start(request)
+        guard case .reply(let reply, let latency) = outcome, ReplyTail.isMissing(from: reply) else { return outcome }
+        return .reply(withClusterTime(reply), latency: latency)
     }
 
     /// Runs a command on arrival, or again after a critical section that blocked it.
@@ -111,6 +114,13 @@ extension Cluster {
     var defaultNode: NodeAddress {
         guard !servers.isInUse else { return routers.firstIndex { !$0.isDown }.map { .router($0) } ?? .nowhere }
         return topology.sharded ? .router(0) : .primary(ShardID(0))
+    }
+
+    /// An error with the cluster time, which servers gossip in errors too.
+    func withClusterTime(_ error: BSONDocument) -> BSONDocument {
+        var reply = error
+        for (key, value) in success().dropFirst() where error[key] == nil { reply.append(key, value) }
+        return reply
     }
 
     /// Appends `ok: 1` and the cluster time, which every reply gossips.

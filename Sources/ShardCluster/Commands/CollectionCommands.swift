@@ -84,6 +84,7 @@ extension Cluster {
         if sharded { logByConfig("dropCollection.start", name.text, details: [:]) }
         catalog.collections[name] = nil
         if !querySamplers.isEmpty { querySamplers[name] = nil }
+        indexUses[name] = nil
         catalog.zones.removeAll { $0.namespace == name }
         for shard in storingShards where self[shard].collections[name] != nil {
             saveUndoCopy(of: name, on: shard)

@@ -7,7 +7,7 @@ package enum CommandTable {
         + balancerCommands + databaseCommands
         + collectionCommands + indexCommands + replicationCommands + documentCommands
         + userCommands + roleCommands + loginCommands + sessionCommands
-        + transactionCommands + concernCommands + consistencyCommands + searchCommands
+        + transactionCommands + concernCommands + consistencyCommands + searchCommands + processCommands
 
     /// The commands whose queries configureQueryAnalyzer samples: those that target documents by a filter.
     static let sampledCommands: (reads: [String], writes: [String]) = {

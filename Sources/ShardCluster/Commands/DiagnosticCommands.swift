@@ -104,6 +104,7 @@ extension Cluster {
                 "cpuAddrSize": 64,
             ],
             "os": ["type": "Linux", "name": "ShardLab sandbox", "version": .string(topology.region)],
+            "extra": [:],
         ])
     }
 

@@ -5,7 +5,7 @@ import SimKernel
 /// listCollections: through a router all collections of a database, on a member those that it stores.
 extension Cluster {
     /// - Throws: NotPrimaryOrSecondary (13436).
-    func listCollections(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
+    mutating func listCollections(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(
             request, fields: ["filter", "nameOnly", "cursor", "authorizedCollections"])
         let matcher = try Matcher(try arguments.document("filter") ?? [:])
@@ -20,15 +20,11 @@ extension Cluster {
                 BSONValue.compare($0["name"] ?? .null, $1["name"] ?? .null)
             }
         }
-        var entries: [BSONValue] = []
+        var entries: [BSONDocument] = []
         for entry in found where try matcher.matches(entry) {
-            entries.append(
-                .document(nameOnly ? ["name": entry["name"] ?? .null, "type": entry["type"] ?? .null] : entry))
+            entries.append(nameOnly ? ["name": entry["name"] ?? .null, "type": entry["type"] ?? .null] : entry)
         }
-        let cursor: BSONDocument = [
-            "id": .int64(0), "ns": .string(request.database + ".$cmd.listCollections"), "firstBatch": .array(entries),
-        ]
-        return .reply(success(["cursor": .document(cursor)]), latency: CommandCosts.catalogRead)
+        return try reply(listing: entries, in: request.database + ".$cmd.listCollections", arguments)
     }
 
     private typealias Listed = [(name: Namespace, stored: StoredCollection?)]

@@ -31,6 +31,11 @@ enum ReplyTail {
         }
     }()
 
+    /// Whether a reply is an error, which begins with `ok: 0`.
+    static func isMissing(from reply: BSONDocument) -> Bool {
+        reply.withCursor { cursor in cursor.next() && cursor.keyEquals("ok") && !cursor.value.truthy }
+    }
+
     /// Adds the fields to a reply.
     static func append(_ time: BSONTimestamp, to reply: inout BSONDocument) {
         // The template's offsets include its 4 bytes of length, and its fields replace the reply's terminator.

@@ -37,7 +37,7 @@ enum UnavailableCommands {
     private static let everywhere = table(
         "analyze appendOplogNote! authenticate autoSplitVector cleanupStructuredEncryptionData compact "
             + "compactStructuredEncryptionData connPoolStats connPoolSync dropConnections! features filemd5 "
-            + "getCmdLineOpts! getDiagnosticData! getLog! getQueryableEncryptionCountInfo invalidateUserCache "
+            + "getDiagnosticData! getQueryableEncryptionCountInfo invalidateUserCache "
             + "killAllSessionsByPattern lockInfo! logRotate! mapReduce mapreduce planCacheClear planCacheClearFilters "
             + "planCacheListFilters planCacheSetFilter profile removeQuerySettings! rotateCertificates! rotateFTDC! "
             + "setFeatureCompatibilityVersion! setIndexCommitQuorum setProfilingFilterGlobally setQuerySettings! "

@@ -38,10 +38,7 @@ extension Cluster {
                 "Retryable write with txnNumber \(number) is prohibited on session \(session.id.text) because a newer "
                     + "transaction with txnNumber \(open.number) has already started on this session.")
         }
-        if open.number == number {
-            throw .incompleteTransactionHistory(
-                "Cannot retry a retryable write that has been converted into a transaction")
-        }
+        if open.number == number { throw .convertedIntoTransaction }
         if open.state == .inProgress { abort(open.serial, reason: "a newer retryable write") }
     }
 

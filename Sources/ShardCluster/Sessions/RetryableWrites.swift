@@ -14,6 +14,8 @@ struct RunningStatement: Sendable {
     /// Most statements write once.
     private(set) var first: Written?
     private(set) var others: [Written] = []
+    /// It has moved a document to another shard, which servers do in a transaction.
+    var becameTransaction = false
 
     init(id: StatementID) { self.id = id }
 
@@ -77,6 +79,7 @@ extension Cluster {
         else { return nil }
         switch self[shard].oplog.knows(known.optime) {
         case .present:
+            if known.result.becameTransaction { throw .convertedIntoTransaction }
             awaitLatestEntry(of: shard)
             return known.result
         case .truncated:
@@ -89,7 +92,8 @@ extension Cluster {
     /// Stores the running statement's result on each shard that it wrote to.
     mutating func remember(_ result: @autoclosure () -> StatementResult) {
         guard let running = runningStatement.take(), let first = running.first else { return }
-        let result = result()
+        var result = result()
+        result.becameTransaction = running.becameTransaction
         remember(running.id, result, first)
         for written in running.others { remember(running.id, result, written) }
     }
@@ -147,6 +151,9 @@ extension CommandError {
     static func incompleteTransactionHistory(_ message: String) -> CommandError {
         CommandError(code: 217, codeName: "IncompleteTransactionHistory", message: message)
     }
+
+    static let convertedIntoTransaction = incompleteTransactionHistory(
+        "Cannot retry a retryable write that has been converted into a transaction")
 
     /// Errors about the session, which end the whole command.
     var isSessionError: Bool { [217, 225].contains(code) }

@@ -13,6 +13,8 @@ struct StatementResult: Sendable, Hashable {
     var matched: Int32 = 0
     var modified: Int32 = 0
     var upserted: BSONValue?
+    /// The statement cannot be retried; see `RunningStatement`.
+    var becameTransaction = false
     /// A findAndModify's whole reply.
     var reply: BSONDocument?
 }

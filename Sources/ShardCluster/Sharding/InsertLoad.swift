@@ -20,6 +20,7 @@ extension Cluster {
             }
         }
         result.written = written
+        countLoad(result, router: router)
         return result
     }
 

@@ -64,7 +64,7 @@ extension StoredCollection {
         return found
     }
 
-    private func position(ofAscending field: String) -> Int? {
+    func position(ofAscending field: String) -> Int? {
         for place in storedIndexes.indices where storedIndexes[place].fields.isAscending(on: field) { return place }
         return nil
     }

@@ -13,4 +13,10 @@ extension Cluster {
         }
         return success()
     }
+
+    /// Names a shard that has written, from which another router can learn the outcome of the commit.
+    func recoveryToken(of transaction: Transaction?) -> BSONValue {
+        guard let writer = transaction?.participants.first(where: { !$0.isReadOnly }) else { return [:] }
+        return ["recoveryShardId": .string(self[writer.shard].name)]
+    }
 }

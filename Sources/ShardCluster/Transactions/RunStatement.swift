@@ -29,7 +29,7 @@ extension Cluster {
             }
             leaveTransaction()
             if let failure { throw failure }
-            return concludeStatement(outcome, definition, of: serial)
+            return concludeStatement(outcome, request, of: serial)
         } catch {
             let failure = active?.failure ?? error
             leaveTransaction()
@@ -44,9 +44,10 @@ extension Cluster {
 
     /// Subtracts the time for replication, which happens at the commit. A failed write aborts the transaction.
     private mutating func concludeStatement(
-        _ outcome: CommandOutcome, _ definition: CommandDefinition, of serial: UInt32
+        _ outcome: CommandOutcome, _ request: CommandRequest, of serial: UInt32
     ) -> CommandOutcome {
-        guard case .reply(let reply, let latency) = outcome else { return outcome }
+        guard case .reply(var reply, let latency) = outcome else { return outcome }
+        if request.isOnRouter { reply.append("recoveryToken", recoveryToken(of: transactions[serial])) }
         let moment = now
         _ = transactions.update(serial) {
             $0.lastActiveAt = moment
@@ -57,9 +58,8 @@ extension Cluster {
         } else if let count = reply["nErrors"]?.int64, count > 0 {
             abort(serial, reason: "a write failed")
         }
-        return .reply(
-            reply, latency: definition.isWrite ? max(CommandCosts.roundTrip, latency - DocumentCosts.majority) : latency
-        )
+        guard request.traits.contains(.write) else { return .reply(reply, latency: latency) }
+        return .reply(reply, latency: max(CommandCosts.roundTrip, latency - DocumentCosts.majority))
     }
 
     /// Replaces a shard's store by the transaction's view.
@@ -67,6 +67,17 @@ extension Cluster {
     /// - Throws: MigrationConflict (272), NoSuchTransaction (251).
     mutating func enter(_ shard: ShardID, for name: Namespace) throws(CommandError) {
         guard let serial = active?.serial, let transaction = transactions[serial] else { return }
+        do throws(CommandError) { try enter(shard, for: name, in: transaction) } catch {
+            // As a write error it would hide its label, and drivers would not retry the transaction.
+            if rules.failsStatementsOnTransientErrors { active?.failure = error }
+            throw error
+        }
+    }
+
+    private mutating func enter(
+        _ shard: ShardID, for name: Namespace, in transaction: Transaction
+    ) throws(CommandError) {
+        let serial = transaction.serial
         try requirePlacement(of: name, on: shard, for: transaction)
         guard active?.displaced.contains(where: { $0.shard == shard }) == false else { return }
         var view: NamespaceMap<StoredCollection>
@@ -136,6 +147,11 @@ extension Cluster {
                 + "longer satisfies the requirements for the current transaction which requires "
                 + "\(stamp.serverText). Transaction will be aborted.")
     }
+}
+
+extension ClusterRules {
+    /// Whether a write in a transaction fails as a whole if it cannot use a shard. Otherwise it has a write error.
+    fileprivate var failsStatementsOnTransientErrors: Bool { behaviour >= 12 }
 }
 
 extension BSONTimestamp {

@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import ShardCluster
 import ShellSyntax
 
@@ -215,6 +216,10 @@ extension Machine {
                     "", "A command needs a name.", at: call.span, remedy: "For example: db.runCommand({ ping: 1 })."))
         }
         for (name, value) in readFields(try options(call[1], at: call.span)) { body[name] = value }
+        // Drivers make writes retryable in their write methods, but never a plain command.
+        let retriesWrites = connection.options.retriesWrites
+        if world.rules.cluster.changesKeysOnlyWithTransactionNumber { connection.options.retriesWrites = false }
+        defer { connection.options.retriesWrites = retriesWrites }
         return value(of: .document(try command(body, on: database, at: call.span)))
     }
 }

@@ -5,5 +5,6 @@ package enum SourceStage: String, Sendable, CaseIterable {
     case currentOperations = "$currentOp"
     case dataDistribution = "$shardedDataDistribution"
     case collectionStatistics = "$collStats"
+    case indexStatistics = "$indexStats"
     case localSessions = "$listLocalSessions"
 }

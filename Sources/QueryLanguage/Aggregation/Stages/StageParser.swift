@@ -45,7 +45,7 @@ enum StageParser {
 
     /// Stages of the server that the sandbox does not support.
     private static let unsupported = [
-        "$changeStream", "$changeStreamSplitLargeEvent", "$densify", "$documents", "$fill", "$geoNear", "$indexStats",
+        "$changeStream", "$changeStreamSplitLargeEvent", "$densify", "$documents", "$fill", "$geoNear",
         "$listCachedAndActiveUsers", "$listCatalog", "$listClusterCatalog", "$listSampledQueries", "$listSearchIndexes",
         "$listSessions", "$operationMetrics", "$planCacheStats", "$querySettings", "$queryStats", "$rankFusion",
         "$redact", "$setWindowFields",

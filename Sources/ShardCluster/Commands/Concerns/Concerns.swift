@@ -24,10 +24,15 @@ extension CommandRequest {
         }
     }
 
-    /// Only reads, and the first statement of a transaction, accept levels other than local.
-    private func checkReadConcern() throws(CommandError) {
+    /// Only reads, and the first statement of a transaction, accept levels other than local. A cursor keeps the level
+    /// that it was opened with, and routers ignore the one that drivers repeat.
+    private mutating func checkReadConcern() throws(CommandError) {
         let level = readConcern.level ?? .local
         if level == .local || document["startTransaction"]?.truthy == true { return }
+        if traits.contains(.continuesCursor), isOnRouter {
+            readConcern = .implicit
+            return
+        }
         let reason: String
         if traits.contains(.takesReadConcern) {
             guard level == .snapshot, !traits.contains(.allowedInTransaction) else { return }

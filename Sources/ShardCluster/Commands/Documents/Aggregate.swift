@@ -22,7 +22,7 @@ extension Cluster {
         if isCollectionless { return try aggregateWithoutCollection(request, stages, constants, batchSize: size) }
         let name = try request.namespace()
         if let first = stages.first?.document?.first?.key, let source = SourceStage(rawValue: first),
-            source != .collectionStatistics
+            source != .collectionStatistics, source != .indexStatistics
         {
             guard source != .localSessions else {
                 throw .invalidNamespace(
@@ -30,7 +30,9 @@ extension Cluster {
             }
             try Self.requireAdmin(request, first, isCollectionless: false)
         }
-        if let begun = try collectionStatistics(stages.first, of: name, request) {
+        var begun = try collectionStatistics(stages.first, of: name, request)
+        if begun == nil { begun = try indexStatistics(stages.first, of: name, request) }
+        if let begun {
             return try aggregate(
                 begun, behind: stages, namespace: name.text, constants, batchSize: size, request)
         }
@@ -81,6 +83,7 @@ extension Cluster {
         let budget = StepBudget()
         let environment = self.environment(name.database, constants, budget, request)
         let query = pipeline.query(matcher, hint: hint)
+        noteIndexUse(of: name, source, query)
         return try source.running(query, .aggregate) { () throws(CommandError) in
             try Self.results(of: pipeline.afterLeadingFilter, on: source, query, environment)
         }

@@ -31,12 +31,7 @@ extension Cluster {
             }
             return scale
         }
-        let shards: [ShardID]
-        switch request.node {
-        case .primary(let shard), .member(let shard, _): shards = [shard]
-        default: shards = activeShards
-        }
-        let found = shards.filter { self[$0].collections[name] != nil }
+        let found = reportingShards(request).filter { self[$0].collections[name] != nil }
         guard !found.isEmpty || fields["count"] == nil && fields["storageStats"] == nil else {
             throw .namespaceNotFound(
                 "Unable to retrieve \(fields["storageStats"] == nil ? "count" : "storageStats") in $collStats stage :: "

@@ -50,8 +50,8 @@ extension Cluster {
             try Self.requireAdmin(request, name, isCollectionless: true)
             begun = dataDistribution
         case .localSessions?: begun = try localSessions(operand)
-        default:
-            _ = try Pipeline(stages, variables: constants.variables.keys, constants: constants)
+        case let source:
+            if source == nil { _ = try Pipeline(stages, variables: constants.variables.keys, constants: constants) }
             throw .invalidNamespace("{aggregate: 1} is not valid for '\(name)'; a collection is required.")
         }
         return try aggregate(

@@ -128,7 +128,7 @@ private struct BulkOperations {
             request, called: name,
             fields: [
                 "ops", "nsInfo", "ordered", "bypassDocumentValidation", "let", "errorsOnly", "cursor", "stmtId",
-                "stmtIds",
+                "stmtIds", "bypassEmptyTsReplacement",
             ])
         let given = try arguments.require(try arguments.array("ops"), "ops").count
         let targets = try arguments.require(try arguments.array("nsInfo"), "nsInfo").count

@@ -12,10 +12,10 @@ package enum CrudLimits {
     static let firstBatch = 101
     /// Bytes of a batch: the server's `maxBSONObjectSize`.
     static let batchBytes = 16 * 1024 * 1024
-    /// Open cursors; the least recently used one is closed for a new one.
-    static let openCursors = 100
-    /// Bytes of results that all open cursors may keep, of which the same is true.
+    /// Bytes that all open cursors may keep; beyond that the least recently used ones are closed.
     static let openCursorBytes = 128 << 20
+    /// What a cursor counts besides its results: its query, and the parts of the collection that later writes copy.
+    static let cursorOverheadBytes = 8 << 10
     /// cursorTimeoutMillis.
     static let cursorIdle: Int64 = 600_000_000
     /// Bytes of results that an aggregation may buffer for a cursor.

@@ -82,6 +82,22 @@ extension Cluster {
     /// Positive, and never 0, which means "no cursor".
     mutating func newCursorID() -> Int64 { Int64(bitPattern: generator.next() >> 1) | 1 }
 
+    /// The reply of a command such as listIndexes, whose first batch by default has everything.
+    mutating func reply(
+        listing documents: [BSONDocument], in namespace: String, _ arguments: CommandArguments
+    ) throws(CommandError) -> CommandOutcome {
+        let given = try arguments.document("cursor")?["batchSize"]?.int64
+        let size = given.flatMap { rules.returnsListsInBatches ? Int(clamping: max(0, $0)) : nil } ?? .max
+        guard size < documents.count else {
+            let whole = Self.reply(firstBatch: documents, id: 0, namespace: namespace)
+            return .reply(success(whole), latency: CommandCosts.catalogRead)
+        }
+        let cursor = OpenCursor(
+            id: newCursorID(), namespace: namespace, origin: .results, pending: documents[...],
+            readCount: documents.count, isExhausted: true, lastUsed: now)
+        return .reply(success(try firstBatch(cursor, size)), latency: CommandCosts.catalogRead)
+    }
+
     /// - Throws: BadValue (2) for a negative number.
     static func batchSize(_ arguments: CommandArguments) throws(CommandError) -> Int? {
         guard let size = try arguments.integer("batchSize") else { return nil }
@@ -90,4 +106,9 @@ extension Cluster {
         }
         return Int(clamping: size)
     }
+}
+
+extension ClusterRules {
+    /// Whether listIndexes and listCollections respect `batchSize`.
+    fileprivate var returnsListsInBatches: Bool { behaviour >= 12 }
 }

@@ -28,26 +28,51 @@ struct OpenCursor: Sendable {
     func isIdle(at now: Micros) -> Bool { !isTimeless && now - lastUsed > CrudLimits.cursorIdle }
 }
 
-/// The open cursors, least recently used first; their number, size and idle time are limited.
+/// The open cursors; their total size and idle time are limited.
 struct CursorTable: Sendable {
-    private(set) var open: [OpenCursor] = []
+    private var entries: [Int64: (cursor: OpenCursor, use: Int)] = [:]
+    /// Least recently used first. A cursor that was taken or inserted again leaves an outdated element.
+    private var uses: ArraySlice<(id: Int64, use: Int)> = []
+    private var useCount = 0
+    private var bytes = 0
+
+    /// Least recently used first.
+    var open: [OpenCursor] { uses.compactMap(current) }
+    var count: Int { entries.count }
 
     mutating func insert(_ cursor: OpenCursor) {
-        open.removeAll { $0.isIdle(at: cursor.lastUsed) }
-        var bytes = open.reduce(cursor.ownBytes) { $0 + $1.ownBytes }
-        while let oldest = open.first, open.count >= CrudLimits.openCursors || bytes > CrudLimits.openCursorBytes {
-            bytes -= oldest.ownBytes
-            open.removeFirst()
+        remove(cursor.id)
+        bytes += Self.size(of: cursor)
+        if uses.count > 2 * entries.count + 16 { uses = uses.filter { current($0) != nil }[...] }
+        while let first = uses.first {
+            if let oldest = current(first) {
+                guard bytes > CrudLimits.openCursorBytes || oldest.isIdle(at: cursor.lastUsed) else { break }
+                remove(first.id)
+            }
+            uses.removeFirst()
         }
-        open.append(cursor)
+        useCount += 1
+        entries[cursor.id] = (cursor, useCount)
+        uses.append((cursor.id, useCount))
     }
 
     /// Removes a cursor, which is inserted again if it has more; nil if it is unknown or timed out.
     mutating func take(_ id: Int64, at now: Micros) -> OpenCursor? {
-        guard let index = open.firstIndex(where: { $0.id == id }) else { return nil }
-        let cursor = open.remove(at: index)
-        return cursor.isIdle(at: now) ? nil : cursor
+        remove(id).flatMap { $0.isIdle(at: now) ? nil : $0 }
     }
+
+    @discardableResult
+    private mutating func remove(_ id: Int64) -> OpenCursor? {
+        guard let cursor = entries.removeValue(forKey: id)?.cursor else { return nil }
+        bytes -= Self.size(of: cursor)
+        return cursor
+    }
+
+    private func current(_ element: (id: Int64, use: Int)) -> OpenCursor? {
+        entries[element.id].flatMap { $0.use == element.use ? $0.cursor : nil }
+    }
+
+    private static func size(of cursor: OpenCursor) -> Int { CrudLimits.cursorOverheadBytes + cursor.ownBytes }
 }
 
 extension OpenCursor {

@@ -4,7 +4,7 @@ import QueryLanguage
 extension Cluster {
     /// delete: each statement deletes the first match (limit 1) or all (limit 0).
     mutating func delete(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        let arguments = try CommandArguments(request, fields: ["deletes", "ordered", "let", "stmtId", "stmtIds"])
+        let arguments = try CommandArguments(request, fields: WriteBatch.deleteFields)
         let name = try request.namespace()
         let statements = try WriteBatch.statements(arguments, "deletes")
         for statement in statements { _ = try Self.deletion(statement) }

@@ -15,6 +15,7 @@ extension Cluster {
         let source = try source(of: name, for: matcher, request)
         var query = FindQuery(matcher)
         query.hint = Self.hint(arguments)
+        noteIndexUse(of: name, source, query)
         var seen: Set<KeyString> = []
         var values: [BSONValue] = []
         var bytes = 0

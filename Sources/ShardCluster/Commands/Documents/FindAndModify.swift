@@ -8,7 +8,7 @@ extension Cluster {
             request,
             fields: [
                 "query", "sort", "update", "remove", "new", "upsert", "fields", "arrayFilters", "hint", "let",
-                "bypassDocumentValidation", "collation", "stmtId",
+                "bypassDocumentValidation", "bypassEmptyTsReplacement", "collation", "stmtId",
             ])
         let name = try request.namespace()
         try requireWritable(name)

@@ -23,6 +23,10 @@ extension Cluster {
             stored.documents(with: key, in: lookup.field, maximum: maximum)
         }
         guard case .some(.some(let documents)) = found, documents.count <= CrudLimits.firstBatch else { return nil }
+        countRouted(.query, on: shard)
+        if let index = shards[shard.slot].collections.read(name, { $0.completeIndex(ascending: lookup.field) }) ?? nil {
+            noteUse(ofIndex: index, of: name, on: shard)
+        }
         let batch = lookup.limit < documents.count ? Array(documents.prefix(lookup.limit)) : documents
         var statistics = ReadStatistics()
         statistics.keysExamined = documents.count

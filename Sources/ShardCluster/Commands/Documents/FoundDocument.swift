@@ -17,11 +17,13 @@ extension Cluster {
         if query.sort == nil, query.hint == nil, let id = query.matcher.equalities?["_id"],
             source.parts.allSatisfy({ $0.stored.bulkCount == 0 })
         {
+            for part in source.parts { noteUse(ofIndex: IndexSpec.id.name, of: name, on: part.shard) }
             guard let found = try Self.find(id, query.matcher, in: source, &batch) else { return nil }
             try requireNoMovePrimary(name)
             try requireDiskSpace(on: found.shard)
             return found
         }
+        noteIndexUse(of: name, source, query)
         var one = query
         (one.limit, one.skip, one.projection) = (1, 0, nil)
         let budget = StepBudget()
@@ -72,6 +74,7 @@ extension Cluster {
     ) throws(CommandError) -> [FoundDocument] {
         let source = try source(of: name, for: matcher, request)
         let budget = StepBudget()
+        noteIndexUse(of: name, source, try FindQuery(firstOf: matcher, sort: nil, hint: hint))
         var found: [FoundDocument] = []
         for part in source.parts {
             let plan = try AccessPlan(part.stored, matcher, sort: nil, hint: hint)

@@ -7,8 +7,7 @@ extension Cluster {
     ///
     /// An ordered batch ends at the first error. Errors of documents are returned in `writeErrors`.
     mutating func insert(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        let arguments = try CommandArguments(
-            request, fields: ["documents", "ordered", "bypassDocumentValidation", "stmtId", "stmtIds", "maxTimeMS"])
+        let arguments = try CommandArguments(request, fields: WriteBatch.insertFields)
         let name = try request.namespace()
         let documents = try WriteBatch.statements(arguments, "documents")
         let isOrdered = try arguments.bool("ordered") ?? true
@@ -43,6 +42,11 @@ extension Cluster {
                 }
             }
             if request.client != .trusted { noteInsert(documents, route, batch) }
+            if request.isOnRouter {
+                for slot in batch.written.indices where batch.written[slot] > 0 {
+                    countRouted(.insert, batch.written[slot], on: ShardID(slot))
+                }
+            }
             let fields = batch.finishing(["n": .int32(Int32(clamping: batch.matched))])
             return .reply(success(fields), latency: batch.latency)
         }

@@ -4,8 +4,7 @@ import QueryLanguage
 extension Cluster {
     /// update: each statement changes the first match, or all, or inserts when nothing matched.
     mutating func update(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        let arguments = try CommandArguments(
-            request, fields: ["updates", "ordered", "bypassDocumentValidation", "let", "stmtId", "stmtIds"])
+        let arguments = try CommandArguments(request, fields: WriteBatch.updateFields)
         let name = try request.namespace()
         let statements = try WriteBatch.statements(arguments, "updates")
         let isOrdered = try arguments.bool("ordered") ?? true
@@ -94,6 +93,7 @@ extension Cluster {
             document = BSONDocument([("_id", id)] + document.map { ($0.key, $0.value) })
         }
         let route = try writeRoute(name, request)
+        try requireTransactionNumber(toUpsert: document, matching: statement.matcher, into: name, route, request)
         do throws(CommandError) { batch.wrote(on: try insert(document, into: name, route, request)) } catch {
             throw error.code == 11_000 ? error.duringPlan(of: request.name) : error
         }
@@ -135,6 +135,7 @@ extension Cluster {
                     throw .invalidOptions(
                         "Multi-update operations are not allowed when updating the shard key field.")
                 }
+                try requireTransactionNumber(toChangeKey: request)
                 let owner = try shardOwning(name, key: key, router: request.router)
                 if owner != found.shard {
                     guard !request.document.hasSeveralUpdates else {
@@ -185,6 +186,7 @@ extension Cluster {
         }
         record(.insert, in: name, changed, on: owner, undo: .remove(id))
         try remove(found, from: name)
+        if rules.changesKeysOnlyWithTransactionNumber { runningStatement?.becameTransaction = true }
     }
 
     /// The server inserts the moved document in a transaction and names the probable cause of a duplicate `_id`.

@@ -50,6 +50,14 @@ struct WriteBatch: Sendable {
         return reply
     }
 
+    /// Empty timestamps are always stored as they are, so `bypassEmptyTsReplacement` has no effect.
+    private static let sharedFields: [StaticString] = [
+        "ordered", "bypassDocumentValidation", "bypassEmptyTsReplacement", "stmtId", "stmtIds",
+    ]
+    static let insertFields: [StaticString] = ["documents"] + sharedFields
+    static let updateFields: [StaticString] = ["updates", "let"] + sharedFields
+    static let deleteFields: [StaticString] = ["deletes", "let"] + sharedFields
+
     /// The statements of a batch, checked against the server's limits.
     static func statements(_ arguments: CommandArguments, _ field: String) throws(CommandError) -> [BSONDocument] {
         if let documents = documents(arguments, field), (1...CrudLimits.batch).contains(documents.count) {

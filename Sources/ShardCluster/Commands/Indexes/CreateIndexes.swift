@@ -5,7 +5,7 @@ import SimKernel
 extension Cluster {
     /// createIndexes: builds the missing indexes on every shard that has the collection, or none of them.
     mutating func createIndexes(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        let arguments = try CommandArguments(request, fields: ["indexes", "commitQuorum"])
+        let arguments = try CommandArguments(request, fields: ["indexes", "commitQuorum", "ignoreUnknownIndexOptions"])
         let name = try request.namespace()
         let given = try arguments.require(arguments.array("indexes"), "indexes")
         if let quorum = arguments["commitQuorum"], quorum.string == nil, !quorum.isNumber {
@@ -14,7 +14,9 @@ extension Cluster {
         guard !given.isEmpty else { throw .badValue("Must specify at least one index to create") }
         let pattern = shardKey(of: name)
         var specs: [IndexSpec] = []
-        for document in try arguments.documents("indexes") {
+        let ignoresUnknown = try arguments.bool("ignoreUnknownIndexOptions") ?? false
+        for var document in try arguments.documents("indexes") {
+            if ignoresUnknown { document = IndexSpecParser.withoutUnknownOptions(document) }
             specs.append(try IndexSpecParser(document).spec(shardKey: pattern))
         }
         try requireWritable(name)
@@ -79,6 +81,7 @@ extension Cluster {
             saveUndoCopy(of: name, on: id)
             shards[id.slot].collections[name] = stored
             for spec in specs {
+                resetUse(ofIndex: spec.name, of: name, on: id)
                 record(
                     .command, in: name, ["createIndexes": .string(name.collection), "spec": .document(spec.document)],
                     on: id)

@@ -38,12 +38,12 @@ extension CommandTable {
 }
 
 extension Cluster {
-    fileprivate func listIndexes(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        _ = try CommandArguments(request, fields: ["cursor", "includeBuildUUIDs"])
+    fileprivate mutating func listIndexes(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
+        let arguments = try CommandArguments(request, fields: ["cursor", "includeBuildUUIDs"])
         let name = try request.namespace()
-        guard let stored = firstShare(of: name) else { throw .namespaceNotFound("ns does not exist: \(name)") }
-        let indexes = stored.indexes.map { BSONValue.document($0.document) }
-        let cursor: BSONDocument = ["id": .int64(0), "ns": .string(name.text), "firstBatch": .array(indexes)]
-        return .reply(success(["cursor": .document(cursor)]), latency: CommandCosts.catalogRead)
+        let specs =
+            name.database == "config" ? ConfigView(rawValue: name.collection)?.indexes : firstShare(of: name)?.indexes
+        guard let indexes = specs?.map(\.document) else { throw .namespaceNotFound("ns does not exist: \(name)") }
+        return try reply(listing: indexes, in: name.text, arguments)
     }
 }

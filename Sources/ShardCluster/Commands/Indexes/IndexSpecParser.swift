@@ -24,6 +24,7 @@ struct IndexSpecParser {
         }
         spec.sparse = try flag("sparse")
         spec.hidden = try flag("hidden")
+        spec.background = document["background"]?.truthy
         spec.partialFilter = try partialFilter()
         spec.expireAfterSeconds = try expiry(key)
         if key == ["_id": 1] { return .id }
@@ -50,6 +51,10 @@ struct IndexSpecParser {
     ]
 
     private static let idOptions = ["v", "key", "name", "ns", "collation"]
+
+    static func withoutUnknownOptions(_ document: BSONDocument) -> BSONDocument {
+        BSONDocument(document.filter { options.contains($0.key) || otherOptions.contains($0.key) })
+    }
 
     private func checkFields(isID: Bool) throws(CommandError) {
         for field in document.keys {

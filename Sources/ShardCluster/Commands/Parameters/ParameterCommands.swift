@@ -40,10 +40,10 @@ extension Cluster {
         request.document.dropFirst().filter { !CommandArguments.isGeneric($0.key) }.map { ($0.key, $0.value) }
     }
 
-    /// Of the supported parameters routers have only the compatibility version.
+    /// Of the supported parameters routers have only those that cannot be set.
     private static func known(_ name: String, at node: NodeAddress) -> ServerParameter? {
         let parameter = ServerParameter(rawValue: name)
-        if case .router = node { return parameter == .featureCompatibilityVersion ? parameter : nil }
+        if case .router = node { return parameter?.isSettable == false ? parameter : nil }
         return parameter
     }
 
@@ -65,7 +65,7 @@ extension Cluster {
                 name,
                 [
                     "value": value, "settableAtRuntime": .bool(parameter.isSettable),
-                    "settableAtStartup": .bool(parameter.isSettable),
+                    "settableAtStartup": .bool(parameter != .featureCompatibilityVersion),
                 ])
         }
         guard !found.isEmpty else { throw .invalidOptions("no option found to get") }

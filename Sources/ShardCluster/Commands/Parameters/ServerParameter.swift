@@ -4,9 +4,11 @@ import SimKernel
 
 /// The server parameters that have an effect here, with the server's names, defaults and bounds.
 enum ServerParameter: String, CaseIterable, Sendable {
+    case authenticationMechanisms
     case autoMergerIntervalSecs
     case balancerMigrationsThrottlingMs
     case chunkMigrationConcurrency
+    case enableTestCommands
     case featureCompatibilityVersion
     case minSnapshotHistoryWindowInSeconds
     case orphanCleanupDelaySecs
@@ -19,9 +21,11 @@ enum ServerParameter: String, CaseIterable, Sendable {
     /// The default value.
     var initial: BSONValue {
         switch self {
+        case .authenticationMechanisms: ["SCRAM-SHA-1", "SCRAM-SHA-256"]
         case .autoMergerIntervalSecs: 3600
         case .balancerMigrationsThrottlingMs: 1000
         case .chunkMigrationConcurrency: 1
+        case .enableTestCommands: true
         case .featureCompatibilityVersion: ["version": "8.0"]
         case .minSnapshotHistoryWindowInSeconds: 300
         case .orphanCleanupDelaySecs: 900
@@ -43,7 +47,9 @@ enum ServerParameter: String, CaseIterable, Sendable {
     }
 
     /// Whether setParameter accepts it; featureCompatibilityVersion has its own command.
-    var isSettable: Bool { self != .featureCompatibilityVersion }
+    var isSettable: Bool {
+        ![.authenticationMechanisms, .enableTestCommands, .featureCompatibilityVersion].contains(self)
+    }
 
     /// The value that is stored for a given one.
     ///

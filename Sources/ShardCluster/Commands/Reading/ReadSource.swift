@@ -81,6 +81,7 @@ extension Cluster {
         let targets = try shardsOwning(name, matching: matcher, router: router)
         for shard in targets { try enter(shard, for: name) }
         try requireUnprepared(name, matcher, on: targets, request)
+        for shard in targets { countRouted(request.operationKind, on: shard) }
         let pattern = catalog.collections.read(name) { $0.pattern }
         let time = readTime(of: targets)
         if let time, time < clock.latest, let late = catalog.collections[name]?.arrival(after: time, on: targets) {

@@ -52,6 +52,7 @@ extension IndexSpec {
     private var options: BSONDocument {
         var options = BSONDocument()
         if name == Self.id.name { return options }
+        if let background { options.append("background", .bool(background)) }
         if unique { options.append("unique", true) }
         if prepareUnique { options.append("prepareUnique", true) }
         if sparse { options.append("sparse", true) }

@@ -16,6 +16,8 @@ package struct IndexSpec: Sendable, Hashable {
     package var expireAfterSeconds: Int64?
     /// Maintained, but not used by queries.
     package var hidden = false
+    /// Has no effect, but listIndexes shows it.
+    var background: Bool?
 
     package init(name: String, key: BSONDocument, unique: Bool = false) {
         self.name = name

@@ -24,14 +24,26 @@ extension Cluster {
             appendUptime(since: servers.processes[index].startedAt, to: &reply)
         case .nowhere: break
         }
+        if let process = countingProcess(at: request.node) {
+            reply.append("opcounters", .document(operationCounters.document(of: process)))
+            if !request.isOnRouter { reply.append("repl", .document(replicationStatus(of: request.node))) }
+        }
+        if !request.isOnRouter { reply.append("storageEngine", ["name": "wiredTiger"]) }
         reply.append("transactions", .document(transactionStatistics(request)))
         return success(reply)
+    }
+
+    /// The part of hello that describes the replica set.
+    private func replicationStatus(of node: NodeAddress) -> BSONDocument {
+        let request = CommandRequest(calledAs: "hello", document: ["hello": 1], database: "admin", node: node)
+        return BSONDocument(Array(hello(request).prefix { $0.key != "maxBsonObjectSize" }))
     }
 
     private func appendUptime(since start: Int64, to reply: inout BSONDocument) {
         let span = now - start
         reply.append("uptime", .double(Double(span / 1_000_000)))
         reply.append("uptimeMillis", .int64(span / 1000))
+        reply.append("uptimeEstimate", .int64(span / 1_000_000))
         reply.append("localTime", .date(VirtualDate.ms(now)))
     }
 

@@ -1,0 +1,85 @@
+import BSON
+import QueryLanguage
+import SimKernel
+
+/// How a process was started, and what it has logged.
+extension CommandTable {
+    static let processCommands: [CommandDefinition] = [
+        CommandDefinition(
+            "getCmdLineOpts", scope: .admin, requires: .onCluster(["getCmdLineOpts"]),
+            traits: [.reportsState, .needsNoReplicaSet], help: "the command line of this process"
+        ) {
+            (cluster, request) throws(CommandError) in
+            .reply(cluster.success(try cluster.commandLine(of: request.node).document), latency: CommandCosts.local)
+        },
+        CommandDefinition(
+            "getLog", scope: .admin, requires: .onCluster(["getLog"]), traits: [.reportsState, .needsNoReplicaSet],
+            help: "recent log lines of this process"
+        ) {
+            (cluster, request) throws(CommandError) in .reply(try cluster.log(request), latency: CommandCosts.local)
+        },
+    ]
+}
+
+extension Cluster {
+    /// The line that started a process; in a ready-made cluster, one that would start it.
+    fileprivate func commandLine(of node: NodeAddress) throws(CommandError) -> ServerCommandLine {
+        if servers.isInUse, let index = server(at: node) { return servers.processes[index].line }
+        var text: String
+        switch node {
+        case .router: text = "mongos --configdb \(configServers.connectionString)"
+        case .primary(let shard), .member(let shard, _):
+            text = "mongod\(topology.sharded ? " --shardsvr" : "") --replSet '\(self[shard].replicaSet.name)'"
+        case .config, .configMember, .server, .nowhere: text = "mongod --configsvr --replSet \(configServers.name)"
+        }
+        text += " --port \(host(of: node).drop { $0 != ":" }.dropFirst()) --bind_ip_all"
+        if topology.authorization { text += " --keyFile /etc/mongodb.key" }
+        return try ServerCommandLine(text) { _ in nil }
+    }
+
+    /// - Throws: OperationFailed (96) for an unknown log.
+    fileprivate func log(_ request: CommandRequest) throws(CommandError) -> BSONDocument {
+        let name = try CommandArguments(request, fields: []).subject()
+        let process = servers.isInUse ? server(at: request.node).map { servers.processes[$0] } : nil
+        let start = process?.startedAt ?? countingProcess(at: request.node)?.startedAt ?? 0
+        var lines = asksForLogin(request.node) ? [] : [Self.accessControlWarning(at: start)]
+        switch name {
+        case "*": return success(["names": ["global", "startupWarnings"]])
+        case "startupWarnings": break
+        case "global": lines = process?.log ?? lines
+        default: throw CommandError(code: 96, codeName: "OperationFailed", message: "No log named '\(name)'")
+        }
+        return success(["totalLinesWritten": .integer(lines.count), "log": .array(lines.map(BSONValue.string))])
+    }
+
+    /// In the server's JSON format, which mongosh parses.
+    private static func accessControlWarning(at time: Micros) -> String {
+        let message =
+            "Access control is not enabled for the database. Read and write access to data and configuration is "
+            + "unrestricted"
+        return ExtendedJSON.relaxed([
+            "t": .date(VirtualDate.ms(time)), "s": "W", "c": "CONTROL", "id": 22120, "svc": "-", "ctx": "main",
+            "msg": .string(message), "tags": ["startupWarnings"],
+        ])
+    }
+}
+
+extension ServerCommandLine {
+    /// The words, and the main options under their names in a configuration file.
+    fileprivate var document: BSONDocument {
+        let address = bindsAll ? "*" : binds.joined(separator: ",")
+        var parsed: BSONDocument = ["net": ["bindIp": .string(address), "port": .integer(port)]]
+        if let replicaSet { parsed.append("replication", ["replSet": .string(replicaSet)]) }
+        if auth {
+            parsed.append("security", keyFile.map { ["keyFile": .string($0)] } ?? ["authorization": "enabled"])
+        }
+        if program == .mongos {
+            parsed.append("sharding", ["configDB": .string(configSet + "/" + configHosts.joined(separator: ","))])
+        } else {
+            if role != .plain { parsed.append("sharding", ["clusterRole": role == .config ? "configsvr" : "shardsvr"]) }
+            parsed.append("storage", ["dbPath": .string(dbPath)])
+        }
+        let words = (try? ServerOptionReader.words(text)) ?? []
+        return ["argv": .array(words.map(BSONValue.string)), "parsed": .document(parsed)]
+    }
+}
