@@ -22,6 +22,11 @@ import Testing
     @discardableResult
     private mutating func run(_ command: BSONDocument) -> BSONDocument { harness.run(command, in: "t") }
 
+    /// Only such a write may change a shard key.
+    private mutating func runRetryable(_ command: BSONDocument) -> BSONDocument {
+        run(command.setting("lsid", .document(TransactionHarness.id(1))).setting("txnNumber", .int64(1)))
+    }
+
     private mutating func batch(_ command: BSONDocument) -> [BSONDocument] {
         run(command)["cursor"]?.document?["firstBatch"]?.array?.compactMap(\.document) ?? []
     }
@@ -111,7 +116,7 @@ import Testing
         let many = run(["update": "c", "updates": [["q": ["v": 1], "u": ["$set": ["w": 1]], "multi": true]]])
         #expect(many["n"]?.int64 == 29)
         #expect(many["nModified"]?.int64 == 29)
-        let moved = run(["update": "c", "updates": [["q": ["key": 5], "u": ["$set": ["key": 150]]]]])
+        let moved = runRetryable(["update": "c", "updates": [["q": ["key": 5], "u": ["$set": ["key": 150]]]]])
         #expect(moved["nModified"]?.int64 == 1)
         #expect(harness.cluster[ShardID(1)].collections[Namespace("t", "c")]?.count == 101)
         #expect(batch(["find": "c", "filter": ["key": 150], "sort": ["_id": 1]]).map { $0["_id"]?.int64 } == [5, 150])
@@ -121,7 +126,7 @@ import Testing
 
     /// A document that moves to another shard needs a command of its own.
     @Test mutating func aBatchMovesNoDocument() {
-        let reply = run([
+        let reply = runRetryable([
             "update": "c",
             "updates": [["q": ["key": 5], "u": ["$set": ["key": 500]]], ["q": ["key": 6], "u": ["$set": ["n": 1]]]],
         ])
@@ -138,7 +143,7 @@ import Testing
     /// The other shard may hold an orphan, or another document of the same `_id`.
     @Test mutating func aMovedDocumentMeetsItsIDOnTheOtherShard() {
         run(["insert": "c", "documents": [["_id": 5_000, "key": 1], ["_id": 5_000, "key": 900]]])
-        let reply = run(["update": "c", "updates": [["q": ["key": 900], "u": ["$set": ["key": 2]]]]])
+        let reply = runRetryable(["update": "c", "updates": [["q": ["key": 900], "u": ["$set": ["key": 2]]]]])
         let error = reply["writeErrors"]?.array?.first?.document
         #expect(error?["code"]?.int64 == 11000)
         #expect(

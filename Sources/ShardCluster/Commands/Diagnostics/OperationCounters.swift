@@ -3,6 +3,7 @@ import SimKernel
 
 /// The `opcounters` of serverStatus, for each process since its start.
 struct OperationCounters: Sendable {
+    /// The cases have the names of the counters.
     enum Kind: Int, CaseIterable, Sendable {
         case insert, query, update, delete, getmore, command
     }
@@ -26,8 +27,7 @@ struct OperationCounters: Sendable {
 
     func document(of process: Process) -> BSONDocument {
         let values = counts(of: process).values
-        let names = ["insert", "query", "update", "delete", "getmore", "command"]
-        return BSONDocument(Kind.allCases.map { (names[$0.rawValue], .int64(values[$0.rawValue])) })
+        return BSONDocument(Kind.allCases.map { (String(describing: $0), .int64(values[$0.rawValue])) })
     }
 
     private func counts(of process: Process) -> Counts {
