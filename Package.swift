@@ -40,6 +40,9 @@ let commit = Context.environment["SHARDLAB_COMMIT"] ?? ""
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
 let sqlite = Target.Dependency.product(name: "GRDBSQLite", package: "GRDB.swift")
+let sockets: [Target.Dependency] = [
+    .product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"),
+]
 let web: [Target.Dependency] = [
     .product(name: "Hummingbird", package: "hummingbird"), .product(name: "HummingbirdCore", package: "hummingbird"),
     .product(name: "HTTPTypes", package: "swift-http-types"), .product(name: "Logging", package: "swift-log"),
@@ -92,6 +95,8 @@ let package = Package(
         module("ElasticSwarm", ["CloudPlatform"]),
         module("LabSandbox", ["CloudPlatform"]),
         module("LabShell", ["LabSandbox"]),
+        module("MongoWire", ["BSON", "CZlib"]),
+        module("WireServer", ["MongoWire", "LabSandbox"] + sockets),
         module("LabViews", ["LabSandbox"]),
         module("Scenes", ["LabViews"]),
         module("LabEngine", ["LabFormat", "LabShell"]),
@@ -116,7 +121,7 @@ let package = Package(
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
             name: "shardlab",
-            dependencies: ["LabServer", "Evidence", "Handouts", "Benchmarks", "CBuildInfo", arguments],
+            dependencies: ["LabServer", "Evidence", "Handouts", "Benchmarks", "WireServer", "CBuildInfo", arguments],
             swiftSettings: settings,
             linkerSettings: [staticSwiftLibraries]),
 

@@ -40,8 +40,9 @@ package struct Platform: Sendable {
     package var rebalancing = RebalancerState()
     var notices = NoticeLog()
 
-    package init(_ configuration: PlatformConfiguration, generator: Generator) {
+    package init(_ configuration: PlatformConfiguration, generator: Generator, at start: Micros = 0) {
         self.configuration = configuration
+        now = start
         self.generator = generator
         hasCluster = configuration.hasCluster
         traffic = TrafficWorld(generator: Generator(seed: Self.seed(of: self.generator, for: 0x7_2A_FF_1C)))
@@ -51,7 +52,7 @@ package struct Platform: Sendable {
         hardware = Hardware(standard: Volume(tier: configuration.tier, model: rules.tierModel))
         files.provide(ProofSource.fileName, ProofSource.text)
         files.provide(InserterSource.fileName, InserterSource.text)
-        queue.schedule(.sample, at: MetricStore.interval)
+        queue.schedule(.sample, at: start + MetricStore.interval)
     }
 
     package var nextEventTime: Micros? {

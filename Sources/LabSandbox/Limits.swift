@@ -10,6 +10,8 @@ package enum Limits {
     package static let virtualTime: Micros = .hours(24 * 60)
     /// The longest time that a command may take, such as a migration.
     package static let command: Micros = .hours(24)
+    /// The work of an external client's command, in units of `WorkMeter`: about 20 seconds.
+    package static let clientWork = 20_000_000
     /// At the start; a cluster may grow to `Topology.shardLimit`.
     package static let shards = 20
     /// The server's limit on voting members.

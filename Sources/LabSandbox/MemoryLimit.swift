@@ -61,7 +61,7 @@ extension Sandbox {
     }
 
     /// Measuring takes time in proportion to the collections, so it is done once in many commands, unless much is written.
-    private mutating func measureMemory() {
+    mutating func measureMemory() {
         memory.stored = storedBytes
         memory.written = cluster.writtenBytes
         memory.commandsLeft = max(16, cluster.shards.reduce(0) { $0 + $1.collections.count } / 16)

@@ -24,11 +24,19 @@ package struct Sandbox: Sendable {
         set { platform.setRules(newValue, cluster: &cluster) }
     }
     package private(set) var now: Micros = 0
+    /// The virtual time at which it was created.
+    package let start: Micros
     var memory = MemoryUse()
+    /// The commands of external clients that have no answer yet, the oldest first.
+    var parked: [ParkedCommand] = []
 
     /// All chance comes from the seed.
-    package init(_ configuration: SandboxConfiguration, seed: UInt64) {
+    ///
+    /// - Parameter sharded: false for the first shard as a plain replica set, without routers and config servers.
+    package init(_ configuration: SandboxConfiguration, seed: UInt64, at start: Micros = 0, sharded: Bool = true) {
         self.configuration = configuration
+        self.start = start
+        now = start
         var generator = Generator(seed: seed)
         let tier = Tier.named(configuration.tier) ?? .standard
         let region = Region(atlas: configuration.region) ?? .standard
@@ -36,14 +44,14 @@ package struct Sandbox: Sendable {
             Topology(
                 shards: configuration.shardNames, replicas: configuration.replicas, routers: configuration.routers,
                 tier: tier.name, region: region.atlasName, memberRegions: configuration.regions ?? [],
-                shardRegions: configuration.shardRegions,
+                shardRegions: configuration.shardRegions, sharded: sharded,
                 authorization: configuration.authorization, hosts: configuration.hosts),
-            generator: generator.split())
+            generator: generator.split(), at: start)
         platform = Platform(
             PlatformConfiguration(
                 tier: tier, region: region, replicas: configuration.replicas, routers: configuration.routers,
                 hasCluster: configuration.shards > 0 || !configuration.hosts.isEmpty),
-            generator: generator.split())
+            generator: generator.split(), at: start)
     }
 
     /// Milliseconds since 1970.
@@ -119,7 +127,7 @@ package struct Sandbox: Sendable {
     /// The work of an event, without the documents that it reads or writes.
     private static let eventUnits = 4
 
-    var nextEventTime: Micros? {
+    package var nextEventTime: Micros? {
         switch (cluster.nextEventTime, platform.nextEventTime) {
         case (let own?, let other?): min(own, other)
         case (let own, let other): own ?? other

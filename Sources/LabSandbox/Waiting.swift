@@ -36,7 +36,7 @@ extension Sandbox {
 
     /// - Throws: ExceededTimeLimit (262) if the sandbox would become older than its configuration lets it.
     func checkTime(after span: Micros = 0) throws(CommandError) {
-        guard now <= configuration.lifeLimit - span else {
+        guard now - start <= configuration.lifeLimit - span else {
             throw CommandError(
                 code: 262, codeName: "ExceededTimeLimit",
                 message:

@@ -20,6 +20,9 @@ package struct LogicalClock: Sendable, Hashable {
         return latest
     }
 
+    /// Adopts a cluster time from elsewhere, if it is greater.
+    mutating func advance(to time: BSONTimestamp) { latest = max(latest, time) }
+
     package mutating func objectID(at time: Micros) -> ObjectID {
         counter &+= 1
         return ObjectID(

@@ -11,7 +11,8 @@ struct ShardLab: ParsableCommand {
         abstract: "Hands-on labs on sharding and elastic scaling, with a simulated sharded cluster built in.",
         version: Release.version,
         subcommands: [
-            Run.self, Serve.self, List.self, Show.self, ShellCommand.self, New.self, Preview.self, Lint.self, Test.self,
+            Run.self, Serve.self, List.self, Show.self, ShellCommand.self, SandboxCommand.self, New.self, Preview.self,
+            Lint.self, Test.self,
             Schema.self, Export.self, PackCommand.self, Add.self, Remove.self, ProgressCommand.self,
             Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, StoreCommand.self,
             LTICommand.self, Bench.self, Version.self,

@@ -50,6 +50,14 @@ extension Cluster {
                 + "\(host) :: caused by :: Socket operation timed out")
     }
 
+    /// What a client's socket to a node would notice.
+    package func reachability(of node: NodeAddress) -> Reachability {
+        guard isReachable(node) else { return .down }
+        guard let process = process(at: node) else { return .reachable }
+        if isGone(process) { return network.isOpen(from: .client, to: process) ? .down : .silent }
+        return network.hasNoFaults || reaches(.client, process) ? .reachable : .silent
+    }
+
     /// The process at an address; for a set the primary that the client finds.
     private func process(at node: NodeAddress) -> NodeID? {
         switch node {

@@ -31,6 +31,9 @@ extension Cluster {
         else { return nil }
         let data = failPoints[place].data
         if let name = data["namespace"]?.string, (try? request.namespace())?.text != name { return nil }
+        if let name = data["appName"]?.string, clients[request.client].application != name, rules.failsByApplication {
+            return nil
+        }
         let (takesEffect, isOver) = failPoints[place].strike()
         if isOver { failPoints.remove(at: place) }
         guard takesEffect else { return nil }
@@ -38,7 +41,11 @@ extension Cluster {
         if data["blockConnection"]?.truthy == true, let time = data["blockTimeMS"]?.int64 {
             failure.delay = .milliseconds(min(max(0, time), Self.maxBlockMs))
         }
-        if data["closeConnection"]?.truthy == true {
+        let closes: Bool = data["closeConnection"]?.truthy == true
+        if request.client.connection != nil, closes || failure.delay > 0 {
+            clients.failures.append(ClientTable.Failure(client: request.client, closesConnection: closes))
+        }
+        if closes {
             failure.error = .hostUnreachable("Connection closed by peer")
         } else if let code = data["errorCode"]?.int64.flatMap(Int32.init(exactly:)) {
             let labels = data["errorLabels"].map { (labels) -> BSONDocument in ["errorLabels": labels] }
@@ -77,6 +84,11 @@ extension Cluster {
 
     /// A day.
     private static let maxBlockMs: Int64 = 86_400_000
+}
+
+extension ClusterRules {
+    /// Whether `failCommand` with an `appName` spares other clients. Otherwise it also hits the shell.
+    fileprivate var failsByApplication: Bool { behaviour >= 12 }
 }
 
 extension FailPoint {

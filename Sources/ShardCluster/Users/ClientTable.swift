@@ -10,17 +10,43 @@ package struct ClientID: Sendable, Hashable {
     package static let trusted = ClientID(-1)
     /// The learner's shell.
     package static let shell = ClientID(0)
+
+    /// An external client, such as a driver, by the number of its connection.
+    package init(connection: Int) {
+        number = Self.firstExternal + Int32(connection.magnitude % UInt(Int32.max - Self.firstExternal))
+    }
+
+    /// Nil unless the client is external.
+    package var connection: Int? { number >= Self.firstExternal ? Int(number - Self.firstExternal) : nil }
+
+    /// Above the IDs of connections to manually started processes.
+    private static let firstExternal: Int32 = 200_000_000
 }
 
-/// The connections that have a login, or have started one.
+/// The connections of external clients, and others that have a login or have started one.
 struct ClientTable: Sendable {
     struct Client: Sendable {
         let id: ClientID
         var users: [AccountName] = []
         var conversation: ScramConversation?
+        /// `client.application.name` of the handshake.
+        var application: String?
+        /// Makes SCRAM's nonces unpredictable for someone who knows the seed.
+        var nonce = ""
+    }
+
+    /// What `failCommand` does to the connection of an external client, once its command has a reply.
+    struct Failure: Sendable {
+        let client: ClientID
+        let closesConnection: Bool
     }
 
     private var clients: [Client] = []
+    var failures: [Failure] = []
+    /// External connections, including closed ones.
+    var totalOpened: Int64 = 0
+
+    var external: [Client] { clients.filter { $0.id.connection != nil } }
 
     func users(of id: ClientID) -> [AccountName] { clients.first { $0.id == id }?.users ?? [] }
 
@@ -28,10 +54,15 @@ struct ClientTable: Sendable {
         get { clients.first { $0.id == id } ?? Client(id: id) }
         set {
             clients.removeAll { $0.id == id }
-            if !newValue.users.isEmpty || newValue.conversation != nil { clients.append(newValue) }
+            if !newValue.users.isEmpty || newValue.conversation != nil || id.connection != nil {
+                clients.append(newValue)
+            }
         }
     }
 
     /// Drops a closed connection with its login.
-    mutating func close(_ id: ClientID) { clients.removeAll { $0.id == id } }
+    mutating func close(_ id: ClientID) {
+        clients.removeAll { $0.id == id }
+        failures.removeAll { $0.client == id }
+    }
 }

@@ -36,7 +36,7 @@ extension Cluster {
         let message = try Self.payload(arguments)
         let directory = users
         let conversation = try ScramConversation(
-            mechanism, database: request.database, message: message, nonce: nonce()
+            mechanism, database: request.database, message: message, nonce: clients[request.client].nonce + nonce()
         ) { name throws(CommandError) in
             guard let found = directory.user(AccountName(name, request.database))?.credential(mechanism) else {
                 throw .authenticationFailed("Authentication failed.")

@@ -1,0 +1,75 @@
+import BSON
+import CloudPlatform
+import QueryLanguage
+package import ShardCluster
+import SimKernel
+
+/// Commands of external clients. Unlike `run`, none of them moves time: a command that has to wait is parked, other
+/// clients continue, and `poll` returns its answer later.
+extension Sandbox {
+    package var openClients: [ClientID] { cluster.externalClients }
+
+    /// Empty while there is no cluster.
+    package func describeNodes(includingMembers: Bool) -> [NodeDescription] {
+        platform.hasCluster ? cluster.describeNodes(includingMembers: includingMembers) : []
+    }
+
+    /// Returns the answer to a command that ends at once.
+    package mutating func handle(_ event: ClientEvent) -> ClientAnswer? {
+        switch event {
+        case .opened(let client, let application, let nonce): open(client, application: application, nonce: nonce)
+        case .command(let command): return begin(command)
+        case .closed(let client): close(client)
+        }
+        return nil
+    }
+
+    package mutating func open(_ client: ClientID, application: String?, nonce: String) {
+        cluster.openConnection(client, application: application, nonce: nonce)
+    }
+
+    /// A command that is under way continues, and its reply is dropped.
+    package mutating func close(_ client: ClientID) {
+        cluster.closeConnection(client)
+        parked = parked.compactMap { $0.client == client ? $0.abandoned : $0 }
+    }
+
+    /// Nil if the command is parked.
+    package mutating func begin(_ command: ClientCommand) -> ClientAnswer? {
+        let client: ClientID = command.client
+        switch platform.hasCluster ? cluster.reachability(of: command.node) : .down {
+        case .reachable: break
+        case .down: return ClientAnswer(client: client, reply: nil)
+        case .silent:
+            parked.append(ParkedCommand(client: client, node: command.node, state: .undelivered(command)))
+            return nil
+        }
+        if let refusal = refusal(of: command.document) { return ClientAnswer(client: client, reply: refusal.reply) }
+        let (outcome, isExhausted) = metered { sandbox in
+            sandbox.cluster.begin(command.document, database: command.database, on: command.node, as: client)
+        }
+        switch outcome {
+        case .reply(let reply, let latency):
+            let sent: BSONDocument = isExhausted ? CommandError.tooMuchWork.reply : reply
+            return deliver(sent, after: latency, to: client, from: command.node)
+        case .waiting(let operation):
+            parked.append(ParkedCommand(client: client, node: command.node, state: .running(operation)))
+            return nil
+        }
+    }
+
+    /// Takes over the connections of the sandbox that this earlier copy replaces, and interrupts their commands.
+    package mutating func adoptConnections(of replaced: Sandbox) -> [ClientAnswer] {
+        cluster.adoptConnections(of: replaced.cluster)
+        let error = CommandError(
+            code: 11_601, codeName: "Interrupted", message: "The cluster was restored while the command was running.")
+        return replaced.parked.compactMap(\.client).map { ClientAnswer(client: $0, reply: error.reply) }
+    }
+
+    /// A copy in which no client waits for an answer.
+    package var withoutClients: Sandbox {
+        var copy: Sandbox = self
+        copy.parked = parked.compactMap(\.abandoned)
+        return copy
+    }
+}

@@ -1,0 +1,71 @@
+package import BSON
+
+/// What a client's socket to a node notices.
+package enum Reachability: Sendable, Hashable {
+    case reachable
+    /// The node is paused or cut off: nothing arrives, not even an error.
+    case silent
+    /// The process is gone, and its sockets are closed.
+    case down
+}
+
+/// All that a listener needs to answer a node's hello without the cluster.
+package struct NodeDescription: Sendable {
+    package let node: NodeAddress
+    /// The simulated host and port.
+    package let name: String
+    package let reachability: Reachability
+    /// The reply to `{hello: 1}`.
+    package let hello: BSONDocument
+    /// Whether `failCommand` names hello, so that the cluster has to see each one.
+    package let failsHello: Bool
+    /// The SCRAM mechanisms of each user, by "database.name".
+    package let mechanisms: [String: [String]]
+
+    package init(
+        node: NodeAddress, name: String, reachability: Reachability = .reachable, hello: BSONDocument,
+        failsHello: Bool = false, mechanisms: [String: [String]] = [:]
+    ) {
+        self.node = node
+        self.name = name
+        self.reachability = reachability
+        self.hello = hello
+        self.failsHello = failsHello
+        self.mechanisms = mechanisms
+    }
+}
+
+extension Cluster {
+    /// The routers, and then the members of all sets. A plain replica set always lists its members.
+    package func describeNodes(includingMembers: Bool) -> [NodeDescription] {
+        var nodes: [NodeAddress] = topology.sharded ? routers.indices.map { .router($0) } : []
+        if includingMembers || !topology.sharded {
+            for case .member(let set, let index) in allMembers {
+                switch set {
+                case .config: nodes.append(.configMember(index))
+                case .shard(let shard): nodes.append(.member(shard, index))
+                }
+            }
+        }
+        var mechanisms: [String: [String]] = [:]
+        for user in users.users {
+            mechanisms["\(user.name.database).\(user.name.name)"] = user.credentials.map(\.mechanism.rawValue)
+        }
+        return nodes.map { node in
+            let name: String = host(of: node)
+            let request = CommandRequest(calledAs: "hello", document: ["hello": 1], database: "admin", node: node)
+            return NodeDescription(
+                node: node, name: name, reachability: reachability(of: node), hello: hello(request),
+                failsHello: failsHello(on: name), mechanisms: mechanisms)
+        }
+    }
+
+    private func failsHello(on host: String) -> Bool {
+        failPoints.contains { point in
+            point.host == host
+                && (point.data["failCommands"]?.array ?? []).contains {
+                    ["hello", "ismaster"].contains($0.string?.lowercased())
+                }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+import ArgumentParser
+import BSON
+import Foundation
+import LabSandbox
+import SystemIO
+import WireServer
+
+/// A cluster that MongoDB's drivers and tools can connect to.
+struct SandboxCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "sandbox", abstract: "Serve a cluster that MongoDB drivers and tools can connect to.",
+        discussion: """
+            Prints the connection string when the cluster is ready, and runs until it is interrupted. Nothing is saved. \
+            The admin command {shardlab: ...} injects faults, lets time pass, and saves or restores the cluster.
+            """)
+
+    @Option(help: "The first port. Further routers and members get the next ones. Use 0 for any free ports.")
+    var port = 27_017
+
+    @OptionGroup var cluster: SandboxClusterOptions
+
+    @Flag(help: "Also open a port for every member of a replica set.")
+    var members = false
+
+    @OptionGroup var access: SandboxAccessOptions
+
+    @Flag(help: "Print the connection string and the ports as one line of JSON.")
+    var json = false
+
+    func validate() throws {
+        guard (0...65_535).contains(port) else { throw ValidationError("--port must be between 0 and 65535.") }
+    }
+
+    func run() throws {
+        let stop = StopSignals()
+        var sandbox: Sandbox = try cluster.sandbox(authorization: access.user != nil)
+        try access.createUser(in: &sandbox)
+        let owner = SandboxOwner(
+            sandbox,
+            options: SandboxOwner.Options(
+                includesMembers: members, hasFixedDate: cluster.date != nil, warn: Console.printError))
+        let listener: WireListener = try listen(owner)
+        try Console.print(json ? Self.json(listener) : text(listener))
+        stop.wait()
+    }
+
+    private func listen(_ owner: SandboxOwner) throws(Problem) -> WireListener {
+        var files = rlimit()
+        if getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files) == 0 {
+            files.rlim_cur = max(files.rlim_cur, min(files.rlim_max, rlim_t(2 * ListenerLimits.connections)))
+            setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files)
+        }
+        do throws(ListenError) {
+            return try owner.listen(host: access.address, port: port)
+        } catch {
+            throw Problem(error.message + (error.isPortInUse ? " Choose another --port, or 0 for any free port." : ""))
+        }
+    }
+
+    private func text(_ listener: WireListener) -> String {
+        let ports: [String] = members ? listener.endpoints.map { "\($0.port)  \($0.name)" } : []
+        return ([listener.connectionString] + ports).joined(separator: "\n")
+    }
+
+    private static func json(_ listener: WireListener) -> String {
+        let nodes: [BSONValue] = listener.endpoints.map { ["name": .string($0.name), "port": .integer($0.port)] }
+        return ExtendedJSON.relaxed([
+            "uri": .string(listener.connectionString), "port": .integer(listener.endpoints.first?.port ?? 0),
+            "pid": .int32(getpid()), "nodes": .array(nodes),
+        ])
+    }
+}
+
+/// Catches SIGINT and SIGTERM from its creation on.
+private struct StopSignals {
+    private let received = DispatchSemaphore(value: 0)
+    private let sources: [any DispatchSourceSignal]
+
+    init() {
+        sources = [SIGINT, SIGTERM].map { [received] (number: Int32) in
+            let source: any DispatchSourceSignal = DispatchSource.makeSignalSource(signal: number, queue: .global())
+            let isRegistered = DispatchSemaphore(value: 0)
+            source.setEventHandler { received.signal() }
+            source.setRegistrationHandler { isRegistered.signal() }
+            source.activate()
+            isRegistered.wait()
+            return source
+        }
+    }
+
+    func wait() { withExtendedLifetime(sources) { received.wait() } }
+}

@@ -1,0 +1,50 @@
+import ArgumentParser
+import BSON
+import Foundation
+import LabSandbox
+import ShardCluster
+
+/// Who can connect to `shardlab sandbox`.
+struct SandboxAccessOptions: ParsableArguments {
+    private static let passwordVariable = "SHARDLAB_PASSWORD"
+
+    @Option(help: "The IP address to listen on. Any other than loopback requires --user and a password.")
+    var host = "127.0.0.1"
+
+    @Option(help: "Require a login, and create this user with the role root.")
+    var user: String?
+
+    @Option(help: "The user's password. Other users of this machine can see it; prefer $\(passwordVariable).")
+    var password: String?
+
+    var address: String { host == "localhost" ? "127.0.0.1" : host }
+
+    private var secret: String { password ?? ProcessInfo.processInfo.environment[Self.passwordVariable] ?? "" }
+
+    func validate() throws {
+        var version4 = in_addr()
+        var version6 = in6_addr()
+        let isVersion4: Bool = inet_pton(AF_INET, address, &version4) == 1
+        guard isVersion4 || inet_pton(AF_INET6, address, &version6) == 1 else {
+            throw ValidationError("--host must be an IP address, such as 127.0.0.1.")
+        }
+        guard user != nil || password == nil else { throw ValidationError("--password requires --user.") }
+        guard user == nil || !secret.isEmpty else {
+            throw ValidationError("--user requires a password. Set \(Self.passwordVariable) or use --password.")
+        }
+        guard user != nil || (isVersion4 ? address.hasPrefix("127.") : address == "::1") else {
+            throw ValidationError(
+                "--host \(host) lets other machines connect, so it requires --user and a password.")
+        }
+    }
+
+    /// The first user can be created without a login.
+    func createUser(in sandbox: inout Sandbox) throws(Problem) {
+        guard let user else { return }
+        let reply: BSONDocument = sandbox.run(
+            ["createUser": .string(user), "pwd": .string(secret), "roles": ["root"]], database: "admin")
+        guard reply["ok"]?.truthy == true else {
+            throw Problem("Cannot create the user: \(reply["errmsg"]?.string ?? "unknown error")")
+        }
+    }
+}
