@@ -11,9 +11,7 @@ extension Swarm {
         for name in [Self.registers, Self.items, Self.accounts] {
             complete(["shardCollection": .string(name.text), "key": ["key": 1]], in: "admin")
         }
-        complete(
-            ["shardCollection": .string(Self.counters.text), "key": ["key": "hashed"], "numInitialChunks": 8],
-            in: "admin")
+        complete(cluster.shardCollection(Self.counters, hashing: "key", chunks: 8))
         fill(Self.registers, count: SwarmModel.registerCount) { ["v": 0] }
         fill(Self.counters, count: SwarmModel.counterCount) { ["n": 0, "log": .array([])] }
         fill(Self.accounts, count: SwarmModel.accountCount) { ["n": .int64(SwarmModel.balance), "log": .array([])] }
@@ -58,8 +56,12 @@ extension Swarm {
 
     /// Runs a command to its end; there are no clients and faults yet.
     private mutating func complete(_ command: BSONDocument, in database: String) {
+        complete(cluster.begin(command, database: database))
+    }
+
+    private mutating func complete(_ outcome: CommandOutcome) {
         var reply: BSONDocument?
-        switch cluster.begin(command, database: database) {
+        switch outcome {
         case .reply(let answer, let latency):
             reply = answer
             cluster.advance(to: cluster.now + latency)

@@ -30,6 +30,8 @@ package struct OperationTable: Sendable {
         case resharding
         /// cleanupOrphaned.
         case cleaningOrphans(Namespace, on: ShardID)
+        /// A move with `waitForDelete` that is committed, until the donor has deleted these orphans.
+        case deletingRange(orphans: UInt32, on: ShardID, Migration.Reply, startedAt: Micros)
         /// Waits for members of a replica set.
         case waiting(ReplicationWait)
         case steppingDown(AwaitedStepDown)

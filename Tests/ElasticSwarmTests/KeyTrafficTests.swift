@@ -12,8 +12,7 @@ import Testing
     private func cluster() -> Cluster {
         var cluster = Cluster(
             Topology(shards: (1...32).map { ShardNames.name($0) }), generator: Generator(seed: 1))
-        _ = cluster.begin(
-            ["shardCollection": "bench.keys", "key": ["key": "hashed"], "numInitialChunks": 10_667], database: "admin")
+        _ = cluster.shardCollection(namespace, hashing: "key", chunks: 10_667)
         return cluster
     }
 

@@ -7,7 +7,7 @@ import Testing
     @Test func aReshardingIsSeenInCurrentOp() {
         var bench = Bench()
         _ = bench.run(
-            "sh.shardCollection('test.c', { a: 1 }); db.c.insertMany(Array.from({ length: 200 }, (_, i) => ({ a: i, b: i })))"
+            "sh.shardCollection('test.c', { a: 1 }); db.c.insertMany(Array.from({ length: 900 }, (_, i) => ({ a: i, b: i })))"
         )
         let text = bench.run(
             """

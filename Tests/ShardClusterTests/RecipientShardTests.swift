@@ -46,7 +46,7 @@ import Testing
         ])
         #expect(reply["ok"] == 1.0, "\(reply)")
         let facts = try harness.cluster.chunkFacts(Namespace("test", "items"))
-        #expect(facts.count == 4)
+        #expect(facts.count == 2)
         for chunk in facts {
             let isLow = chunk.min["key"] == .minKey || (chunk.min["key"]?.int64 ?? 0) < 60
             #expect(chunk.shard == (isLow ? "shard-01" : "shard-03"))

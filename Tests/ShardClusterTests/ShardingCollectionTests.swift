@@ -30,18 +30,31 @@ struct ShardingCollectionTests {
         #expect(harness.faults == [])
     }
 
-    @Test func numInitialChunks() throws {
+    @Test(
+        arguments: [
+            (["key": "hashed"], 2), (["key": "hashed", "a": 1], 2), (["a": 1, "key": "hashed"], 1), (["key": 1], 1),
+        ]
+            as [(BSONDocument, Int)])
+    func onlyAHashedPrefixIsDividedAndNumInitialChunksIsIgnored(_ key: BSONDocument, _ chunks: Int) throws {
         var harness = AdminHarness()
-        harness.run(["shardCollection": "test.items", "key": ["key": "hashed"], "numInitialChunks": 8])
+        harness.run(["shardCollection": "test.items", "key": .document(key), "numInitialChunks": 8])
+        #expect(try harness.bounds().count == chunks)
+    }
+
+    @Test func aDrainingShardCountsAndGetsNoChunk() throws {
+        var harness = AdminHarness()
+        harness.run(["removeShard": "shard-02"])
+        harness.run(["shardCollection": "test.items", "key": ["key": "hashed"]])
+        #expect(try harness.bounds() == ["min-0 shard-01", "0-max shard-01"])
+    }
+
+    @Test func olderWorkGetsNumInitialChunks() throws {
+        var harness = AdminHarness()
+        harness.cluster.rules = ClusterRules(behaviour: 11)
+        harness.run(["shardCollection": "test.items", "key": ["a": 1, "key": "hashed"], "numInitialChunks": 8])
         let shards = try harness.cluster.chunkFacts(Namespace("test", "items")).map(\.shard)
         #expect(shards.count == 8)
         #expect(shards.filter { $0 == "shard-01" }.count == 4)
-        #expect(
-            harness.run(["shardCollection": "test.b", "key": ["key": 1], "numInitialChunks": 8])["code"]?.int64 == 72)
-        #expect(
-            harness.run(["shardCollection": "test.b", "key": ["key": "hashed"], "numInitialChunks": 100_000])["code"]?
-                .int64 == 2)
-        #expect(!harness.cluster.exists(Namespace("test", "b")))
     }
 
     @Test(

@@ -41,12 +41,7 @@ extension Benchmark {
         var cluster = Cluster(Topology(shards: names), generator: Generator(seed: 1))
         try cluster.writeSetting(["_id": "chunksize", "value": 1])
         try done(cluster.begin(["balancerStop": 1], database: "admin"))
-        try done(
-            cluster.begin(
-                [
-                    "shardCollection": .string(namespace.text), "key": ["key": "hashed"],
-                    "numInitialChunks": .int32(Int32(chunks)),
-                ], database: "admin"))
+        try done(cluster.shardCollection(namespace, hashing: "key", chunks: chunks))
         try fill(&cluster, namespace)
         try done(cluster.begin(["balancerStart": 1], database: "admin"))
         return cluster

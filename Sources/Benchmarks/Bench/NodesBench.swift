@@ -29,11 +29,7 @@ extension Benchmark {
     private static func preparedCluster(nodes: Int, ranges: Int, _ namespace: Namespace) throws -> Cluster {
         let names = (1...nodes).map { $0 < 10 ? "node-0\($0)" : "node-\($0)" }
         var cluster = Cluster(Topology(shards: names), generator: Generator(seed: 1))
-        let progress = cluster.begin(
-            [
-                "shardCollection": .string(namespace.text), "key": ["key": "hashed"],
-                "numInitialChunks": .int32(Int32(ranges)),
-            ], database: "admin")
+        let progress = cluster.shardCollection(namespace, hashing: "key", chunks: ranges)
         guard case .reply(let reply, _) = progress, reply["ok"]?.double == 1 else {
             throw BenchError("The benchmark cannot shard its collection.", kind: .bug)
         }

@@ -10,8 +10,15 @@ package struct MigrationID: Sendable, Hashable {
 package struct Migration: Sendable {
     package enum Requester: Sendable, Hashable {
         case balancer(Reason)
+        case command(OperationID, Reply)
+    }
+
+    /// How the command that asked for a migration is answered.
+    package struct Reply: Sendable, Hashable {
         /// moveChunk's reply has the duration, moveRange's does not.
-        case command(OperationID, isMoveChunk: Bool)
+        let hasDuration: Bool
+        /// The reply waits until the donor has deleted its copy of the range.
+        let waitsForDelete: Bool
     }
 
     package enum Reason: Sendable, Hashable {

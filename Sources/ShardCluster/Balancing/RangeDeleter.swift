@@ -20,7 +20,8 @@ extension Cluster {
 
     /// Deletes an orphaned range once no open cursor reads it and the shard has a primary with a majority.
     mutating func deleteOrphans(_ id: UInt32, on shard: ShardID) {
-        guard let index = shards[shard.slot].orphans.firstIndex(where: { $0.id == id }) else { return }
+        // The orphans are gone already if their collection was dropped or their shard removed.
+        guard let index = shards[shard.slot].orphans.firstIndex(where: { $0.id == id }) else { return answerCleanups() }
         let orphan = shards[shard.slot].orphans[index]
         guard shardCanCommit(shard), !isRead(orphan, on: shard) else {
             let later = now + MigrationTimes.rangeDeleterPollInterval

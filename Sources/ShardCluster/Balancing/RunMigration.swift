@@ -129,7 +129,9 @@ extension Cluster {
         migrateSessions(of: migration.namespace, from: migration.from, to: migration.to)
         for shard in [migration.from, migration.to] { replicateNow(on: shard) }
         if !injectedBugs.contains(.doubleOwner) {
-            scheduleRangeDeletion(migration.range, of: migration.namespace, on: migration.from, share)
+            scheduleRangeDeletion(
+                migration.range, of: migration.namespace, on: migration.from, share,
+                after: skipsCleanupDelay(migration) ? MigrationTimes.rangeDeletion : nil)
         }
         let details = movementDetails(migration.range, from: migration.from, to: migration.to)
         log("moveChunk.to", on: migration.to, migration.namespace.text, details: stepDetails(migration, of: 8))
@@ -176,11 +178,10 @@ extension Cluster {
         case .balancer(let selected):
             reason = selected
             balancerMigrationEnded()
-        case .command(let operation, let isMoveChunk):
+        case .command(let operation, let reply):
             switch outcome {
             case _ where migration.isClientInterrupted: break
-            case .committed:
-                answer(operation, success(isMoveChunk ? ["millis": .integer((now - migration.startedAt) / 1000)] : [:]))
+            case .committed: answerMove(operation, reply, of: migration)
             case .failed(let error): answer(operation, error.reply)
             }
         }

@@ -23,10 +23,15 @@ extension Cluster {
     /// Replies to the commands whose orphans are deleted.
     mutating func answerCleanups() {
         for id in operations.ids {
-            guard case .cleaningOrphans(let name, let shard) = operations[id],
-                !self[shard].orphans.contains(where: { $0.namespace == name })
-            else { continue }
-            answer(id, success())
+            switch operations[id] {
+            case .cleaningOrphans(let name, let shard):
+                if !self[shard].orphans.contains(where: { $0.namespace == name }) { answer(id, success()) }
+            case .deletingRange(let orphans, let shard, let reply, let start):
+                if !self[shard].orphans.contains(where: { $0.id == orphans }) {
+                    answerMove(id, reply, startedAt: start)
+                }
+            default: break
+            }
         }
     }
 }

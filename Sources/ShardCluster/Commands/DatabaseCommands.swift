@@ -61,6 +61,9 @@ extension Cluster {
             guard let primary = shardID(named: wanted) else {
                 throw .notCreated(name, .shardNotFound("Shard \(wanted) not found"))
             }
+            if rules.guardsDraining, self[primary].isDraining {
+                throw .notCreated(name, .shardNotFound("Cannot select draining shard as primary for new database"))
+            }
             try createDatabase(name, on: primary)
         } else {
             _ = try databasePrimary(name)

@@ -93,7 +93,7 @@ extension ShardKeyPattern {
     /// A range from two documents; nil if they do not fit the pattern.
     func range(_ bounds: [BSONValue]) -> ShardKeyRange? {
         guard let low = bounds[0].document, let high = bounds[1].document, let min = try? bound(low),
-            let max = try? bound(high)
+            let max = try? bound(high), !min.hasArray, !max.hasArray
         else { return nil }
         return ShardKeyRange(min: min, max: max)
     }

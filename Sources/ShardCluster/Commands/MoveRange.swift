@@ -16,7 +16,10 @@ extension Cluster {
         let min = try bound(arguments.document("min"), of: entry)
         let max = try bound(arguments.document("max"), of: entry)
         let (range, from) = try rangeToMove(min: min, max: max, of: entry)
-        return try move(range, of: entry, from: from, to: to, forceJumbo: forceJumbo, isMoveChunk: false)
+        if from != to { try requireMovable(range, of: entry, on: from) }
+        let waits = try rules.waitsForDelete && arguments.strictBool("waitForDelete") == true
+        let reply = Migration.Reply(hasDuration: false, waitsForDelete: waits)
+        return try move(range, of: entry, from: from, to: to, forceJumbo: forceJumbo, reply)
     }
 
     /// moveChunk: the chunk that contains a key, or has exactly the given bounds.
@@ -33,19 +36,33 @@ extension Cluster {
         }
         let forceJumbo = try arguments.bool("forceJumbo") ?? false
         let chunk = entry.chunks.chunks[try chunkIndex(arguments, of: entry, for: .moveChunk)]
-        return try move(chunk.range, of: entry, from: chunk.shard, to: to, forceJumbo: forceJumbo, isMoveChunk: true)
+        let reply = Migration.Reply(hasDuration: true, waitsForDelete: try moveChunkWaitsForDelete(arguments))
+        return try move(chunk.range, of: entry, from: chunk.shard, to: to, forceJumbo: forceJumbo, reply)
+    }
+
+    private func moveChunkWaitsForDelete(_ arguments: CommandArguments) throws(CommandError) -> Bool {
+        guard rules.waitsForDelete else { return false }
+        var waits = false
+        for field in ["_waitForDelete", "waitForDelete"] {
+            guard let value = arguments[field] else { continue }
+            guard let flag = value.bool else {
+                throw .typeMismatch("Field '\(field)' should be a boolean value, but found: \(value.typeName)")
+            }
+            waits = waits || flag
+        }
+        return waits
     }
 
     private mutating func move(
         _ range: ShardKeyRange, of entry: CollectionEntry, from: ShardID, to: ShardID, forceJumbo: Bool,
-        isMoveChunk: Bool
+        _ reply: Migration.Reply
     ) throws(CommandError) -> CommandOutcome {
         guard from != to else {
-            return .reply(success(isMoveChunk ? ["millis": 0] : [:]), latency: CommandCosts.catalogRead)
+            return .reply(success(reply.hasDuration ? ["millis": 0] : [:]), latency: CommandCosts.catalogRead)
         }
         let operation = operations.reserve()
         let migration = try startMigration(
-            of: range, in: entry, from: from, to: to, by: .command(operation, isMoveChunk: isMoveChunk),
+            of: range, in: entry, from: from, to: to, by: .command(operation, reply),
             forceJumbo: forceJumbo)
         operations.open(.moving(migration), as: operation)
         return .waiting(operation)

@@ -2,6 +2,11 @@ import BSON
 import QueryLanguage
 import SimKernel
 
+extension ClusterRules {
+    /// Whether a zone's last shard cannot be removed, and a draining shard cannot be chosen for a new database.
+    var guardsDraining: Bool { behaviour >= 12 }
+}
+
 extension Cluster {
     /// removeShard: the first call starts draining, later ones return what remains, the last one removes the shard.
     mutating func removeShard(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
@@ -9,6 +14,7 @@ extension Cluster {
         guard let id = shardID(named: text) else { throw .shardNotFound("Shard \(text) not found") }
         switch self[id].state {
         case .draining:
+            try requireNoZoneDepends(on: id)
             let remaining = remaining(on: id)
             let done = remaining.chunks == 0 && remaining.databases.isEmpty && remaining.collections.isEmpty
             return done ? completeRemoval(of: id) : reply(ongoing: id, remaining)
@@ -21,6 +27,7 @@ extension Cluster {
         guard activeShards.contains(where: { $0 != id && !self[$0].isDraining }) else {
             throw .illegalOperation("Operation not allowed because it would remove the last shard")
         }
+        try requireNoZoneDepends(on: id)
         shards[id.slot].state = .draining(since: now)
         logByConfig("removeShard.start", "", details: ["shard": .string(self[id].name)])
         let remaining = remaining(on: id)
@@ -32,9 +39,18 @@ extension Cluster {
         return .reply(success(reply), latency: CommandCosts.removeShard)
     }
 
+    private func requireNoZoneDepends(on id: ShardID) throws(CommandError) {
+        guard rules.guardsDraining, let zone = self[id].zones.first(where: { zoneDepends($0, on: id) }) else { return }
+        throw CommandError(
+            code: 163, codeName: "ZoneStillInUse",
+            message: "Operation not allowed because it would remove the only shard for zone \(zone) which has a chunk "
+                + "range is associated with it")
+    }
+
     private func reply(ongoing id: ShardID, _ remaining: Remaining) -> CommandOutcome {
         let counts: BSONDocument = [
-            "chunks": .int64(Int64(remaining.chunks)), "dbs": .int64(Int64(remaining.databases.count)),
+            "chunks": .int64(Int64(remaining.chunks)), "collectionsToMove": .int64(Int64(remaining.collections.count)),
+            "dbs": .int64(Int64(remaining.databases.count)),
             "jumboChunks": .int64(Int64(remaining.jumbo)),
         ]
         let reply: BSONDocument = [
@@ -64,6 +80,7 @@ extension Cluster {
         var chunks = 0
         var jumbo = 0
         var databases: [String] = []
+        /// Unsharded collections, whether they were moved here or belong to one of `databases`.
         var collections: [String] = []
     }
 
@@ -78,6 +95,10 @@ extension Cluster {
             remaining.jumbo += entry.chunks.jumboCount(on: id)
         }
         remaining.databases = catalog.databases.filter { $0.primary == id }.map(\.name)
+        remaining.collections += self[id].collections.names.filter {
+            !catalog.collections.contains($0) && catalog.database($0.database)?.primary == id
+        }.map(\.text)
+        remaining.collections.sort()
         return remaining
     }
 }

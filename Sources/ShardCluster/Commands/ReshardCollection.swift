@@ -27,10 +27,9 @@ extension Cluster {
         }
         let data = try ReshardedData(donors(of: entry.namespace), keyedBy: pattern)
         let points = try reshardingPoints(data, arguments, zones: zones, distribution)
-        return .waiting(
-            begin(
-                .reshardCollection, entry.namespace, pattern,
-                chunks(at: points, of: pattern, zones: zones, distribution), zones: zones, request))
+        let chunks = chunks(at: points, of: pattern, zones: zones, distribution)
+        try requireNoArrays(in: data, for: chunks)
+        return .waiting(begin(.reshardCollection, entry.namespace, pattern, chunks, zones: zones, request))
     }
 
     /// moveCollection: moves an unsharded collection to another shard.

@@ -76,45 +76,6 @@ extension Cluster {
             details: ["version": .string("\(chunks.version.major)|\(chunks.version.minor)||\(generation.epoch.hex)")])
     }
 
-    /// One chunk on the primary shard, or for a hashed key an equal run of chunks on each shard.
-    private mutating func initialChunks(
-        _ pattern: ShardKeyPattern, count: Int, primary: ShardID, since: BSONTimestamp
-    ) -> [Chunk] {
-        let inner = InitialChunks.bounds(InitialChunks.hashedSplitPoints(count), of: pattern)
-        let bounds = [pattern.globalMin] + inner + [pattern.globalMax]
-        let owners = count > 1 ? initialOwners : [primary]
-        let perShard = max(1, count / owners.count)
-        var version = ChunkVersion(1, 0)
-        return (0..<bounds.count - 1).map { index in
-            defer { version = version.nextMinor }
-            return Chunk(
-                range: ShardKeyRange(min: bounds[index], max: bounds[index + 1]),
-                shard: owners[(index / perShard) % owners.count], version: version, id: clock.objectID(at: now),
-                onCurrentShardSince: since)
-        }
-    }
-
-    private func initialChunkCount(
-        _ arguments: CommandArguments, _ pattern: ShardKeyPattern, empty: Bool
-    ) throws(CommandError) -> Int {
-        let recipients = activeShards.filter { !self[$0].isDraining }.count
-        guard let wanted = try arguments.integer("numInitialChunks"), wanted != 0 else {
-            return pattern.isHashed && empty ? InitialChunks.perShard * max(1, recipients) : 1
-        }
-        guard pattern.isHashed else {
-            throw .invalidOptions("numInitialChunks is not supported when the shard key is not hashed.")
-        }
-        guard empty else {
-            throw .invalidOptions("numInitialChunks is not supported when the collection is not empty.")
-        }
-        guard wanted > 0, wanted < Int64(InitialChunks.maxPerShard * recipients) else {
-            throw .badValue(
-                "numInitialChunks must be greater than 0 and less than \(InitialChunks.maxPerShard) for each of the "
-                    + "\(recipients) shards")
-        }
-        return Int(wanted)
-    }
-
     private func requireSame(
         _ entry: CollectionEntry, pattern: ShardKeyPattern, unique: Bool
     ) throws(CommandError) {

@@ -12,7 +12,7 @@ extension Cluster {
             for other in ["find", "bounds"] where arguments[other] != nil {
                 throw .withoutCode("cannot specify \(other) and middle together")
             }
-            guard let bound = try? entry.pattern.bound(middle) else {
+            guard let bound = try? entry.pattern.bound(middle), !(rules.checksBoundValues && bound.hasArray) else {
                 throw .withoutCode(
                     "new split key \(middle.serverText) is not valid for shard key pattern "
                         + entry.pattern.document.serverText)
@@ -29,6 +29,7 @@ extension Cluster {
                 "new split key \(point.document.serverText) is a boundary key of existing chunk "
                     + "[\(chunk.min.document.serverText),\(chunk.max.document.serverText))")
         }
+        if arguments["middle"] != nil { try requireSplitPoint(point, in: chunk, of: entry.pattern) }
         try requireNoMigration(of: chunk.range, in: entry.namespace)
         split(index, of: entry.namespace, at: [point])
         return .reply(success(), latency: CommandCosts.splitOrMerge)
@@ -88,7 +89,7 @@ extension Cluster {
         return first...last
     }
 
-    private func staleConfig(_ message: String, of entry: CollectionEntry, on shard: ShardID) -> CommandError {
+    func staleConfig(_ message: String, of entry: CollectionEntry, on shard: ShardID) -> CommandError {
         CommandError(
             code: 13388, codeName: "StaleConfig", message: message,
             extra: ["ns": .string(entry.namespace.text), "shardId": .string(self[shard].name)])

@@ -19,14 +19,18 @@ extension Cluster {
         let arguments = try CommandArguments(request, fields: ["zone"])
         let shard = try existingShard(arguments.subject())
         let zone = try arguments.require(arguments.string("zone"), "zone")
-        let others = activeShards.contains { $0 != shard && self[$0].zones.contains(zone) }
-        if self[shard].zones.contains(zone), !others, catalog.zones.contains(where: { $0.zone == zone }) {
+        if zoneDepends(zone, on: shard) {
             throw CommandError(
                 code: 163, codeName: "ZoneStillInUse",
                 message: "cannot remove a shard from zone if a chunk range is associated with it")
         }
         shards[shard.slot].zones.removeAll { $0 == zone }
         return .reply(success(), latency: CommandCosts.metadata)
+    }
+
+    /// Whether a zone has ranges, and this is its only shard.
+    func zoneDepends(_ zone: String, on shard: ShardID) -> Bool {
+        activeShards.filter { self[$0].zones.contains(zone) } == [shard] && catalog.zones.contains { $0.zone == zone }
     }
 
     /// Assigns [min, max) to a zone, or with `zone: null` removes exactly this range. The collection need not exist
@@ -49,6 +53,7 @@ extension Cluster {
         guard activeShards.contains(where: { self[$0].zones.contains(zone) }) else {
             throw CommandError(code: 177, codeName: "ZoneNotFound", message: "zone \(zone) does not exist")
         }
+        try requireZoneBounds(range)
         try add(ZoneRange(namespace: name, range: range, zone: zone))
         return .reply(success(), latency: CommandCosts.metadata)
     }
@@ -99,15 +104,11 @@ extension Cluster {
     /// - Throws: InvalidOptions (72).
     func requireHashes(_ range: ShardKeyRange, of pattern: ShardKeyPattern) throws(CommandError) {
         for field in pattern.fields where field.hashed {
-            for bound in [range.min, range.max] {
-                switch bound.document[field.name] {
-                case .int64, .minKey, .maxKey: continue
-                default:
-                    throw .invalidOptions(
-                        "there exists a field in the range \(shown(range.min.document)) -->> "
-                            + "\(shown(range.max.document)) not of type NumberLong, MinKey, or MaxKey which corresponds "
-                            + "to a hashed field in the shard key pattern \(shown(pattern.document))")
-                }
+            for bound in [range.min, range.max] where bound.document[field.name]?.isHashBound != true {
+                throw .invalidOptions(
+                    "there exists a field in the range \(shown(range.min.document)) -->> "
+                        + "\(shown(range.max.document)) not of type NumberLong, MinKey, or MaxKey which corresponds "
+                        + "to a hashed field in the shard key pattern \(shown(pattern.document))")
             }
         }
     }

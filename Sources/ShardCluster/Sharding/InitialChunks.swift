@@ -1,9 +1,14 @@
 import BSON
+import QueryLanguage
+
+extension ClusterRules {
+    /// Whether a new collection gets the chunks of 8.0. Otherwise `numInitialChunks` applies, any hashed field divides the
+    /// key, and every zone can be presplit.
+    var createsChunksLikeServer: Bool { behaviour >= 12 }
+}
 
 /// The first chunks of a newly sharded collection.
 enum InitialChunks {
-    /// Chunks per shard of an empty collection with a hashed key (two before version 7.2).
-    static let perShard = 1
     /// The limit of `numInitialChunks` per shard.
     static let maxPerShard = 8192
 
@@ -32,5 +37,55 @@ enum InitialChunks {
         points.map { point in
             KeyBound(BSONDocument(pattern.fields.map { ($0.name, $0.hashed ? .int64(point) : .minKey) }))
         }
+    }
+}
+
+extension Cluster {
+    /// One chunk on the primary shard, or for a hashed key an equal run of chunks on each shard.
+    mutating func initialChunks(
+        _ pattern: ShardKeyPattern, count: Int, primary: ShardID, since: BSONTimestamp
+    ) -> [Chunk] {
+        let inner = InitialChunks.bounds(InitialChunks.hashedSplitPoints(count), of: pattern)
+        let bounds = [pattern.globalMin] + inner + [pattern.globalMax]
+        let owners = count > 1 ? initialOwners : [primary]
+        let perShard = rules.createsChunksLikeServer ? 1 : max(1, count / owners.count)
+        var version = ChunkVersion(1, 0)
+        return (0..<bounds.count - 1).map { index in
+            defer { version = version.nextMinor }
+            return Chunk(
+                range: ShardKeyRange(min: bounds[index], max: bounds[index + 1]),
+                shard: owners[(index / perShard) % owners.count], version: version, id: clock.objectID(at: now),
+                onCurrentShardSince: since)
+        }
+    }
+
+    /// An empty collection whose key begins with a hashed field gets as many chunks as there are shards. Draining shards
+    /// count, although they get none.
+    func initialChunkCount(
+        _ arguments: CommandArguments, _ pattern: ShardKeyPattern, empty: Bool
+    ) throws(CommandError) -> Int {
+        let wanted = try arguments.integer("numInitialChunks") ?? 0
+        if rules.createsChunksLikeServer { return pattern.hasHashedPrefix && empty ? max(1, activeShards.count) : 1 }
+        let recipients = activeShards.filter { !self[$0].isDraining }.count
+        guard wanted != 0 else { return pattern.isHashed && empty ? max(1, recipients) : 1 }
+        guard pattern.isHashed, empty else {
+            throw .invalidOptions("numInitialChunks needs a hashed shard key and an empty collection.")
+        }
+        guard wanted > 0, wanted < Int64(InitialChunks.maxPerShard * recipients) else {
+            throw .badValue("numInitialChunks must be from 1 to less than \(InitialChunks.maxPerShard) for each shard")
+        }
+        return Int(wanted)
+    }
+
+    /// Shards an empty collection by a hashed field into many chunks, for benchmarks and swarms. MongoDB 8.0 has no command
+    /// for this, so it runs under the last rules that applied `numInitialChunks`.
+    package mutating func shardCollection(_ name: Namespace, hashing field: String, chunks: Int) -> CommandOutcome {
+        let current = rules
+        defer { rules = current }
+        rules = ClusterRules(behaviour: 11)
+        let key = BSONDocument([(field, "hashed")])
+        return begin(
+            ["shardCollection": .string(name.text), "key": .document(key), "numInitialChunks": .integer(chunks)],
+            database: "admin")
     }
 }

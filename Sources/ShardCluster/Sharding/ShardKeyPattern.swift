@@ -62,6 +62,8 @@ package struct ShardKeyPattern: Sendable, Hashable {
 
     package var isHashed: Bool { fields.contains { $0.hashed } }
 
+    var hasHashedPrefix: Bool { fields[0].hashed }
+
     /// Each field at MinKey.
     package var globalMin: KeyBound { parts.keySpace.min }
 
@@ -154,7 +156,7 @@ package struct ShardKeyPattern: Sendable, Hashable {
         return value
     }
 
-    private static let arrayInKey = CommandError(
+    static let arrayInKey = CommandError(
         code: 61, codeName: "ShardKeyNotFound",
         message: "Shard key cannot contain array values or array descendants.")
 }

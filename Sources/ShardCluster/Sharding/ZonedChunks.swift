@@ -9,7 +9,8 @@ extension Cluster {
     mutating func zonedChunks(
         _ pattern: ShardKeyPattern, zones: [ZoneRange], presplit: Bool, since: BSONTimestamp
     ) -> [Chunk] {
-        let recipients = activeShards.filter { !self[$0].isDraining }
+        // The server gives chunks to the draining shards of a zone too.
+        let recipients = activeShards.filter { rules.createsChunksLikeServer || !self[$0].isDraining }
         let gapOwners = initialOwners
         var chunksPerZone: [String: Int] = [:]
         var chunks: [Chunk] = []
@@ -31,7 +32,7 @@ extension Cluster {
             if lower < zone.range.min { add(upTo: zone.range.min, nil) }
             if presplit {
                 let members = recipients.filter { self[$0].zones.contains(zone.zone) }.count
-                for point in Self.hashBounds(in: zone.range, of: pattern, count: members * InitialChunks.perShard) {
+                for point in Self.hashBounds(in: zone.range, of: pattern, count: members) {
                     add(upTo: point, zone.zone)
                 }
             }
@@ -56,19 +57,49 @@ extension Cluster {
         }
     }
 
-    /// - Throws: InvalidOptions (72) unless `presplitHashedZones` has an empty collection, a hashed key and zones.
+    /// `presplitHashedZones` needs an empty collection, a hashed key, and zones that contain all hashes of a prefix.
+    ///
+    /// - Throws: Location31387 to Location31391, Location31412.
     func requirePresplittable(
         _ pattern: ShardKeyPattern, zones: [ZoneRange], empty: Bool
     ) throws(CommandError) {
-        guard pattern.isHashed else {
-            throw .invalidOptions("presplitHashedZones is not supported when the shard key is not hashed.")
+        guard let hashed = pattern.fields.firstIndex(where: \.hashed), empty, !zones.isEmpty else {
+            throw .location(
+                31387,
+                "'presplitHashedZones' is only supported when the collection is empty, zones are set up and shard key "
+                    + "pattern has a hashed field")
         }
-        guard empty else {
-            throw .invalidOptions("presplitHashedZones is not supported when the collection is not empty.")
+        guard rules.createsChunksLikeServer else { return }
+        if hashed > 0 {
+            for zone in zones { try Self.requireAllHashes(in: zone, at: hashed) }
+        } else if zones.map(\.range) != [pattern.keySpace] {
+            throw .location(
+                31412,
+                "For hashed prefix shard keys, 'presplitHashedZones' is only supported when there is a single zone "
+                    + "defined which covers entire shard key range")
         }
-        guard !zones.isEmpty else {
-            throw .invalidOptions(
-                "Zones have not been set up for this collection; presplitHashedZones needs at least one zone.")
+    }
+
+    private static func requireAllHashes(in zone: ZoneRange, at hashed: Int) throws(CommandError) {
+        func refusal(_ code: Int32, _ reason: String) -> CommandError {
+            .location(
+                code,
+                "One or more zones are not defined in a manner that supports hashed pre-splitting. \(reason), for zone "
+                    + zone.zone)
+        }
+        let (lower, upper) = (zone.range.min.document.map(\.value), zone.range.max.document.map(\.value))
+        if lower.prefix(hashed).contains(where: { $0 == .minKey || $0 == .maxKey }) {
+            throw refusal(
+                31388,
+                "Cannot have MinKey or MaxKey in the lower bound for fields preceding the hashed field but found one")
+        }
+        if zip(lower, upper).prefix(hashed).allSatisfy({ BSONValue.compare($0, $1) == 0 }) {
+            throw refusal(
+                31390, "The value preceding hashed field of the upper bound should be greater than that of lower bound")
+        }
+        if lower[hashed] != .minKey { throw refusal(31389, "The hashed field value for lower bound must be MinKey") }
+        if lower.dropFirst(hashed).contains(where: { $0 != .minKey }) {
+            throw refusal(31391, "The fields after the hashed field must have MinKey value")
         }
     }
 }

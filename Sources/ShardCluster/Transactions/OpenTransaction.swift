@@ -112,12 +112,7 @@ extension Cluster {
                 "Command \(request.calledAs) does not support \(request.readConcern.serverText) :: caused by :: read concern "
                     + "not supported")
         }
-        for stage in request.document["pipeline"]?.array ?? [] {
-            guard let name = stage.document?.first?.key, name == "$out" || name == "$merge" else { continue }
-            throw .operationNotSupportedInTransaction(
-                "Operation not permitted in transaction :: caused by :: Aggregation stage \(name) cannot run within a "
-                    + "multi-document transaction")
-        }
+        try requireStagesAllowedInTransaction(request)
         if request.name == "distinct", let name = try? request.namespace(), catalog.collections.contains(name) {
             throw .operationNotSupportedInTransaction(
                 "Cannot run 'distinct' on a sharded collection in a multi-document transaction. Please see "

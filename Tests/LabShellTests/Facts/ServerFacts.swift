@@ -176,9 +176,9 @@ extension Fact {
             "one hashed chunk a shard", after: ["sh.shardCollection('test.c', { key: 'hashed' })"],
             "cluster.chunks('test.c').map(c => c.shard).sort()", "[ 'shard-01', 'shard-02' ]"),
         Fact(
-            "numInitialChunks",
+            "numInitialChunks is ignored",
             after: ["sh.shardCollection('test.c', { key: 'hashed' }, false, { numInitialChunks: 8 })"],
-            "cluster.chunks('test.c').length", "8"),
+            "cluster.chunks('test.c').length", "2"),
         Fact(
             "two hashed chunks meet at 0", after: ["sh.shardCollection('test.c', { key: 'hashed' })"],
             "\(config).chunks.find().sort({ min: 1 }).toArray()[1].min", "{ key: Long('0') }"),

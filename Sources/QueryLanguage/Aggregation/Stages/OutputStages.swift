@@ -37,13 +37,14 @@ package struct MergeStage: Sendable {
 
     package let database: String?
     package let collection: String
+    /// Empty if it is not given: the default depends on the target's shard key.
     package let on: [String]
     package let whenMatched: WhenMatched
     package let whenNotMatched: WhenNotMatched
 
     init(_ operand: BSONValue) throws(CommandError) {
         if let name = operand.string {
-            (database, collection, on) = (nil, name, ["_id"])
+            (database, collection, on) = (nil, name, [])
             (whenMatched, whenNotMatched) = (.merge, .insert)
             return
         }
@@ -76,7 +77,7 @@ package struct MergeStage: Sendable {
     }
 
     private static func fields(_ value: BSONValue?) throws(CommandError) -> [String] {
-        guard let value else { return ["_id"] }
+        guard let value else { return [] }
         if let name = value.string { return [name] }
         guard value.array?.isEmpty != true else {
             throw .location(51187, "If explicitly specifying $merge 'on', must include at least one field")

@@ -46,7 +46,7 @@ extension Cluster {
                 latency += try write(results, by: output, from: name, constants, request)
             } catch {
                 // Errors that the server finds while it writes the results.
-                let isFromExecutor = [121, 166, 11_000, 13_113, 17_152, 51_132].contains(error.code)
+                let isFromExecutor = [20, 121, 166, 11_000, 13_113, 17_152, 51_132, 51_185].contains(error.code)
                 throw isFromExecutor ? ExecutorContext.aggregate.around(error) : error
             }
             results = []

@@ -12,16 +12,15 @@ extension Cluster {
         guard let stored = firstShare(of: name) else { throw .namespaceNotFound("ns not found \(name)") }
         let pattern = shardKey(of: name)
         var victims = try indexNames(wanted, in: stored)
-        if let pattern {
-            let left = stored.indexes.filter { !victims.contains($0.name) }
-            if !left.contains(where: pattern.isSupported(by:)) {
-                guard wanted == .string("*") else {
-                    throw .cannotDropShardKeyIndex(
-                        "Cannot drop the only compatible index for this collection's shard key")
-                }
-                let kept = stored.keyIndex(for: pattern)
-                victims.removeAll { $0 == kept }
+        if let pattern, wanted == .string("*"), rules.keepsUsableShardKeyIndex {
+            let kept = stored.indexes.filter(pattern.isSupported(by:)).map(\.name)
+            victims.removeAll(where: kept.contains)
+        } else if let pattern, includesLastShardKeyIndex(victims, of: name) {
+            guard wanted == .string("*") else {
+                throw .cannotDropShardKeyIndex("Cannot drop the only compatible index for this collection's shard key")
             }
+            let kept = stored.keyIndex(for: pattern)
+            victims.removeAll { $0 == kept }
         }
         for shard in storingShards where self[shard].collections.contains(name) {
             saveUndoCopy(of: name, on: shard)

@@ -26,6 +26,11 @@ extension Cluster {
         let change = try arguments.document("index").map { (index) throws(CommandError) in
             try IndexChange(index, of: stored, shardKey: shardKey(of: name))
         }
+        if rules.keepsUsableShardKeyIndex, let change, change.hidden == true,
+            includesLastShardKeyIndex([change.spec.name], of: name)
+        {
+            throw .invalidOptions("Can't hide the only compatible index for this collection's shard key")
+        }
         if change?.unique == true { try requireUniqueKeys(in: change?.spec, of: name) }
         let isDry = try arguments.bool("dryRun") ?? false
         guard !isDry, request.document.count > 1 else {

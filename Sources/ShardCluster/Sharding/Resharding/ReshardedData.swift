@@ -15,7 +15,6 @@ struct ReshardedData {
 
     /// The most generated documents that are stored individually because there is no closed form for the new key.
     private static let materialiseLimit = 100_000
-    private static let samplesPerChunk = 10
 
     var totals: DocumentTotals {
         donors.reduce(DocumentTotals()) {
@@ -31,7 +30,12 @@ struct ReshardedData {
         for (shard, given) in donors {
             var stored = given
             if stored.keyIndex(for: pattern) == nil {
-                try stored.createIndex(IndexSpec(key: pattern.document), materialiseLimit: Self.materialiseLimit)
+                do throws(CommandError) {
+                    try stored.createIndex(IndexSpec(key: pattern.document), materialiseLimit: Self.materialiseLimit)
+                } catch {
+                    // An array in a hashed field, or parallel arrays.
+                    throw [16766, 171].contains(error.code) ? ShardKeyPattern.arrayInKey : error
+                }
             }
             guard let index = stored.keyIndex(for: pattern) else {
                 throw .internalError("\(given.namespace) has no index of its new shard key")
@@ -41,37 +45,17 @@ struct ReshardedData {
         self.donors = prepared
     }
 
-    /// Keys that divide the documents into parts of similar size, without those in `taken`. Fewer than `count` if there are
-    /// too few different keys.
-    func splitPoints(_ count: Int, besides taken: [KeyBound]) -> [KeyBound] {
-        var samples: [KeyBound] = []
-        let all = max(1, totals.bytes)
-        for donor in donors {
-            let share = (count + 1) * Self.samplesPerChunk
-            let wanted = max(1, Int(Int64(share) * donor.stored.dataBytes / all))
-            for number in 0..<wanted {
-                let bytes = donor.stored.dataBytes * Int64(number) / Int64(wanted)
-                let key = donor.stored.splitPoint(
-                    keyIndex: donor.keyIndex, range: pattern.keyRange(pattern.keySpace), afterBytes: bytes)
-                if let key, let bound = try? routed(key) { samples.append(bound) }
+    /// Whether a document has an array in a field of the new key.
+    var hasArrayInKey: Bool {
+        get throws(CommandError) {
+            for donor in donors
+            where donor.stored.storedIndexes.contains(where: { $0.spec.name == donor.keyIndex && $0.isMultikey }) {
+                if try donor.stored.everything.documents.contains(where: { (try? pattern.key(of: $0)) == nil }) {
+                    return true
+                }
             }
+            return false
         }
-        samples.sort()
-        var points: [KeyBound] = []
-        func add(_ point: KeyBound) {
-            guard point > pattern.globalMin, !taken.contains(point), !points.contains(point) else { return }
-            points.append(point)
-        }
-        for number in 1..<max(2, count + 1) where !samples.isEmpty {
-            add(samples[samples.count * number / (count + 1)])
-        }
-        for sample in samples where points.count < count && sample != samples.first { add(sample) }
-        return points
-    }
-
-    /// The sample is an index key, whose hashed field already contains the hash.
-    private func routed(_ key: BSONDocument) throws(CommandError) -> KeyBound {
-        try pattern.bound(pattern.restricting(key))
     }
 
     /// The documents of each shard after the resharding.

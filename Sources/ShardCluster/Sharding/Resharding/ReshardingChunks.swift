@@ -1,10 +1,12 @@
 import BSON
 import QueryLanguage
 
-extension Cluster {
-    /// The default of `numInitialChunks`.
-    private static let defaultChunks = 90
+extension ClusterRules {
+    /// Whether resharding chooses and places chunks as the server does, and refuses arrays in the new key.
+    var reshardsLikeServer: Bool { behaviour >= 12 }
+}
 
+extension Cluster {
     /// `zones` of the command, which is required if the collection has zones.
     func reshardingZones(
         _ arguments: CommandArguments, of name: Namespace, _ pattern: ShardKeyPattern
@@ -25,6 +27,7 @@ extension Cluster {
                 throw .failedToParse("min: \(min.serverText) should be less than max: \(max.serverText)")
             }
             try requireHashes(range, of: pattern)
+            try requireZoneBounds(range)
             guard activeShards.contains(where: { self[$0].zones.contains(zone) }) else {
                 throw CommandError(code: 177, codeName: "ZoneNotFound", message: "zone \(zone) does not exist")
             }
@@ -37,54 +40,32 @@ extension Cluster {
         return zones
     }
 
-    /// The bounds of the new chunks: those of zones and of the shard distribution, filled up with sampled keys.
-    ///
-    /// - Throws: Location4952606 if there are too few different keys.
-    func reshardingPoints(
-        _ data: ReshardedData, _ arguments: CommandArguments, zones: [ZoneRange], _ distribution: ShardDistribution
-    ) throws(CommandError) -> [KeyBound] {
-        let pattern = data.pattern
-        let wanted = Int(clamping: try arguments.integer("numInitialChunks") ?? Int64(Self.defaultChunks))
-        guard wanted > 0, wanted <= InitialChunks.maxPerShard * activeShards.count else {
-            throw .badValue("numInitialChunks must be greater than 0 and at most \(InitialChunks.maxPerShard) a shard")
-        }
-        var points = zones.flatMap { [$0.range.min, $0.range.max] } + distribution.bounds
-        points.removeAll { $0 == pattern.globalMin || $0 == pattern.globalMax }
-        if points.count < wanted - 1 { points += data.splitPoints(wanted - 1 - points.count, besides: points) }
-        points.sort()
-        var unique: [KeyBound] = []
-        for point in points where unique.last != point { unique.append(point) }
-        guard unique.count >= wanted - 1 else {
-            throw CommandError(
-                code: 4_952_606, codeName: "Location4952606",
-                message:
-                    "The shard key provided does not have enough cardinality to make the required number of chunks "
-                    + "of \(wanted), it can only make \(unique.count + 1) chunks")
-        }
-        return unique
-    }
-
-    /// Assigns the chunks between these points to the shard that the distribution names, otherwise round-robin to the shards
-    /// of their zone, or to all.
+    /// Assigns the chunks between these points to the shard that the distribution names, otherwise to the shard of their
+    /// zone, or of all, that has the fewest so far.
     mutating func chunks(
         at points: [KeyBound], of pattern: ShardKeyPattern, zones: [ZoneRange], _ distribution: ShardDistribution
     ) -> ChunkMap {
-        let recipients = distribution.recipients ?? activeShards.filter { !self[$0].isDraining }
+        let available = distribution.recipients ?? activeShards.filter { !self[$0].isDraining }
+        let recipients = rules.reshardsLikeServer ? distribution.recipients ?? initialOwners : available
         let since = clock.tick(at: now)
         var chunksPerZone: [String: Int] = [:]
+        var chunksPerShard = [Int](repeating: 0, count: shards.count)
         var version = ChunkVersion(1, 0)
         var lower = pattern.globalMin
         var chunks: [Chunk] = []
         for upper in points + [pattern.globalMax] {
             let range = ShardKeyRange(min: lower, max: upper)
             let zone = zones.zone(containing: range)
-            let members = zone.map { zone in recipients.filter { self[$0].zones.contains(zone) } } ?? recipients
+            let members = zone.map { zone in available.filter { self[$0].zones.contains(zone) } } ?? []
             let owners = distribution.owner(of: range).map { [$0] } ?? (members.isEmpty ? recipients : members)
-            let turn = chunksPerZone[zone ?? "", default: 0]
+            let inTurn = owners[chunksPerZone[zone ?? "", default: 0] % owners.count]
+            let emptiest = owners.min { chunksPerShard[$0.slot] < chunksPerShard[$1.slot] } ?? inTurn
+            let owner = rules.reshardsLikeServer ? emptiest : inTurn
             chunksPerZone[zone ?? "", default: 0] += 1
+            chunksPerShard[owner.slot] += 1
             chunks.append(
                 Chunk(
-                    range: range, shard: owners[turn % owners.count], version: version, id: clock.objectID(at: now),
+                    range: range, shard: owner, version: version, id: clock.objectID(at: now),
                     onCurrentShardSince: since))
             version = version.nextMinor
             lower = upper

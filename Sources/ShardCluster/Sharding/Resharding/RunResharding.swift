@@ -101,6 +101,7 @@ extension Cluster {
         let shares: [(shard: ShardID, stored: StoredCollection)]
         do throws(CommandError) {
             let data = try ReshardedData(donors, keyedBy: resharding.pattern)
+            try requireNoArrays(in: data, for: resharding.chunks)
             shares = try data.shares(of: resharding.chunks, uuid: resharding.uuid)
         } catch {
             return abort(resharding, error)

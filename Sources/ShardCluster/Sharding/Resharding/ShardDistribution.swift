@@ -41,7 +41,7 @@ extension Cluster {
             default: throw .invalidOptions("ShardKeyRange should have a pair of min/max or none of them")
             }
         }
-        guard !documents.isEmpty else { throw .invalidOptions("shardDistribution must not be empty") }
+        guard !documents.isEmpty else { throw .invalidOptions("ShardDistribution should not be empty if provided") }
         try requireWhole(&distribution, count: documents.count, of: pattern)
         return distribution
     }

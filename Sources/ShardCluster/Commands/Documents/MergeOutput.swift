@@ -1,0 +1,122 @@
+import BSON
+import QueryLanguage
+import SimKernel
+
+extension ClusterRules {
+    /// Whether `$merge` matches on `_id` and the shard key by default, and refuses arrays and changes of the shard key.
+    var mergesOnShardKey: Bool { behaviour >= 12 }
+}
+
+/// `$merge`: each result updates the document that it matches, or is inserted.
+extension Cluster {
+    mutating func merge(
+        _ results: [BSONDocument], into name: Namespace, _ stage: MergeStage, _ constants: ExpressionConstants,
+        _ request: CommandRequest
+    ) throws(CommandError) -> Micros {
+        try requireWritable(name)
+        let fields = try matchFields(of: stage, in: name, request)
+        var batch = WriteBatch()
+        let route = try writeRoute(name, request)
+        for result in results {
+            WorkMeter.spend(8)
+            // Only a missing `_id` is generated.
+            let document =
+                fields.contains("_id") && result["_id"] == nil
+                ? BSONDocument([("_id", .objectID(clock.objectID(at: now)))] + result.map { ($0.key, $0.value) })
+                : result
+            let matcher = try Matcher(filter(for: document, on: fields))
+            if let found = try findOne(name, FindQuery(matcher), request, &batch) {
+                guard let changed = try Self.merged(document, into: found.document, stage, constants) else { continue }
+                try requireSameShardKey(changed, as: found.document, in: name)
+                _ = try store(changed, for: found, in: name, isMulti: false, request, &batch)
+                continue
+            }
+            switch stage.whenNotMatched {
+            case .insert:
+                do throws(CommandError) { batch.wrote(on: try insert(document, into: name, route, request)) } catch {
+                    throw error.code == 11_000 ? error.inside("$merge failed due to a DuplicateKey error") : error
+                }
+            case .discard: continue
+            case .fail:
+                throw CommandError(
+                    code: 13113, codeName: "MergeStageNoMatchingDocument",
+                    message:
+                        "$merge could not find a matching document in the target collection for at least one document in the source collection"
+                )
+            }
+        }
+        return batch.latency
+    }
+
+    /// The fields of `on`, which need a unique index. The default is `_id` and the shard key.
+    private func matchFields(
+        of stage: MergeStage, in name: Namespace, _ request: CommandRequest
+    ) throws(CommandError) -> [String] {
+        if stage.on.isEmpty {
+            let key = rules.mergesOnShardKey ? shardKey(of: name)?.fields.map(\.name) ?? [] : []
+            return key.contains("_id") ? key : key + ["_id"]
+        }
+        let isUnique = firstShare(of: name)?.indexes.contains {
+            $0.unique && !$0.sparse && $0.partialFilter == nil && Set($0.key.keys) == Set(stage.on)
+        }
+        guard stage.on == ["_id"] || isUnique == true else {
+            throw .location(
+                request.isOnRouter && topology.sharded ? 51190 : 51183,
+                "Cannot find index to verify that join fields will be unique")
+        }
+        return stage.on
+    }
+
+    private func filter(for document: BSONDocument, on fields: [String]) throws(CommandError) -> BSONDocument {
+        var filter = BSONDocument()
+        for field in fields {
+            guard let value = document.value(at: FieldPath(field).parts), !value.isNullish else {
+                throw .location(
+                    51132, "$merge write error: 'on' field '\(field)' cannot be missing, null, undefined or an array")
+            }
+            if rules.mergesOnShardKey, case .array = value {
+                throw .location(51185, "$merge write error: 'on' field '\(field)' is an array")
+            }
+            filter.append(field, ["$eq": value])
+        }
+        return filter
+    }
+
+    /// The writes of `$merge` are not retryable, so they cannot change a shard key.
+    private func requireSameShardKey(
+        _ changed: BSONDocument, as old: BSONDocument, in name: Namespace
+    ) throws(CommandError) {
+        guard rules.mergesOnShardKey, let pattern = shardKey(of: name),
+            try pattern.key(of: changed) != pattern.key(of: old)
+        else { return }
+        throw .illegalOperation(
+            "Must run update to shard key field in a multi-statement transaction or with retryWrites: true.")
+    }
+
+    /// The new version of an existing document; nil keeps it.
+    private static func merged(
+        _ new: BSONDocument, into old: BSONDocument, _ stage: MergeStage, _ constants: ExpressionConstants
+    ) throws(CommandError) -> BSONDocument? {
+        switch stage.whenMatched {
+        case .keepExisting: return nil
+        case .replace:
+            var replacement = new
+            if let id = old["_id"], new["_id"] == nil {
+                replacement = BSONDocument([("_id", id)] + new.map { ($0.key, $0.value) })
+            }
+            return try UpdateExpression(.document(replacement)).apply(to: old)
+        case .merge:
+            var result = old
+            for (key, value) in new { result[key] = value }
+            return try UpdateExpression(.document(result)).apply(to: old)
+        case .fail:
+            throw .duplicateKey(
+                "$merge with whenMatched: fail found an existing document with the same values for the 'on' fields",
+                pattern: ["_id": 1], value: ["_id": old["_id"] ?? .null])
+        case .pipeline(let stages):
+            var inner = constants
+            inner.variables["new"] = .document(new)
+            return try UpdateExpression(.array(stages), constants: inner).apply(to: old, constants: inner)
+        }
+    }
+}
