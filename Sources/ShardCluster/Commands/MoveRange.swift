@@ -17,7 +17,7 @@ extension Cluster {
         let max = try bound(arguments.document("max"), of: entry)
         let (range, from) = try rangeToMove(min: min, max: max, of: entry)
         if from != to { try requireMovable(range, of: entry, on: from) }
-        let waits = try rules.waitsForDelete && arguments.strictBool("waitForDelete") == true
+        let waits = rules.waitsForDelete ? try arguments.strictBool("waitForDelete") ?? false : false
         let reply = Migration.Reply(hasDuration: false, waitsForDelete: waits)
         return try move(range, of: entry, from: from, to: to, forceJumbo: forceJumbo, reply)
     }
@@ -96,8 +96,10 @@ extension Cluster {
         }
         guard range.min < range.max else { throw .badValue("min must be less than max: \(text(range))") }
         guard chunk.range.contains(range) else {
-            throw .invalidOptions(
-                "The range \(text(range)) is not contained within one chunk; the chunk there is \(text(chunk.range))")
+            throw staleConfig(
+                "Range with bounds \(text(range)) is not contained within a chunk owned by this shard.", of: entry,
+                on: chunk.shard
+            ).inside("Command request failed on source shard.")
         }
         return (range, chunk.shard)
     }

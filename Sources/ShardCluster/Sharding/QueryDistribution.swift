@@ -29,7 +29,7 @@ struct QueryDistribution {
             let isSingle = bounds.pointFields == pattern.fields.count && bounds.ranges.count <= 1
             return (isSingle ? .singleShard : .multiShard, bounds.ranges)
         }
-        let points = (try? ReshardedData(donors, keyedBy: pattern))?.splitPoints(Self.partCount - 1, besides: []) ?? []
+        let points = (try? ReshardedData(donors, keyedBy: pattern))?.pointsBySize(Self.partCount - 1, besides: []) ?? []
         let bounds = [pattern.globalMin] + points.sorted() + [pattern.globalMax]
         parts = zip(bounds, bounds.dropFirst()).map { pattern.keyRange(ShardKeyRange(min: $0, max: $1)) }
     }

@@ -42,7 +42,8 @@ extension ReshardedData {
         whole.dividingFullWidth(total.multipliedFullWidth(by: part)).quotient
     }
 
-    /// The split points without `reshardsLikeServer`: they divide the bytes evenly, and any different key can be one.
+    /// Keys that divide the documents into parts of similar size, without those in `taken`. Fewer than `count` if there are
+    /// too few different keys.
     func pointsBySize(_ count: Int, besides taken: [KeyBound]) -> [KeyBound] {
         var samples: [KeyBound] = []
         let all = max(1, totals.bytes)
