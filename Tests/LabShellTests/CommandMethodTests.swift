@@ -49,7 +49,7 @@ import Testing
             ("db.killOp('shard-01:99').shard", "shard-01"), ("db.t.isCapped()", "false"),
             ("db.t.renameCollection('u').ok", "1"), ("db.u.countDocuments()", "2"),
             ("db.printShardingStatus() == undefined", "false"),
-            ("sh.shardAndDistributeCollection('test.many', { _id: 1 }).ok", "1"),
+            ("sh.shardAndDistributeCollection('test.many', { _id: 1 }, false, { numInitialChunks: 20 }).ok", "1"),
         ]
         for (source, expected) in cases { #expect(bench.run(source) == expected, "\(source)") }
         #expect(bench.run("db.u.watch()").contains("$changeStream is not available in this cluster"))

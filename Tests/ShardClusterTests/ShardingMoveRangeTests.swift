@@ -94,7 +94,7 @@ struct ShardingMoveRangeTests {
         #expect(code(["moveRange": "test.items", "toShard": 5, "min": ["key": 0]]) == 14)
         #expect(code(["moveRange": "test.items", "toShard": "shard-02", "mni": ["key": 0]]) == 40415)
         #expect(
-            code(["moveRange": "test.items", "toShard": "shard-02", "min": ["key": -5], "max": ["key": 5]]) == 72)
+            code(["moveRange": "test.items", "toShard": "shard-02", "min": ["key": -5], "max": ["key": 5]]) == 13388)
         #expect(harness.cluster.stateHash() == before)
         harness.run(["moveRange": "test.items", "toShard": "nowhere", "min": ["key": 0]])
         #expect(harness.cluster.catalog.collections[Namespace("test", "items")]?.chunks.chunks.count == 3)

@@ -14,7 +14,9 @@ import Testing
     }
 
     /// With orphans.
-    private mutating func stored() -> Int64? { harness.run(["count": "items"], in: "test")["n"]?.int64 }
+    private func stored() -> Int {
+        harness.cluster.shards.reduce(0) { $0 + ($1.collections[Namespace("test", "items")]?.count ?? 0) }
+    }
 
     private static let move: BSONDocument = [
         "moveRange": "test.items", "min": ["key": 5], "toShard": "shard-02", "waitForDelete": true,

@@ -110,9 +110,7 @@ extension Cluster {
         guard let config = server(at: .config), let primary = server(at: .primary(shard)) else { return }
         let own = servers.processes[primary]
         guard own.line.role == .shard else {
-            throw CommandError(
-                code: 193, codeName: "NoShardingEnabled",
-                message: "Cannot accept sharding commands if not started with --shardsvr")
+            throw .location(50876, "Cannot run addShard on a node started without --shardsvr")
         }
         switch keyRefusal(of: own, by: servers.processes[config]) {
         case nil: return

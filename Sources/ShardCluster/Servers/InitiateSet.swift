@@ -2,6 +2,11 @@ import BSON
 import QueryLanguage
 import SimKernel
 
+extension ClusterRules {
+    /// Whether the configuration of members that were started with `--configsvr` may omit `configsvr: true`.
+    var infersConfigServerSet: Bool { behaviour >= 12 }
+}
+
 extension Cluster {
     /// replSetInitiate on a process without a replica set. It becomes a secondary, which starts an election after the
     /// election timeout, or at once if it is the only member; the others do an initial sync from it.
@@ -11,13 +16,13 @@ extension Cluster {
         var document = request.target.document ?? [:]
         let isDefault = document.isEmpty
         if isDefault { document = defaultConfiguration(of: own, name) }
-        let isConfig = document["configsvr"]?.truthy == true
+        let isConfig = document["configsvr"]?.truthy ?? (rules.infersConfigServerSet && own.line.role == .config)
         if document["version"] == nil { document.append("version", 1) }
         let configuration = try read(document, on: own.host)
         guard configuration.name == name else {
             throw .invalidReplicaSetConfig(
-                "Attempting to initiate a replica set with name \(configuration.name), but command line reports "
-                    + "\(name); rejecting")
+                "Rejecting initiate with a set name that differs from command line set name, initiate set name: "
+                    + "\(configuration.name), command line set name: \(name)")
         }
         guard configuration.version == 1 else {
             throw .invalidReplicaSetConfig(

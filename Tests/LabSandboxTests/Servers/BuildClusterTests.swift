@@ -119,7 +119,7 @@ import Testing
         #expect(add("plain/b-2:27018", "rs-a", &hosts) == "20 A shard named rs-a already exists")
         #expect(
             add("plain/b-2:27018", nil, &hosts)
-                == "193 Cannot accept sharding commands if not started with --shardsvr")
+                == "50876 Cannot run addShard on a node started without --shardsvr")
         _ = try hosts.sandbox.call("servers.stop", ["cfg-1"])
         _ = try hosts.sandbox.call("servers.stop", ["cfg-2"])
         try hosts.sandbox.wait(.seconds(30))

@@ -122,7 +122,8 @@ import Testing
         try startThree()
         #expect(
             hosts.initiate("rs0", three).failure
-                == "93 Attempting to initiate a replica set with name rs0, but command line reports rs-a; rejecting")
+                == "93 Rejecting initiate with a set name that differs from command line set name, initiate set name: rs0, command line set name: rs-a"
+        )
         #expect(
             hosts.admin(
                 ["replSetInitiate": .document(BareHosts.configuration("rs-a", ["a-2:27018"]))], on: three[0]
@@ -133,9 +134,12 @@ import Testing
             hosts.initiate("rs-a", three, configsvr: true).failure
                 == "93 Nodes being used for config servers must be started with the --configsvr flag")
         try hosts.start("cfg-1", "mongod --configsvr --replSet cfg")
+        var ordinary = BareHosts.configuration("cfg", ["cfg-1:27019"])
+        ordinary.append("configsvr", false)
         #expect(
-            hosts.initiate("cfg", ["cfg-1:27019"]).failure
+            hosts.admin(["replSetInitiate": .document(ordinary)], on: "cfg-1:27019").failure
                 == "93 Nodes started with the --configsvr flag must have configsvr:true in their config")
+        #expect(hosts.initiate("cfg", ["cfg-1:27019"])["ok"]?.truthy == true)
         try hosts.start("b-1", "mongod --shardsvr --replSet rs-b --bind_ip_all")
         #expect(
             hosts.initiate("rs-a", [three[0], "b-1:27018"]).failure
