@@ -88,8 +88,10 @@ def raise_timeout(*_):
     raise Timeout(f"no result after {TEST_TIMEOUT_SECONDS} s")
 
 
-def run_test(test):
-    """The outcome and its reason. Each test gets its own setUpClass, so that it does not depend on the selection."""
+def run_test(test, client):
+    """The outcome and its reason. Each test gets an empty cluster and its own setUpClass, so the selection has no effect."""
+    for database in set(client.list_database_names()) - {"admin", "config", "local"}:
+        client.drop_database(database)
     result = unittest.TestResult()
     signal.alarm(TEST_TIMEOUT_SECONDS)
     try:
@@ -105,7 +107,8 @@ def main():
     job = json.load(sys.stdin)
     enable_loopback()
     signal.signal(signal.SIGALRM, raise_timeout)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    # unittest lets only KeyboardInterrupt through, and the servers must be stopped.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     sys.path.insert(0, os.getcwd())
     with real_cluster() if job["real"] else sandbox(job["program"]) as servers, open(job["results"], "a") as results:
         suite = importlib.import_module("test")
@@ -115,7 +118,7 @@ def main():
             sys.exit(f"The suite needs two routers with test commands.\n{context.connection_attempt_info()}")
         for test in select(job):
             name, start = name_of(test), time.monotonic()
-            outcome, reason = run_test(test)
+            outcome, reason = run_test(test, context.client)
             line = {"name": name, "outcome": outcome, "reason": reason, "seconds": round(time.monotonic() - start, 2)}
             print(json.dumps(line), file=results, flush=True)
             if any(server.poll() is not None for server in servers):

@@ -85,6 +85,14 @@ import Testing
         #expect(bank.send(TransactionHarness.add(1, to: 101))["recoveryToken"] == ["recoveryShardId": "shard-02"])
     }
 
+    @Test mutating func aCommitOnAnotherRouterAbortsAnOpenTransaction() {
+        bank.harness.cluster.routers.append(Router(host: HostNames.router(9), startedAt: 0))
+        let token = bank.send(TransactionHarness.add(1, to: 101), starts: true)["recoveryToken"]
+        let commit = bank.wrapped(["commitTransaction": 1, "recoveryToken": token ?? .null], session: 1)
+        #expect(bank.harness.run(commit, on: .router(bank.harness.cluster.routers.count - 1))["code"] == 251)
+        #expect(bank.commit()["code"] == 251)
+    }
+
     @Test(arguments: [11, 12]) mutating func aWriteThatMeetsAMigrationFailsAsAWhole(behaviour: Int) {
         bank = TransactionHarness(shards: 3)
         bank.harness.cluster.rules = ClusterRules(behaviour: behaviour)

@@ -15,7 +15,7 @@ extension Cluster {
             return .reply(reply, latency: CommandCosts.roundTrip)
         case .aborted: throw .noSuchTransaction("Transaction with \(transaction.text) has been aborted.")
         case .committing: return awaitCommit(of: transaction.serial, request)
-        case .inProgress: break
+        case .inProgress: try requireOwnRouter(transaction, request)
         }
         for lost in transaction.participants where lost.state == .aborted || isStale(lost) {
             abort(transaction.serial, reason: "NoSuchTransaction")
@@ -35,6 +35,18 @@ extension Cluster {
         guard type == .twoPhaseCommit else { return try commitDirectly(transaction, request) }
         beginTwoPhaseCommit(transaction.serial)
         return awaitCommit(of: transaction.serial, request)
+    }
+
+    /// Only a transaction's own router knows its participants. Another one can just ask the shard in the recovery token
+    /// for the outcome, and that shard aborts a transaction whose commit has not begun.
+    ///
+    /// - Throws: NoSuchTransaction (251).
+    private mutating func requireOwnRouter(_ transaction: Transaction, _ request: CommandRequest) throws(CommandError) {
+        guard request.isOnRouter, request.router != transaction.router, request.document["recoveryToken"] != nil else {
+            return
+        }
+        abort(transaction.serial, reason: "a commit on another router")
+        throw .noSuchTransaction("Recovering the transaction's outcome found the transaction aborted")
     }
 
     /// Whether an unprepared participant ran on a primary that has since been replaced.

@@ -77,7 +77,10 @@ extension Cluster {
             reply["writeConcernError"] = .document(error)
             let code = error["code"]?.int64.flatMap(Int32.init(exactly:)) ?? 0
             let usual = CommandError(code: code, codeName: "", message: "").labelled(for: request)
-            if let labels = failure.errorLabels ?? usual.extra?["errorLabels"] { reply["errorLabels"] = labels }
+            // The statement of a transaction has run, so neither it nor the transaction may be retried.
+            let isStatement = request.session?.isTransaction == true && !request.traits.contains(.controlsTransaction)
+            let labels = failure.errorLabels ?? (isStatement ? nil : usual.extra?["errorLabels"])
+            if let labels { reply["errorLabels"] = labels }
         }
         return .reply(reply, latency: latency + failure.delay)
     }

@@ -100,7 +100,9 @@ extension Cluster {
             throw .operationNotSupportedInTransaction(
                 "Cannot run '\(request.calledAs)' in a multi-document transaction.")
         }
-        if ["config", "local", "admin"].contains(request.database), request.definition?.target != .operations {
+        if ["config", "local", "admin"].contains(request.database), request.definition?.target != .operations,
+            !request.traits.contains(.continuesCursor)
+        {
             throw .operationNotSupportedInTransaction(
                 "Cannot run command against the '\(request.database)' database in a transaction.")
         }

@@ -41,7 +41,7 @@ struct IndexSpecParser {
 
     private static let options = [
         "v", "key", "name", "ns", "unique", "sparse", "hidden", "background", "expireAfterSeconds",
-        "partialFilterExpression", "collation", "storageEngine", "prepareUnique",
+        "partialFilterExpression", "collation", "storageEngine", "prepareUnique", "dropDups",
     ]
 
     /// Options of unsupported kinds of indexes.
