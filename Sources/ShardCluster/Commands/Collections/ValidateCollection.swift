@@ -17,6 +17,11 @@ extension Cluster {
             throw .invalidOptions(
                 "Running the validate command with { repair: true } can only be performed in standalone mode.")
         }
+        if options["background"]?.truthy == true, options["full"]?.truthy == true, rules.refusesFullBackgroundValidation
+        {
+            throw .invalidOptions(
+                "Running the validate command with both { background: true } and { full: true } is not supported.")
+        }
         let isOnlyMetadata = options["metadata"]?.truthy == true
         let isRouted = if case .router = request.node { true } else { false }
         var raw = BSONDocument()
@@ -115,4 +120,9 @@ extension StoredCollection {
         }
         return refused
     }
+}
+
+extension ClusterRules {
+    /// Whether validate refuses `full` together with `background`.
+    fileprivate var refusesFullBackgroundValidation: Bool { behaviour >= 12 }
 }
