@@ -71,7 +71,8 @@ let package = Package(
         .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         // Without pkg-config, which would link it: the program loads it when it reads an archive.
         .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
-        // These three are also loaded on first use.
+        // These four are also loaded on first use.
+        .systemLibrary(name: "CMongoC"),
         .systemLibrary(name: "CPostgres", providers: [.apt(["libpq-dev"])]),
         .systemLibrary(name: "COpenSSL", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(name: "CCurl", providers: [.apt(["libcurl4-openssl-dev"])]),
@@ -97,6 +98,7 @@ let package = Package(
         module("LabShell", ["LabSandbox"]),
         module("MongoWire", ["BSON", "CZlib"]),
         module("WireServer", ["MongoWire", "LabSandbox"] + sockets),
+        module("MongoDriver", ["LabShell", "CMongoC"]),
         module("LabViews", ["LabSandbox"]),
         module("Scenes", ["LabViews"]),
         module("LabEngine", ["LabFormat", "LabShell"]),
@@ -121,7 +123,9 @@ let package = Package(
         module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
         .executableTarget(
             name: "shardlab",
-            dependencies: ["LabServer", "Evidence", "Handouts", "Benchmarks", "WireServer", "CBuildInfo", arguments],
+            dependencies: [
+                "LabServer", "Evidence", "Handouts", "Benchmarks", "WireServer", "MongoDriver", "CBuildInfo", arguments,
+            ],
             swiftSettings: settings,
             linkerSettings: [staticSwiftLibraries]),
 

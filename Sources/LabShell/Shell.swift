@@ -71,19 +71,25 @@ package struct Shell: Sendable {
             return evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {
                 (machine) throws(Interruption) in
                 machine.spectator = spectator
-                _ = try machine.run(program.statements)
-                let value = machine.completion
-                if let text = try machine.resultText(value) {
-                    try machine.print(text, brief: try machine.brief(of: value, whole: text))
-                }
-                return value
+                return try machine.runAndPrint(program.statements)
             }
+        }
+    }
+
+    mutating func evaluate(
+        on sandbox: inout Sandbox, start: Sandbox?, limits: ShellLimits, isCheck: Bool = false,
+        eachSecond: ((borrowing Sandbox) -> Void)? = nil, _ body: (inout Machine) throws(Interruption) -> Value
+    ) -> ShellResult {
+        withUnsafeMutablePointer(to: &sandbox) { pointer in
+            evaluate(
+                in: .sandbox(SandboxPointer(pointer)), start: start, limits: limits, isCheck: isCheck,
+                eachSecond: eachSecond, body)
         }
     }
 
     /// Runs `body` in a machine with this shell's state, and takes the state back afterwards.
     mutating func evaluate(
-        on sandbox: inout Sandbox, start: Sandbox?, limits: ShellLimits, isCheck: Bool = false,
+        in world: World, start: Sandbox?, limits: ShellLimits, isCheck: Bool = false,
         eachSecond: ((borrowing Sandbox) -> Void)? = nil, _ body: (inout Machine) throws(Interruption) -> Value
     ) -> ShellResult {
         var held = ShellState(database: "")
@@ -92,28 +98,26 @@ package struct Shell: Sendable {
         let outer = WorkMeter.current
         if let outer { limits.steps = min(limits.steps, max(0, outer.left) / ShellLimits.unitsPerStep) }
         let meter = WorkMeter(limit: 0)
-        return withUnsafeMutablePointer(to: &sandbox) { pointer in
-            var machine = Machine(
-                state: held, world: SandboxPointer(pointer), startSnapshot: start, limits: limits, isCheck: isCheck,
-                meter: meter, eachSecond: eachSecond)
-            held = ShellState(database: "")
-            machine.rules = rules
-            var result = ShellResult()
-            meter.measure {
-                do throws(Interruption) {
-                    let value = try body(&machine)
-                    machine.temporaryBytes = 0
-                    result.value = try? machine.bson(of: value, at: nil)
-                } catch {
-                    result.error = machine.finalError(error)
-                }
+        var machine = Machine(
+            state: held, world: world, startSnapshot: start, limits: limits, isCheck: isCheck,
+            meter: meter, eachSecond: eachSecond)
+        held = ShellState(database: "")
+        machine.rules = rules
+        var result = ShellResult()
+        meter.measure {
+            do throws(Interruption) {
+                let value = try body(&machine)
+                machine.temporaryBytes = 0
+                result.value = try? machine.bson(of: value, at: nil)
+            } catch {
+                result.error = machine.finalError(error)
             }
-            outer?.spend(machine.work)
-            result.outputs = machine.outputs
-            state = machine.finish()
-            state.reclaim()
-            return result
         }
+        outer?.spend(machine.work)
+        result.outputs = machine.outputs
+        state = machine.finish()
+        state.reclaim()
+        return result
     }
 }
 

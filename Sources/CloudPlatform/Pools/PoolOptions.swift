@@ -21,7 +21,9 @@ extension ClientSpecification {
 
 extension PoolSettings {
     static let options = [
-        MethodOption("maxPoolSize", .integer(1...sizeLimit), "Maximum connections per server.", default: "100"),
+        MethodOption(
+            "maxPoolSize", .integer(0...sizeLimit),
+            "Maximum connections per server; 0 for as many as the sandbox allows.", default: "100"),
         MethodOption("minPoolSize", .integer(0...sizeLimit), "Minimum connections per server.", default: "0"),
         MethodOption(
             "maxConnecting", .integer(1...sizeLimit), "Connections that a pool establishes at once.", default: "2"),

@@ -21,9 +21,9 @@ private func wrong(_ machine: Machine, _ call: Call, _ what: String, _ example: 
 }
 
 extension Machine {
-    /// A new ObjectId at the virtual time; the same inputs give the same ids.
+    /// A new ObjectId at the current time. In a sandbox, the same inputs give the same ids.
     mutating func newObjectID() -> ObjectID {
-        if state.objectIDMaker == nil { state.objectIDMaker = state.generator.next() }
+        if state.objectIDMaker == nil { state.objectIDMaker = randomWord() }
         state.objectIDCounter &+= 1
         let seconds = UInt32(truncatingIfNeeded: world.date / 1000)
         return ObjectID(seconds: seconds, maker: state.objectIDMaker ?? 0, counter: state.objectIDCounter)
@@ -134,7 +134,7 @@ extension Machine {
     fileprivate mutating func newUUID() -> BSONBinary {
         var bytes: [UInt8] = []
         for _ in 0..<2 {
-            let word = state.generator.next()
+            let word = randomWord()
             for shift in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: word >> UInt64(8 * shift))) }
         }
         bytes[6] = bytes[6] & 0x0F | 0x40

@@ -6,6 +6,16 @@ extension Shell {
     /// The names that may end the line, whole words, sorted: namespaces, methods, collections, variables, and behind an
     /// open `{` of a collection's method the fields of a document. Nothing is changed.
     package func complete(_ line: String, sandbox: Sandbox) -> [String] {
+        complete(line) { command in
+            var copy = sandbox
+            return copy.run(command, database: database)
+        }
+    }
+
+    /// Runs a command that only reads, on the current database.
+    typealias Reader = (BSONDocument) -> BSONDocument
+
+    func complete(_ line: String, read: Reader) -> [String] {
         let bytes = Array(line.utf8)
         var start = bytes.count
         while start > 0, bytes[start - 1].isNamePart { start -= 1 }
@@ -13,14 +23,14 @@ extension Shell {
         let before = String(decoding: bytes[..<start], as: UTF8.self)
         let candidates: [String]
         if before.hasSuffix("."), let owner = Self.chain(before.dropLast()) {
-            candidates = members(of: owner, sandbox: sandbox)
+            candidates = members(of: owner, read: read)
         } else if before.hasSuffix(".") {
             candidates = []
         } else if before.trimmed(start: true, end: true) == "show" {
             candidates = ["collections", "databases", "dbs", "tables"]
         } else {
             candidates =
-                options(openIn: before) ?? fields(openIn: before, sandbox: sandbox)
+                options(openIn: before) ?? fields(openIn: before, read: read)
                 ?? (Tables.globalNames + variableNames + ["use", "show"])
         }
         var seen: Set<String> = []
@@ -53,7 +63,7 @@ extension Shell {
         }
     }
 
-    private func members(of chain: [String], sandbox: Sandbox) -> [String] {
+    private func members(of chain: [String], read: Reader) -> [String] {
         guard let first = chain.first else { return [] }
         if let fields = variableFields(chain) { return fields }
         let vocabulary = Self.vocabulary
@@ -74,27 +84,25 @@ extension Shell {
             }
         }
         var names = vocabulary.members(of: type)
-        if type == "database", collection.isEmpty { names += collectionNames(sandbox) }
+        if type == "database", collection.isEmpty { names += collectionNames(read) }
         return names
     }
 
-    private func collectionNames(_ sandbox: Sandbox) -> [String] {
-        var copy = sandbox
-        let reply = copy.run(["listCollections": 1, "nameOnly": true], database: database)
+    private func collectionNames(_ read: Reader) -> [String] {
+        let reply = read(["listCollections": 1, "nameOnly": true])
         return (reply["cursor"]?.document?["firstBatch"]?.array ?? []).compactMap { $0.document?["name"]?.string }
     }
 
     /// The fields of a collection's first document, when the line's last open bracket is a document given to it.
-    private func fields(openIn before: String, sandbox: Sandbox) -> [String]? {
+    private func fields(openIn before: String, read: Reader) -> [String]? {
         let trimmed = before.trimmed(start: false, end: true)
         guard trimmed.hasSuffix("{") || trimmed.hasSuffix(","), let open = trimmed.lastIndex(of: "{"),
             let paren = trimmed[..<open].lastIndex(of: "("), let chain = Self.chain(trimmed[..<paren]),
             chain.first == "db",
             chain.count >= 3
         else { return nil }
-        var copy = sandbox
         let name = chain[1..<chain.count - 1].joined(separator: ".")
-        let reply = copy.run(["find": .string(name), "limit": 1, "singleBatch": true], database: database)
+        let reply = read(["find": .string(name), "limit": 1, "singleBatch": true])
         guard let first = reply["cursor"]?.document?["firstBatch"]?.array?.first?.document else { return nil }
         return first.keys
     }

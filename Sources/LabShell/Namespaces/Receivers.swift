@@ -26,7 +26,7 @@ extension Machine {
             return name
         }
         if case .object(let reference) = call.receiver,
-            case .explainable(let database, let name, _) = state.heap[reference]
+            case .explainable(let database, let name, _, _) = state.heap[reference]
         {
             return CollectionName(database: database, name: name)
         }

@@ -111,8 +111,9 @@ struct Inspector {
                 machine.state.client.sessions.indices.contains(place)
                 ? machine.state.client.sessions[place].id.uuidText : nil
             return "[ClientSession \(id ?? "")]"
-        case .connection(let link): return "mongodb://\(link.node ?? "")/"
-        case .explainable(let database, let name, _): return "Explainable(\(database).\(name))"
+        case .connection(let link): return link.text
+        case .bulk, .bulkSelection: return "[Bulk]"
+        case .explainable(let database, let name, _, _): return "Explainable(\(database).\(name))"
         case .namespace(let name): return "[\(name): help(\"\(name)\") lists its methods]"
         case .lazyDocument, .scope, .free: return "{}"
         }

@@ -99,7 +99,7 @@ extension Machine {
             return try invoke(method, Call(receiver: receiver, arguments: arguments, span: span))
         case .namespace(let name):
             guard let constructor = Tables.byName[name]?.constructor else {
-                throw .error(notAFunction(name, at: span))
+                throw .error(name == "load" ? Self.loadMustStandAlone(at: span) : notAFunction(name, at: span))
             }
             return try invoke(constructor, Call(receiver: .undefined, arguments: arguments, span: span))
         default: throw .error(notAFunction(describe(function), at: span))
@@ -164,6 +164,13 @@ extension Machine {
         case .namespace(let name): return Tables.byName[name]?.constructor != nil
         default: return false
         }
+    }
+
+    /// A terminal runs the lines of a script as inputs, so the call never gets here when it is used correctly.
+    private static func loadMustStandAlone(at span: SourceSpan) -> ShellError {
+        ShellError(
+            "TypeError", "load(\"file.js\") must be on a line of its own, with the path as a string literal.", at: span,
+            remedy: "It only works in a terminal.")
     }
 
     private func notAFunction(_ name: String, at span: SourceSpan) -> ShellError {

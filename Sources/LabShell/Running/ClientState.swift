@@ -7,6 +7,10 @@ struct ClientState: Sendable {
     var database: String
     /// Where `db` and `rs` send their commands; `db = connect(...)` changes it.
     var connection = Connection()
+    /// The options of connections that a setter, such as `setReadPref`, has changed.
+    var settings: [Connection.Identity: ConnectionOptions] = [:]
+    /// How many connections were opened.
+    var connectionCount = 0
     /// Sessions that were started explicitly. Objects refer to them by position.
     var sessions: [ClientSession] = []
     /// Makes writes outside of sessions retryable; started with the first such write.
@@ -20,6 +24,7 @@ struct ClientState: Sendable {
     /// copy, so these stay in the list as ended.
     func restored(after copy: ClientState) -> ClientState {
         var restored = self
+        restored.connectionCount = copy.connectionCount
         for var session in copy.sessions.dropFirst(sessions.count) {
             session.isEnded = true
             restored.sessions.append(session)

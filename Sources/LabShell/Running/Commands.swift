@@ -31,6 +31,12 @@ extension Machine {
 
     /// Calls a method of the platform.
     mutating func platform(_ method: String, _ arguments: [Value], at span: SourceSpan) throws(Interruption) -> Value {
+        if method == "cluster.members", let catalog = remoteCatalog {
+            let name: String = string(arguments.first ?? .undefined)
+            let members = try reading(at: span) { () throws(ShellError) in try catalog.members(of: name) }
+            return members.map { value(of: .array($0.map(BSONValue.document)), plain: true) } ?? .null
+        }
+        let world = try simulation(for: method, at: span)
         try step(50, at: span)
         var converted: [BSONValue] = []
         for argument in arguments { converted.append(try bson(of: argument, at: span)) }
@@ -52,7 +58,4 @@ extension Machine {
         try notifyListeners(at: span)
         return result
     }
-
-    /// The same for figures that the shell itself reads; nil if the platform refuses.
-    func fact(_ method: String, _ arguments: [BSONValue] = []) -> BSONValue? { try? world.call(method, arguments) }
 }

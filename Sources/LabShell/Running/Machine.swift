@@ -6,8 +6,8 @@ import SimKernel
 /// Evaluates one input.
 struct Machine {
     var state: ShellState
-    /// Where commands are sent: the session's sandbox, or a copy inside `start` and `fork`.
-    var world: SandboxPointer
+    /// Where commands are sent: the session's sandbox, a copy inside `start` and `fork`, or a real cluster.
+    var world: World
     /// For `start(() => x)`.
     let startSnapshot: Sandbox?
     let limits: ShellLimits
@@ -38,6 +38,8 @@ struct Machine {
     /// The arrays that are being converted to text.
     var joining: Set<Reference> = []
     var outputs: [Output] = []
+    /// Receives outputs at once, instead of `outputs`.
+    var show: ((Output) -> Void)?
     private var outputBytes = 0
     /// The warnings among the outputs.
     var warnings: Set<String> = []
@@ -62,7 +64,7 @@ struct Machine {
     var spectatedSecond: Spectator.Moment? = .second
 
     init(
-        state: consuming ShellState, world: SandboxPointer, startSnapshot: Sandbox?, limits: ShellLimits, isCheck: Bool,
+        state: consuming ShellState, world: World, startSnapshot: Sandbox?, limits: ShellLimits, isCheck: Bool,
         meter: WorkMeter = WorkMeter(limit: 0), eachSecond: ((borrowing Sandbox) -> Void)? = nil
     ) {
         scope = state.globals
@@ -92,6 +94,7 @@ struct Machine {
 
     mutating func print(_ text: String, brief: Brief? = nil) throws(Interruption) {
         try checkOutput(adding: text.utf8.count)
+        if let show { return show(Output(text: text, brief: brief)) }
         outputBytes += text.utf8.count
         outputs.append(Output(text: text, brief: brief))
     }

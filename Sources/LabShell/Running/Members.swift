@@ -141,6 +141,8 @@ extension Machine {
             case .session: return "session"
             case .connection: return "Mongo"
             case .explainable: return "explainable"
+            case .bulk: return "bulk"
+            case .bulkSelection: return "bulkFind"
             case .namespace(let name): return name
             case .scope, .free: return ""
             }

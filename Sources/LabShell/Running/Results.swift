@@ -2,6 +2,14 @@ import ShellSyntax
 import SimKernel
 
 extension Machine {
+    /// Runs an input and prints its value.
+    mutating func runAndPrint(_ statements: [Statement]) throws(Interruption) -> Value {
+        _ = try run(statements)
+        let value = completion
+        if let text = try resultText(value) { try print(text, brief: try brief(of: value, whole: text)) }
+        return value
+    }
+
     /// What the prompt shows for an input's value; nil if it shows nothing.
     mutating func resultText(_ value: Value) throws(Interruption) -> String? {
         guard case .object(let reference) = value else { return Inspector.result(value, in: &self) }

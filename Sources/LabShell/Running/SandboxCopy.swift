@@ -21,7 +21,7 @@ extension Machine {
             state.heap.restoreCursors(outer: cursors)
         }
         let result = withUnsafeMutablePointer(to: &copy) { pointer -> Result<Value, Interruption> in
-            self.world = SandboxPointer(pointer)
+            self.world = .sandbox(SandboxPointer(pointer))
             do throws(Interruption) {
                 return .success(try body(&self))
             } catch {

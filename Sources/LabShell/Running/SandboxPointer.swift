@@ -75,6 +75,9 @@ struct SandboxPointer {
         try sandbox.pointee.call(method, arguments)
     }
 
+    /// The same for figures that the shell itself reads; nil if the platform refuses.
+    func fact(_ method: String, _ arguments: [BSONValue] = []) -> BSONValue? { try? call(method, arguments) }
+
     func wait(_ span: Micros, eachSecond: ((borrowing Sandbox) -> Bool)?) throws(CommandError) {
         try sandbox.pointee.wait(span, each: eachSecond, isStopped: { [stop = StopRequest.current] in stop.isMade })
     }

@@ -22,6 +22,10 @@ extension Machine {
         let used = state.heap.measuredBytes + temporary
         let free = world.memoryForShell - Int64(used)
         guard free > 0 else {
+            guard world.simulation != nil else {
+                let message = "The shell's values take \(used >> 20) MB, which exceeds its memory limit."
+                throw .error(.limit(message, at: span, remedy: "Keep fewer or smaller values."))
+            }
             var error = ShellError.limit(
                 "The shell's values take \(used >> 20) MB, which exceeds the sandbox's memory limit.", at: span,
                 remedy: "The input was undone. Keep fewer or smaller values.")

@@ -116,7 +116,8 @@ extension Machine {
         case .namespace("MaxKey"): return .maxKey
         case .function, .method, .namespace: throw .error(notStorable("A function", "Call it: f().", at: span))
         case .session, .connection: throw .error(notStorable("A session", "Get its id with getSessionId().", at: span))
-        case .database, .collection, .linkedDatabase, .linkedCollection, .explainable, .scope, .free:
+        case .database, .collection, .linkedDatabase, .linkedCollection, .explainable, .bulk, .bulkSelection, .scope,
+            .free:
             throw .error(notStorable("A collection", "Get its documents with find().toArray().", at: span))
         }
     }

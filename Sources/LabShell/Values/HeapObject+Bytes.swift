@@ -46,12 +46,13 @@ extension HeapObject {
         case .scope(let scope): contents = 64 * scope.bindings.count + sum(scope.bindings.lazy.map(\.value))
         case .cursor(let cursor):
             contents = cursor.buffer.reduce(256 + cursor.command.bytes.count) { $0 + $1.bytes.count }
+        case .bulkSelection(let selection): contents = 64 + selection.fields.bytes.count
         case .bson(let value): contents = value.memoryBytes
         case .regularExpression(let regex): contents = 64 + texts.bytes(of: regex.pattern)
         case .function(let closure): contents = 64 + texts.bytes(of: closure.name)
         case .method(_, let receiver): contents = 64 + sum([receiver])
         case .database(let name), .linkedDatabase(let name, _): contents = 64 + texts.bytes(of: name)
-        case .collection(let database, let name), .explainable(let database, let name, _):
+        case .collection(let database, let name), .explainable(let database, let name, _, _):
             contents = 64 + texts.bytes(of: database) + texts.bytes(of: name)
         case .linkedCollection(let collection, _):
             contents = 64 + texts.bytes(of: collection.database) + texts.bytes(of: collection.name)

@@ -31,7 +31,9 @@ enum HeapObject: Sendable {
     /// `sh`, `load`, `Math`, ..., by the name of its table.
     case namespace(String)
     /// The result of `collection.explain()`.
-    indirect case explainable(database: String, name: String, verbosity: String)
+    indirect case explainable(database: String, name: String, verbosity: String, Connection)
+    indirect case bulk(BulkBuilder)
+    indirect case bulkSelection(BulkSelection)
     case scope(Scope)
     case free(next: Int?)
 

@@ -57,10 +57,14 @@ struct JSONDisplay: Display {
 
     func echo(_ line: String, prompt: String) throws { try print(Text(type: "input", text: line)) }
 
-    /// Prints at least one object, so that a program sees that the input is done.
     func show(_ effects: [Effect], in session: Session, promptWidth: Int?) throws {
+        try show(effects, values: session.plan.values)
+    }
+
+    /// Prints at least one object, so that a program sees that the input is done.
+    func show(_ effects: [Effect], values: Substitution = .empty) throws {
         if effects.isEmpty { try print(EffectRecord(effect: .output(""))) }
-        for effect in effects { try print(EffectRecord(effect: effect, values: session.plan.values)) }
+        for effect in effects { try print(EffectRecord(effect: effect, values: values)) }
     }
 
     func tell(_ lines: [String], word: String) throws {

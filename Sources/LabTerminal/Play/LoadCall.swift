@@ -3,7 +3,15 @@ import ShellSyntax
 /// `load("setup.js")`: the lines of a script become inputs, as if they were typed.
 enum LoadCall {
     /// How deeply scripts may load each other.
-    static let maxDepth = 10
+    private static let maxDepth = 10
+
+    /// - Parameter depth: how many scripts are being loaded already.
+    static func reader(of path: String, depth: Int) throws(TerminalError) -> InputReader {
+        guard depth < maxDepth else {
+            throw TerminalError("Scripts are nested more than \(maxDepth) levels deep. Does one load itself?")
+        }
+        return InputReader(try ScriptLines(path: path))
+    }
 
     /// The script's path, if the call stands alone; `load` is a namespace otherwise.
     static func path(in line: String) -> String? {

@@ -105,14 +105,9 @@ struct RunLoop {
 
     /// Handles a script's inputs as if they were typed, up to the first that fails. False when one asks to leave.
     private mutating func play(script path: String, depth: Int) throws -> Bool {
-        guard depth < LoadCall.maxDepth else {
-            outcome.noteProblem()
-            try display.problem("Scripts are nested more than \(LoadCall.maxDepth) levels deep. Does one load itself?")
-            return true
-        }
         let reader: InputReader
         do throws(TerminalError) {
-            reader = InputReader(try ScriptLines(path: path))
+            reader = try LoadCall.reader(of: path, depth: depth)
         } catch {
             outcome.noteProblem()
             try display.problem(error.message)

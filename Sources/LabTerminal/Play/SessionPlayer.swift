@@ -37,10 +37,10 @@ package struct SessionPlayer {
         _ session: PersistedSession, _ display: any Display, resumeCommand: String, notice: [String] = [],
         history: CommandHistory? = nil
     ) throws -> PlayResult {
-        if isTyped { StopSignal.watch(resumeCommand: resumeCommand) }
+        if isTyped { StopSignal.watch(farewell: "The running command was not saved. Resume with: \(resumeCommand)") }
         let candidates = CompletionSource()
         let source: any LineSource =
-            isTyped ? editor(candidates, history) : try script.map(ScriptLines.init(path:)) ?? ScriptLines()
+            isTyped ? editor(candidates.words, history) : try script.map(ScriptLines.init(path:)) ?? ScriptLines()
         var loop = RunLoop(
             session, library: library, display: display, reader: InputReader(source), surface: surface,
             isScript: !isTyped,
@@ -48,9 +48,9 @@ package struct SessionPlayer {
         return try loop.run()
     }
 
-    private func editor(_ candidates: CompletionSource, _ history: CommandHistory?) -> any LineSource {
+    func editor(_ complete: @escaping LineEditor.Completion, _ history: CommandHistory?) -> any LineSource {
         if isPlain { return PlainPrompt() }
-        return LineEditor(history: history, bracketedPaste: showsProgress, surface: surface, complete: candidates.words)
+        return LineEditor(history: history, bracketedPaste: showsProgress, surface: surface, complete: complete)
             ?? PlainPrompt()
     }
 }

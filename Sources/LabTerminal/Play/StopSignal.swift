@@ -2,15 +2,15 @@ import Foundation
 import LabShell
 import Synchronization
 
-/// Control-C while no line is read: the first stops the running command, the next one ends the program and says how to
-/// resume.
+/// Control-C while no line is read: the first stops the running command, the next one ends the program with a
+/// message.
 enum StopSignal {
     /// The address of the text that the signal handler writes: it may not allocate.
     private static let farewell = Atomic<Int>(0)
 
     /// Once in a process.
-    static func watch(resumeCommand: String) {
-        let text = strdup("\nThe running command was not saved. Resume with: \(resumeCommand)\n")
+    static func watch(farewell message: String) {
+        let text = strdup("\n\(message)\n")
         farewell.store(Int(bitPattern: text), ordering: .relaxed)
         // This also creates the request, which the handler must not do.
         StopRequest.process.reset()

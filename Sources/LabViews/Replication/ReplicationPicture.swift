@@ -94,6 +94,10 @@ extension ReplicationPicture.Member {
 }
 
 extension ReplicationPicture {
-    /// A host without domain and port.
-    static func short(_ host: String) -> String { TerminalText.cleanLine(host.prefix { $0 != "." && $0 != ":" }) }
+    /// A host without domain and port. An IP address or localhost stays whole.
+    static func short(_ host: String) -> String {
+        let name = host.prefix { $0 != "." && $0 != ":" }
+        let isAddress = name == "localhost" || name.first == "[" || name.allSatisfy(\.isNumber)
+        return TerminalText.cleanLine(isAddress ? host[...] : name)
+    }
 }

@@ -4,6 +4,7 @@ extension Cluster {
     /// Resolves a host with or without its port, a shard (its primary), "config" (the config servers' primary), or a router
     /// by "mongos" or "router-1".
     package func address(of text: String) -> NodeAddress? {
+        if text.utf8.contains(UInt8(ascii: "/")) { return replicaSetAddress(of: text) }
         if servers.isInUse { return serverAddress(of: text) }
         if text == "config" { return .config }
         if text == "mongos" || isLocal(text) { return topology.sharded ? .router(0) : nil }
@@ -15,6 +16,13 @@ extension Cluster {
             }
         }
         return configServers.members.firstIndex { names(text, $0.host) }.map { .configMember($0) }
+    }
+
+    /// "set/host:port": the primary of the set that has this member, even if that member is down.
+    private func replicaSetAddress(of text: String) -> NodeAddress? {
+        func isNamed(_ set: ReplicaSet) -> Bool { set.members.contains { text == "\(set.name)/\($0.host)" } }
+        if let shard = shards.last(where: { isNamed($0.replicaSet) }) { return .primary(shard.id) }
+        return isNamed(configServers) ? .config : nil
     }
 
     /// Whether an address is one of this cluster's nodes.

@@ -48,9 +48,10 @@ struct ConfigurationFile {
             return
         }
         if let name = Self.values[setting], let option = ServerOption.named(name, of: program) {
-            guard option.kind != .number || Int(value) != nil else {
+            guard option.kind != .number || (option.takesFraction ? Double(value) != nil : Int(value) != nil) else {
+                let type = option.takesFraction ? "double" : "int"
                 throw .badOptions(
-                    "Error parsing option \"\(setting)\" as int: Did not consume whole string.", program)
+                    "Error parsing option \"\(setting)\" as \(type): Did not consume whole string.", program)
             }
             options.append((name, value))
             return

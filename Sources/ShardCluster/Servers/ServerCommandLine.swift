@@ -50,6 +50,10 @@ package struct ServerCommandLine: Sendable, Hashable {
         if options.has("bind_ip_all"), options.has("bind_ip") {
             throw .badOptions("BadValue: net.bindIp is not allowed when net.bindIpAll is specified", program)
         }
+        for other in ["auth", "keyFile"] where options.has("noauth") && options.has(other) {
+            let setting = other == "auth" ? "auth" : "security.keyFile"
+            throw .badOptions("BadValue: \(setting) is not allowed when noauth is specified", program)
+        }
         (configSet, configHosts) = try Self.configServers(options)
     }
 

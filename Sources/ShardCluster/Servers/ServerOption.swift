@@ -10,12 +10,15 @@ struct ServerOption: Sendable {
     let kind: Kind
     let programs: [ServerProgram]
 
+    /// The only number that may have a fraction.
+    var takesFraction: Bool { name == "wiredTigerCacheSizeGB" }
+
     static func named(_ name: String, of program: ServerProgram) -> ServerOption? {
         all.first { $0.name == name && $0.programs.contains(program) }
     }
 
     private static let all: [ServerOption] =
-        both(.flag, "bind_ip_all fork ipv6 logappend quiet v verbose")
+        both(.flag, "bind_ip_all fork ipv6 logappend noauth quiet v verbose")
         + both(.text, "bind_ip clusterAuthMode config keyFile logpath pidfilepath setParameter")
         + both(.number, "maxConns port")
         + only(.mongod, .flag, "auth configsvr directoryperdb shardsvr")

@@ -75,15 +75,18 @@ struct ServerOptionReader {
 
     static let lengthLimit = 4_096
 
-    /// Splits at spaces outside of quotes.
+    /// Splits at spaces outside of quotes. A backslash at the end of a line continues it.
     static func words(_ text: String) throws(CommandError) -> [String] {
         guard text.utf8.count <= lengthLimit else { throw .serverFailed("bash: Argument list too long") }
         var words: [String] = []
         var word = ""
         var quote: Character?
         var isWord = false
-        for character in text {
-            if let open = quote {
+        var rest = text[...]
+        while let character = rest.popFirst() {
+            if character == "\\", quote != "'", rest.first?.isNewline == true {
+                rest.removeFirst()
+            } else if let open = quote {
                 if character == open { quote = nil } else { word.append(character) }
             } else if character == "\"" || character == "'" {
                 quote = character

@@ -1,13 +1,24 @@
 import ArgumentParser
+import Foundation
 import LabLibrary
+import LabShell
 import LabTerminal
+import MongoDriver
 import Progress
 import SystemIO
 
 /// A cluster to try commands on, without a lab.
 struct ShellCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "shell", abstract: "Try commands on an empty cluster, without a lab. Nothing is saved.")
+        commandName: "shell", abstract: "Try commands on an empty cluster, without a lab. Nothing is saved.",
+        discussion:
+            "With --uri, the commands run on a real MongoDB deployment instead, and their changes are permanent.")
+
+    @Option(
+        help: ArgumentHelp(
+            "Connect to a real cluster: mongodb://[user@]host:port/[database].",
+            discussion: "A missing password is read from SHARDLAB_MONGODB_PASSWORD, or asked for."))
+    var uri: String?
 
     @Option(help: "The number of shards.")
     var shards = 2
@@ -36,9 +47,29 @@ struct ShellCommand: ParsableCommand {
         guard !tier.isEmpty, tier.allSatisfy({ $0.isLetter || $0.isNumber }) else {
             throw ValidationError("--tier must be a size such as M40.")
         }
+        guard uri == nil || (shards, replicas, tier, seed) == (2, 3, "M40", 1) else {
+            throw ValidationError(
+                "--shards, --replicas, --tier and --seed describe a simulated cluster. Omit them with --uri.")
+        }
+    }
+
+    private func run(on uri: String) throws {
+        let cluster: MongoCluster
+        do throws(RemoteError) {
+            cluster = try MongoCluster(
+                uri: Passwords.original(of: uri) ?? uri,
+                password: ProcessInfo.processInfo.environment["SHARDLAB_MONGODB_PASSWORD"],
+                readPassword: SessionPlayer.readPassword)
+        } catch {
+            throw Problem(error.message)
+        }
+        defer { cluster.close() }
+        let player = SessionPlayer(library: try labs.searchPath(), script: script, isJSON: json, isPlain: plain)
+        try player.play(on: cluster).check()
     }
 
     func run() throws {
+        if let uri { return try run(on: uri) }
         let session = try ClusterShell.session(
             sandbox: "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }", seed: seed)
         let player = SessionPlayer(library: try labs.searchPath(), script: script, isJSON: json, isPlain: plain)

@@ -294,7 +294,7 @@ import Testing
         func refuse(_ options: BSONDocument, _ message: String, _ code: Int32 = 2) {
             world.refuses("pools.create", ["x", .document(options)], code, message)
         }
-        refuse(["maxPoolSize": 0], "pools.create: maxPoolSize must be from 1 to 1000, not 0.")
+        refuse(["maxPoolSize": -1], "pools.create: maxPoolSize must be from 0 to 1000, not -1.")
         refuse(["maxPoolSize": 5, "minPoolSize": 6], "pools.create: minPoolSize (6) is greater than maxPoolSize (5).")
         refuse(["maxPoolSise": 5], "pools.create has no option \"maxPoolSise\".")
         refuse(["replicaSet": "rs9"], "pools.create: there is no replica set \"rs9\".")

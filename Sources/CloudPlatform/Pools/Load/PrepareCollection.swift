@@ -34,7 +34,16 @@ extension Platform {
                 )
             }
         }
+        // A router answers reads of a missing database by itself, so that they would cost no member anything.
+        if rules.cluster.poolRunCreatesDatabase, cluster.topology.sharded, cluster.home(of: name) == nil {
+            _ = execute(["create": .string(name.collection)], database: name.database, cluster: &cluster)
+        }
     }
+}
+
+extension ClusterRules {
+    /// Whether a run through routers creates its collection if the database does not exist.
+    fileprivate var poolRunCreatesDatabase: Bool { behaviour >= 12 }
 }
 
 extension Cluster {

@@ -44,11 +44,12 @@ extension Platform {
         let options = try Self.merged(given, uri)
         let preference = try Self.readPreference(options)
         let region = try given.string("from").map { text throws(CommandError) in try RegionNames.checked(text) }
-        let settings = try PoolSettings(options)
         let instances = Int(try given.integer("instances") ?? 1)
         let target = try target(options, uri, cluster)
         let servers =
             if case .set(let shard) = target { cluster[.shard(shard)].members.count } else { cluster.routers.count }
+        let settings = try PoolSettings(
+            options, available: ClientSpecification.connectionLimit / max(instances * servers, 1))
         guard instances * servers * settings.maxPoolSize <= ClientSpecification.connectionLimit else {
             throw .badValue(
                 "\(given.owner): \(instances) instances with pools of \(settings.maxPoolSize) to \(servers) servers would be more than \(ClientSpecification.connectionLimit) connections. Lower maxPoolSize or instances."

@@ -27,9 +27,12 @@ package struct PoolSettings: Sendable, Hashable {
     /// Between server checks while a request waits for a server: the drivers' minHeartbeatFrequencyMS.
     static let minHeartbeatInterval: Micros = .milliseconds(500)
 
+    /// - Parameter available: the size that stands for `maxPoolSize: 0`, with which a driver has no limit.
     /// - Throws: BadValue (2), TypeMismatch (14).
-    init(_ options: Options) throws(CommandError) {
-        if let size = try options.integer("maxPoolSize") { maxPoolSize = Int(size) }
+    init(_ options: Options, available: Int = .max) throws(CommandError) {
+        if let size = try options.integer("maxPoolSize") {
+            maxPoolSize = size == 0 ? min(available, Int(Self.sizeLimit)) : Int(size)
+        }
         if let size = try options.integer("minPoolSize") { minPoolSize = Int(size) }
         if let count = try options.integer("maxConnecting") { maxConnecting = Int(count) }
         func span(_ name: String) throws(CommandError) -> Micros? {

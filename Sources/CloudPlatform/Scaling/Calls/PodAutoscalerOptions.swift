@@ -55,7 +55,7 @@ extension ScalerOptions {
 
     private func rates(_ given: Options, _ old: ScalingRates) throws(CommandError) -> ScalingRates {
         var rates = old
-        if let value = given.value("stabilizationWindow") {
+        if let value = try given.duration("stabilizationWindow") {
             let window = try Span.parse(value, named: "\(given.owner): stabilizationWindow")
             guard window <= Self.maxWindow else {
                 throw .badValue("\(given.owner): stabilizationWindow must be at most one hour.")
@@ -85,10 +85,32 @@ extension ScalerOptions {
         guard let value = try row.integer("value") else {
             throw .badValue("\(row.owner): a limit needs value.")
         }
-        let period = try Span.parse(row.value("period") ?? "15s", named: "\(row.owner): period")
+        let period = try Span.parse(try row.duration("period") ?? "15s", named: "\(row.owner): period")
         guard period > 0, period <= Self.maxPeriod else {
             throw .badValue("\(row.owner): period must be greater than 0 and at most 30 minutes.")
         }
         return ScalingRates.Limit(kind: kind, value: Int(value), period: period)
+    }
+}
+
+/// Options that also have the name that Kubernetes uses.
+extension Options {
+    func integer(_ key: String, or alias: String) throws(CommandError) -> Int64? {
+        guard document[alias] != nil else { return try integer(key) }
+        try refuseBoth(key, alias)
+        return try integer(alias)
+    }
+
+    /// The value of `period`, or of `periodSeconds` as a duration.
+    fileprivate func duration(_ key: String) throws(CommandError) -> BSONValue? {
+        guard let seconds = try integer(key + "Seconds") else { return value(key) }
+        try refuseBoth(key, key + "Seconds")
+        return .string("\(seconds)s")
+    }
+
+    private func refuseBoth(_ key: String, _ alias: String) throws(CommandError) {
+        guard value(key) == nil || value(alias) == nil else {
+            throw .badValue("\(owner): \(key) and \(alias) are the same option. Remove one of them.")
+        }
     }
 }

@@ -55,6 +55,8 @@ extension ScalerOptions {
                 ]), "HPA: limits on how quickly it scales, as in Kubernetes."),
             MethodOption(
                 "tolerance", .number(0...1), "HPA: the deviation from a target that it ignores.", default: "0.1"),
+            MethodOption("minReplicas", .integer(1...ScalingBounds.countLimit), "HPA: Kubernetes' name for min."),
+            MethodOption("maxReplicas", .integer(1...ScalingBounds.countLimit), "HPA: Kubernetes' name for max."),
         ] + ContainerResources.options,
     ]
 
@@ -94,6 +96,7 @@ extension ScalerOptions {
     private static let rates = [
         MethodOption(
             "stabilizationWindow", .span(0 ... .hours(1)), "How far back earlier recommendations count."),
+        MethodOption("stabilizationWindowSeconds", .integer(0...3_600), "The same in seconds, as in Kubernetes."),
         MethodOption(
             "selectPolicy", .choice(ScalingRates.Choice.allCases.map(\.rawValue)),
             "Which of several limits applies.", default: "\"Max\""),
@@ -104,5 +107,6 @@ extension ScalerOptions {
         MethodOption("type", .choice(ScalingRates.Limit.Kind.allCases.map(\.rawValue)), "The unit of value."),
         MethodOption("value", .integer(1...1_000_000), "How many pods, or percent of them, in a period."),
         MethodOption("period", .span(1 ... .minutes(30)), "The period.", default: "\"15s\""),
+        MethodOption("periodSeconds", .integer(1...1_800), "The same in seconds, as in Kubernetes."),
     ]
 }

@@ -43,8 +43,8 @@ struct ScalerOptions {
 
     func bounds(for policy: ScalingPolicy, keeping old: ScalingBounds?) throws(CommandError) -> ScalingBounds {
         var bounds = old ?? Self.standard(policy)
-        if let count = try options.integer("min") { bounds.minimum = Int(count) }
-        if let count = try options.integer("max") { bounds.maximum = Int(count) }
+        if let count = try options.integer("min", or: "minReplicas") { bounds.minimum = Int(count) }
+        if let count = try options.integer("max", or: "maxReplicas") { bounds.maximum = Int(count) }
         guard bounds.minimum <= bounds.maximum else {
             throw .badValue(
                 "\(options.owner): min is \(bounds.minimum) and max is \(bounds.maximum). min must not be greater than max."

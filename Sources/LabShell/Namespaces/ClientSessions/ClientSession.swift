@@ -55,7 +55,18 @@ struct Connection: Sendable, Hashable {
     var session: Int?
     /// A node other than the first router.
     var node: String?
+    /// As it was opened; `Machine.options(of:)` has the current ones.
     var options = ConnectionOptions()
+    /// Tells connections to the same node apart; 0 for the first.
+    var number = 0
+
+    /// What a connection shares with its sessions.
+    struct Identity: Sendable, Hashable {
+        let node: String?
+        let number: Int
+    }
+
+    var identity: Identity { Identity(node: node, number: number) }
 }
 
 extension Machine {
@@ -65,8 +76,8 @@ extension Machine {
         switch state.heap[reference] {
         case .linkedDatabase(_, let connection), .linkedCollection(_, let connection): return connection
         case .cursor(let cursor): return cursor.connection
-        case .connection(let connection): return connection
-        case .database, .collection, .explainable, .session: return Connection()
+        case .connection(let connection), .explainable(_, _, _, let connection): return connection
+        case .database, .collection, .session: return Connection()
         case .namespace: return state.client.connection
         default: return nil
         }

@@ -3,23 +3,24 @@ import ShardCluster
 import ShellSyntax
 
 /// What a connection has, whether `db.getMongo()` or `Mongo(...)` gave it.
-private let connectionMethods: [Method] = [
-    startSession, clientBulkWrite,
-    Method("getDBs", [], .reads, "The databases with their sizes.", example: "db.getMongo().getDBs()") {
-        (machine, call) throws(Interruption) in try machine.reply([("listDatabases", 1)], on: "admin", call)
-    },
-    Method("getDB", [.string("name")], .reads, "A database.", result: "database") {
-        (machine, call) throws(Interruption) in
-        let name = machine.string(call[0])
-        return try machine.object(
-            machine.connection == Connection() ? .database(name) : .linkedDatabase(name, machine.connection))
-    },
-    Method("getDBNames", [], .reads, "The names of the databases.") { (machine, call) throws(Interruption) in
-        let reply = try machine.command(["listDatabases": 1, "nameOnly": true], on: "admin", at: call.span)
-        let names = (reply["databases"]?.array ?? []).compactMap { $0.document?["name"]?.string }
-        return try machine.array(names.map { .string($0) })
-    },
-]
+private let connectionMethods: [Method] =
+    connectionSettings + [
+        startSession, clientBulkWrite,
+        Method("getDBs", [], .reads, "The databases with their sizes.", example: "db.getMongo().getDBs()") {
+            (machine, call) throws(Interruption) in try machine.reply([("listDatabases", 1)], on: "admin", call)
+        },
+        Method("getDB", [.string("name")], .reads, "A database.", result: "database") {
+            (machine, call) throws(Interruption) in
+            let name = machine.string(call[0])
+            return try machine.object(
+                machine.connection == Connection() ? .database(name) : .linkedDatabase(name, machine.connection))
+        },
+        Method("getDBNames", [], .reads, "The names of the databases.") { (machine, call) throws(Interruption) in
+            let reply = try machine.command(["listDatabases": 1, "nameOnly": true], on: "admin", at: call.span)
+            let names = (reply["databases"]?.array ?? []).compactMap { $0.document?["name"]?.string }
+            return try machine.array(names.map { .string($0) })
+        },
+    ]
 
 let mongoTable = MemberTable(
     "mongo", "The connection that `db.getMongo()` returns", connectionMethods.map(\.checkingOptions))
@@ -33,10 +34,5 @@ let connectionTable = MemberTable(
         example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo"
     ) {
         (machine, call) throws(Interruption) in
-        let address = try Address(machine.string(call[0]), at: call.span, in: &machine)
-        let link = Connection(node: address.host, options: address.options)
-        _ = try machine.using(link) { (machine) throws(Interruption) in
-            try machine.command(["ping": 1], on: "admin", at: call.span)
-        }
-        return try machine.object(.connection(link))
+        try machine.object(.connection(try machine.openAndPing(machine.string(call[0]), at: call.span)))
     }, connectionMethods.map(\.checkingOptions))

@@ -10,7 +10,7 @@ extension Machine {
         let traits = CommandTable.definition(of: command)?.traits ?? []
         let wrapped = withSession(withDefaults(command, traits), traits, on: database)
         state.heap.measureIfUncertain()
-        world.setShellMemory(state.heap.bytes)
+        world.simulation?.setShellMemory(state.heap.bytes)
         var reply = run(wrapped, on: database)
         if isRetryable(wrapped, traits), Self.asksForRetry(reply, isRead: Self.isRead(traits)) {
             let second = run(wrapped, on: database)
@@ -34,7 +34,7 @@ extension Machine {
 
     /// Adds what the connection string asks for, unless the command says otherwise.
     private func withDefaults(_ command: BSONDocument, _ traits: CommandTraits) -> BSONDocument {
-        let options = connection.options
+        let options = connectionOptions
         guard options != ConnectionOptions(), !isInTransaction else { return command }
         var command = command
         if traits.contains(.readsDocuments) {
@@ -96,6 +96,8 @@ extension Machine {
         -> BSONDocument
     {
         guard isRetryableWrite(command, traits), database != "config", connection.node == nil else { return command }
+        // A real server does not replicate this database, so it cannot recognise a retry there.
+        if database == "local", world.remote != nil { return command }
         var session = state.client.implicitSession ?? newSession(.independent)
         session.number += 1
         state.client.implicitSession = session
@@ -119,8 +121,8 @@ extension Machine {
     /// sandbox's trace is mixed in.
     mutating func newSession(_ kind: ClientSession.Kind, defaults: BSONDocument = [:]) -> ClientSession {
         var bytes: [UInt8] = []
-        let moment = world.cluster.trace.value
-        for word in [state.generator.next() ^ moment, state.generator.next() &+ moment] {
+        let moment = world.simulation?.cluster.trace.value ?? 0
+        for word in [randomWord() ^ moment, randomWord() &+ moment] {
             bytes += (0..<8).map { UInt8(truncatingIfNeeded: word >> (8 * $0)) }
         }
         bytes[6] = bytes[6] & 0x0F | 0x40
@@ -132,9 +134,10 @@ extension Machine {
 
     /// Whether a command is a retryable write: not for many documents, and not unacknowledged.
     private func isRetryableWrite(_ command: BSONDocument, _ traits: CommandTraits) -> Bool {
-        guard traits.contains(.changesDocuments), connection.options.retriesWrites,
+        guard traits.contains(.changesDocuments), connectionOptions.retriesWrites,
             command["writeConcern"]?.document?["w"]?.int64 != 0
         else { return false }
+        if let remote = world.remote, !remote.supportsRetryableWrites(on: connection.node) { return false }
         for statement in command["updates"]?.array ?? [] where statement.document?["multi"]?.truthy == true {
             return false
         }
@@ -151,7 +154,7 @@ extension Machine {
         if traits.contains(.controlsTransaction) { return true }
         if command["autocommit"] != nil { return false }
         if command["txnNumber"] != nil { return true }
-        return Self.isRead(traits) && connection.options.retriesReads && !Self.writesResults(command)
+        return Self.isRead(traits) && connectionOptions.retriesReads && !Self.writesResults(command)
     }
 
     private static func isRead(_ traits: CommandTraits) -> Bool {

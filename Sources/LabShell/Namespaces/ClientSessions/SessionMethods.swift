@@ -34,7 +34,7 @@ extension Machine {
                 ShellError(
                     "MongoCompatibilityError", "Transactions are not supported in snapshot sessions", at: call.span))
         }
-        var all = session.home.options.ofTransactions
+        var all = self.options(of: session.home).ofTransactions
         for (key, value) in session.defaults { all[key] = value }
         for (key, value) in options { all[key] = value }
         guard all["writeConcern"]?.document?["w"]?.int64 != 0 else {
@@ -43,7 +43,7 @@ extension Machine {
         state.client.sessions[place].options = all
         state.client.sessions[place].number += 1
         state.client.sessions[place].transaction = .starting
-        if let name = variable(holdingSession: place) { world.nameSession(session.id, name) }
+        if let name = variable(holdingSession: place) { world.simulation?.nameSession(session.id, name) }
     }
 
     private func variable(holdingSession place: Int) -> String? {

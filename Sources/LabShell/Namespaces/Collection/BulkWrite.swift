@@ -123,18 +123,19 @@ extension Machine {
     }
 }
 
-let collectionBulk: [Method] = [
-    Method(
-        "bulkWrite", [.array("operations"), .options(CollectionOptions.bulkWrite).optional], .writes,
-        "Runs several writes in order.",
-        example: "db.orders.bulkWrite([{ insertOne: { document: { qty: 1 } } }])"
-    ) {
-        (machine, call) throws(Interruption) in
-        var statements: [BulkStatement] = []
-        for value in try machine.elements(of: call[0], at: call.span) {
-            statements.append(try machine.statement(value, call))
+let collectionBulk: [Method] =
+    bulkBuilders + [
+        Method(
+            "bulkWrite", [.array("operations"), .options(CollectionOptions.bulkWrite).optional], .writes,
+            "Runs several writes in order.",
+            example: "db.orders.bulkWrite([{ insertOne: { document: { qty: 1 } } }])"
+        ) {
+            (machine, call) throws(Interruption) in
+            var statements: [BulkStatement] = []
+            for value in try machine.elements(of: call[0], at: call.span) {
+                statements.append(try machine.statement(value, call))
+            }
+            let options = try machine.options(call[1], at: call.span)
+            return machine.value(of: .document(try machine.writeBulk(statements, options, call).document))
         }
-        let options = try machine.options(call[1], at: call.span)
-        return machine.value(of: .document(try machine.writeBulk(statements, options, call).document))
-    }
-]
+    ]

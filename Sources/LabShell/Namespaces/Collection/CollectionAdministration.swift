@@ -150,8 +150,10 @@ let collectionAdministration: [Method] = [
         (machine, call) throws(Interruption) in
         let collection = machine.receiverCollection(call)
         let verbosity = try machine.verbosity(call)
+        var link = machine.connectsLikeDrivers ? machine.connection : Connection()
+        link.session = nil
         return try machine.object(
-            .explainable(database: collection.database, name: collection.name, verbosity: verbosity))
+            .explainable(database: collection.database, name: collection.name, verbosity: verbosity, link))
     },
     Method("help", [], .computes, "Lists the methods of a collection.") { (_, _) throws(Interruption) in
         .string(HelpText.topic("collection") ?? "")

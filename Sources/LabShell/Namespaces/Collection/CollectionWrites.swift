@@ -5,7 +5,7 @@ extension Machine {
     /// Whether a write's reply is not awaited: `w: 0`, which transactions do not have.
     func isUnacknowledged(_ options: BSONDocument) -> Bool {
         if let place = connection.session, state.client.sessions[place].isInTransaction { return false }
-        return (options["writeConcern"]?.document ?? connection.options.writeConcern)?["w"]?.int64 == 0
+        return (options["writeConcern"]?.document ?? connectionOptions.writeConcern)?["w"]?.int64 == 0
     }
 
     /// Sends a write and returns its reply; nil for an unacknowledged one.

@@ -22,7 +22,7 @@ extension Machine {
 
     fileprivate mutating func explain(_ command: BSONDocument, _ call: Call) throws(Interruption) -> Value {
         guard case .object(let reference) = call.receiver,
-            case .explainable(_, _, let verbosity) = state.heap[reference]
+            case .explainable(_, _, let verbosity, _) = state.heap[reference]
         else { return .undefined }
         return try explained(command, verbosity, receiverCollection(call), call)
     }

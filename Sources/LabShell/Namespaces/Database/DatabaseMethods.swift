@@ -226,5 +226,7 @@ extension Machine {
 
 let databaseTable = MemberTable(
     "database", "A database: `db` is the current one", others: "collection",
-    (databaseNavigation + databaseCommands + userMethods + roleMethods + [databaseConsistency]).map(
+    (databaseNavigation + databaseCommands + userMethods + roleMethods + replicationReports(of: "db") + [
+        databaseConsistency, shutdownServer,
+    ]).map(
         \.checkingOptions))

@@ -8,6 +8,7 @@ private let on = Method(
     "Calls a function with each event of this name, or of all with \"*\", from now on. Returns the listener's number.",
     example: "events.on(\"NODE_STATUS_CHANGED\", e => print(e.node, e.to))"
 ) { (machine, call) throws(Interruption) in
+    let simulation = try machine.simulation(for: "events.on", at: call.span)
     let event = machine.string(call[0])
     do throws(CommandError) {
         try Platform.checkEventName(event, of: "events.on")
@@ -21,7 +22,7 @@ private let on = Method(
                 remedy: "events.off(number) removes one."))
     }
     if machine.state.client.listeners.all.isEmpty {
-        machine.state.client.listeners.notifiedCount = machine.world.eventCount
+        machine.state.client.listeners.notifiedCount = simulation.eventCount
     }
     return .number(Double(machine.state.client.listeners.add(event, call[1])))
 }
@@ -29,6 +30,7 @@ private let on = Method(
 private let off = Method(
     "off", [.number("listener")], .writes, "Removes a listener by its number.", example: "events.off(1)"
 ) { (machine, call) throws(Interruption) in
+    _ = try machine.simulation(for: "events.off", at: call.span)
     let number = try machine.number(of: call[0])
     guard let id = Int(exactly: number), machine.state.client.listeners.remove(id) else {
         throw .error(

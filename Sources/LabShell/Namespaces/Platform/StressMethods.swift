@@ -10,6 +10,7 @@ let stressRun = Method(
     "run", [.options(StressPlan.options)], .waits, "Runs a stress test to completion and returns its report.",
     example: "stress.run(\(StressPlan.example))"
 ) { (machine, call) throws(Interruption) in
+    _ = try machine.simulation(for: "stress.run", at: call.span)
     let began = try machine.platform("stress.start", call.arguments, at: call.span)
     let name = try machine.member(began, "test", at: call.span)
     machine.beginWaiting()

@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import ShardCluster
 import ShellSyntax
 
@@ -12,78 +13,120 @@ extension Machine {
             state.client.connection = Connection()
         case .linkedDatabase(let name, let link):
             state.client.database = name
-            state.client.connection = Connection(node: link.node, options: link.options)
+            state.client.connection = link
+            state.client.connection.session = nil
         default: return false
         }
         connection = state.client.connection
         return true
     }
 
-    private var isBuiltManually: Bool { world.cluster.servers.isInUse }
+    /// Whether a connection string may name a replica set, and each connection has settings of its own.
+    var connectsLikeDrivers: Bool { world.rules.cluster.behaviour >= 12 }
 
-    /// Connects to the node at an address, which has to answer.
-    func connect(to host: String, at span: SourceSpan) throws(Interruption) -> Connection {
-        guard let node = world.cluster.address(of: host) else {
-            let near = nearest(String(host.prefix { $0 != "." && $0 != ":" }), in: world.cluster.nodeNames)
-            throw .error(
-                ShellError(
-                    "MongoNetworkError", "getaddrinfo ENOTFOUND \(host).", at: span,
-                    remedy: near.map { "Did you mean \($0)?" }
-                        ?? (isBuiltManually
-                            ? "servers.hosts() shows the hosts." : "rs.conf() and sh.status() show the hosts.")))
+    mutating func numbered(_ link: Connection) -> Connection {
+        guard connectsLikeDrivers else { return link }
+        state.client.connectionCount += 1
+        var link = link
+        link.number = state.client.connectionCount
+        return link
+    }
+
+    mutating func ping(_ link: Connection, at span: SourceSpan) throws(Interruption) {
+        _ = try using(link) { (machine) throws(Interruption) in try machine.command(["ping": 1], on: "admin", at: span)
         }
-        let reply = world.run(["hello": 1], database: "admin", on: host)
-        guard reply["ok"]?.truthy == true else {
-            let isRefused = reply["code"]?.int64 == 6
-            throw .error(
-                ShellError(
-                    isRefused ? "MongoNetworkError" : "MongoServerSelectionError",
-                    (isRefused ? "connect ECONNREFUSED " : "connection timed out: ") + host + ".", at: span,
-                    remedy: isBuiltManually
-                        ? "servers.list() shows what is running, and servers.log(process) shows what a process is waiting for."
-                        : "The node may be down or unreachable. See faults.list()."))
+    }
+
+    private mutating func address(_ text: String, at span: SourceSpan) throws(Interruption) -> Address {
+        try Address(text, knowsSets: connectsLikeDrivers, at: span) { (problem) throws(Interruption) in
+            try ignore(problem)
         }
-        return node == .router(0) && !isBuiltManually ? Connection() : Connection(node: host)
+    }
+
+    /// For `connect`.
+    fileprivate mutating func connect(
+        to text: String, at span: SourceSpan
+    ) throws(Interruption) -> (connection: Connection, database: String) {
+        if let cluster = world.remote { return try connect(to: text, on: cluster, at: span) }
+        let address = try address(text, at: span)
+        let node = try simulation(for: "connect", at: span).discover(address, at: span)
+        return (numbered(Connection(node: node, options: address.options)), address.database)
+    }
+
+    /// For `Mongo`, which reports a single node's failure as the error of a ping.
+    mutating func openAndPing(_ text: String, at span: SourceSpan) throws(Interruption) -> Connection {
+        let address = world.remote == nil ? try address(text, at: span) : nil
+        guard let address, address.hosts.count == 1, address.replicaSet == nil else {
+            return try connect(to: text, at: span).connection
+        }
+        let link = numbered(Connection(node: address.hosts.first, options: address.options))
+        try ping(link, at: span)
+        return link
     }
 }
 
-/// "mongodb://host:port/database?options", "host/database" or "host".
-struct Address {
-    var host: String
-    var database = "test"
-    var options = ConnectionOptions()
+extension SandboxPointer {
+    private var isBuiltManually: Bool { cluster.servers.isInUse }
 
-    init(_ text: String, at span: SourceSpan, in machine: inout Machine) throws(Interruption) {
-        var rest = Substring(text)
-        if rest.hasPrefix("mongodb://") { rest = rest.dropFirst("mongodb://".count) }
-        if let question = rest.firstIndex(of: "?") {
-            options = try ConnectionOptions(query: rest[rest.index(after: question)...], at: span) {
-                (problem) throws(Interruption) in try machine.ignore(problem)
+    /// Asks the seeds in turn, as a driver does. Returns the node for commands; nil for the first router.
+    fileprivate func discover(_ address: Address, at span: SourceSpan) throws(Interruption) -> String? {
+        var failure: ShellError?
+        for host in address.hosts {
+            do throws(ShellError) {
+                return try node(behind: host, of: address, at: span)
+            } catch {
+                failure = failure ?? error
             }
-            rest = rest[..<question]
         }
-        if let user = rest.lastIndex(of: "@") { rest = rest[rest.index(after: user)...] }
-        guard let slash = rest.firstIndex(of: "/") else {
-            host = String(rest)
-            return
+        throw .error(failure ?? ShellError("MongoParseError", "The address has no host.", at: span))
+    }
+
+    private func node(behind host: String, of address: Address, at span: SourceSpan) throws(ShellError) -> String? {
+        let reply = try hello(host, at: span)
+        let set = reply["setName"]?.string
+        if let wanted = address.replicaSet, wanted != set {
+            throw ShellError(
+                "MongoServerSelectionError", "\(host) is not a member of the replica set \(wanted).", at: span,
+                remedy: set.map { "Its set is \($0)." } ?? "Leave out replicaSet for a router or a standalone server.")
         }
-        host = String(rest[..<slash])
-        let name = rest[rest.index(after: slash)...]
-        if !name.isEmpty { database = String(name) }
+        if let set, address.replicaSet != nil || address.hosts.count > 1 {
+            return "\(set)/\(reply["me"]?.string ?? host)"
+        }
+        return cluster.address(of: host) == .router(0) && !isBuiltManually ? nil : host
+    }
+
+    private func hello(_ host: String, at span: SourceSpan) throws(ShellError) -> BSONDocument {
+        guard cluster.address(of: host) != nil else {
+            let near = nearest(String(host.prefix { $0 != "." && $0 != ":" }), in: cluster.nodeNames)
+            throw ShellError(
+                "MongoNetworkError", "getaddrinfo ENOTFOUND \(host).", at: span,
+                remedy: near.map { "Did you mean \($0)?" }
+                    ?? (isBuiltManually
+                        ? "servers.hosts() shows the hosts." : "rs.conf() and sh.status() show the hosts."))
+        }
+        let reply = run(["hello": 1], database: "admin", on: host)
+        guard reply["ok"]?.truthy == true else {
+            let isRefused = reply["code"]?.int64 == 6
+            throw ShellError(
+                isRefused ? "MongoNetworkError" : "MongoServerSelectionError",
+                (isRefused ? "connect ECONNREFUSED " : "connection timed out: ") + host + ".", at: span,
+                remedy: isBuiltManually
+                    ? "servers.list() shows what is running, and servers.log(process) shows what a process is waiting for."
+                    : "The node may be down or unreachable. See faults.list().")
+        }
+        return reply
     }
 }
 
 let connecting: [Method] = [
     Method(
         "connect", [.string("address")], .reads,
-        "A database on a new connection to a member or a router. `db = connect(...)` makes it the current database.",
+        "A database on a new connection to a member, a replica set or a router. `db = connect(...)` makes it the current database.",
         example: "connect(\"shard-01-b.shardlab.test:27018/admin\").hello()", result: "database"
     ) {
         (machine, call) throws(Interruption) in
-        let address = try Address(machine.string(call[0]), at: call.span, in: &machine)
-        var connection = try machine.connect(to: address.host, at: call.span)
-        connection.options = address.options
+        let (connection, database) = try machine.connect(to: machine.string(call[0]), at: call.span)
         return try machine.object(
-            connection == Connection() ? .database(address.database) : .linkedDatabase(address.database, connection))
+            connection == Connection() ? .database(database) : .linkedDatabase(database, connection))
     }
 ]

@@ -124,7 +124,8 @@ let regexpNamespace = MemberTable(
 
 /// In the order of the reference: what MongoDB's shell has.
 let databaseTables: [MemberTable] = [
-    databaseTable, collectionTable, cursorTable, explainableTable, mongoTable, sessionTable, connectionTable,
+    databaseTable, collectionTable, cursorTable, explainableTable, bulkTable, bulkFindTable, mongoTable, sessionTable,
+    connectionTable,
     shardingTable, replicaSetTable,
 ]
 

@@ -20,6 +20,7 @@ let meanwhileMethod = Method(
     "Runs a command and monitors the cluster meanwhile, as a second shell would. Calls the second function every minute, or at the interval given as every, and prints its result when it changes.",
     example: "meanwhile(() => sh.reshardCollection(\"shop.orders\", { region: 1 }), () => db.currentOp().inprog.length)"
 ) { (machine, call) throws(Interruption) in
+    _ = try machine.simulation(for: "meanwhile", at: call.span)
     var every: Micros = .minutes(1)
     for (key, value) in try machine.fields(of: call[2].isNullish ? try machine.document([]) : call[2], at: call.span) {
         guard key == "every" else {
@@ -39,7 +40,8 @@ let meanwhileMethod = Method(
 extension Machine {
     /// Sends a command; a monitor is called until the reply is there.
     mutating func run(_ command: BSONDocument, on database: String) -> BSONDocument {
-        let (world, node) = (world, connection.node)
+        let node = connection.node
+        guard let world = world.simulation else { return world.run(command, database: database, on: node) }
         guard let monitor, !isOnCopy else {
             guard let report = reportSecond else { return world.run(command, database: database, on: node) }
             let second: Micros = .seconds(1 as Int64)
@@ -55,9 +57,9 @@ extension Machine {
         _ span: Micros, _ wait: (inout Machine, Micros) throws(Interruption) -> Void
     ) throws(Interruption) {
         let end = world.now.addingReportingOverflow(span).partialValue
-        while let next = monitor?.next, !isOnCopy, next <= end, !stop.isMade {
+        while let next = monitor?.next, let simulation = world.simulation, !isOnCopy, next <= end, !stop.isMade {
             try wait(&self, max(next - world.now, 0))
-            look(at: world.copy)
+            look(at: simulation.copy)
         }
         try wait(&self, monitor == nil ? span : max(end - world.now, 0))
     }

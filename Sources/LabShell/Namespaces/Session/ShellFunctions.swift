@@ -28,11 +28,12 @@ let shellFunctions: [Method] = [
         return .undefined
     },
     leaving("exit"), leaving("quit"),
-    Method("passwordPrompt", [], .computes, "Not needed: a password is written as a string.") {
-        (_, call) throws(Interruption) in
+    Method("passwordPrompt", [], .computes, "On a real cluster, asks for a password without showing it.") {
+        (machine, call) throws(Interruption) in
+        if let password = machine.world.remote?.askForPassword() { return .string(password) }
         throw .error(
             ShellError(
-                "", "Password prompts are not supported.", at: call.span,
+                "", "Password prompts need a terminal and a real cluster.", at: call.span,
                 remedy: "Write it as a string: pwd: \"secret\"."))
     },
 ]

@@ -44,6 +44,7 @@ extension Machine {
         } catch {
             throw .error(ShellError(error, at: place))
         }
+        if world.remote != nil, stop.isMade { throw .error(.limit("Stopped.", at: place, remedy: "")) }
     }
 }
 
@@ -54,7 +55,7 @@ private let waitMethod = Method(
     let span = try machine.span(call[0], named: "wait", call)
     machine.beginWaiting()
     try machine.pass(span, call)
-    return .string(machine.waitSummary())
+    return .string(machine.world.remote == nil ? machine.waitSummary() : "\(Unit.span(span)) passed.")
 }
 
 private let waitUntilMethod = Method(
@@ -87,6 +88,7 @@ private let startMethod = Method(
     "start", [.function("f")], .reads, "The result of a function on the cluster as it was when the step began.",
     example: "start(() => cluster.shards().length)"
 ) { (machine, call) throws(Interruption) in
+    _ = try machine.simulation(for: "start", at: call.span)
     guard let snapshot = machine.startSnapshot else {
         throw .error(
             ShellError(
@@ -103,7 +105,8 @@ private let forkMethod = Method(
     "The result of a function on a copy of the cluster, which is then discarded.",
     example: "fork(() => { sh.addShard(\"x\"); wait(\"1h\"); return cluster.shards() })"
 ) { (machine, call) throws(Interruption) in
-    try machine.onCopy(of: machine.world.copy, isFork: true) { (machine) throws(Interruption) in
+    try machine.onCopy(of: try machine.simulation(for: "fork", at: call.span).copy, isFork: true) {
+        (machine) throws(Interruption) in
         try machine.call(call[0], [], at: call.span)
     }
 }

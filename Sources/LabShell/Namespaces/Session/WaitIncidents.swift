@@ -4,18 +4,21 @@ import SimKernel
 import Wording
 
 /// Elections and faults during a wait, and the faults that last.
-extension Machine {
+extension SandboxPointer {
     /// Older entries and further names are left out.
     private static let maxEntries = 200
     private static let maxNames = 4
 
     /// `shard-01-c became primary of shard-01`, `n1 and n2 are down`, `slowDisk shard-02-b is still in effect`.
     func incidents(since start: WaitRecord.Start) -> [String] {
-        let cluster = world.cluster
+        let cluster = cluster
         let recent = cluster.timeline.entries.suffix(Self.maxEntries).filter { $0.time > start.time }
-        let event = max(start.events, world.eventCount - Self.maxEntries)
-        return elections(recent, cluster) + promotions(since: event) + rollbacks(since: start.time, cluster)
-            + losses(since: start.events) + lasting(cluster) + over(recent, cluster, since: event)
+        let event = max(start.events, eventCount - Self.maxEntries)
+        let parts: [[String]] = [
+            elections(recent, cluster), newPrimaries(since: event), rollbacks(since: start.time, cluster),
+            losses(since: start.events), lasting(cluster), over(recent, cluster, since: event),
+        ]
+        return parts.flatMap { $0 }
     }
 
     /// The last one of each replica set, and the sets that have lost their primary.
@@ -32,8 +35,8 @@ extension Machine {
         }
     }
 
-    private func promotions(since event: Int) -> [String] {
-        world.promotions(since: event).map { "\($0.member) became primary of \($0.database)" }
+    private func newPrimaries(since event: Int) -> [String] {
+        promotions(since: event).map { "\($0.member) became primary of \($0.database)" }
     }
 
     /// `shard-01-a rolled back 47 acknowledged writes`, for the last few rollbacks.
@@ -48,12 +51,12 @@ extension Machine {
     }
 
     private func losses(since event: Int) -> [String] {
-        world.lostWrites(since: event).map { "\($0.database) lost \(counted($0.count, "acknowledged write"))" }
+        lostWrites(since: event).map { "\($0.database) lost \(counted($0.count, "acknowledged write"))" }
     }
 
     /// Processes that do not run, and other faults.
     private func lasting(_ cluster: Cluster) -> [String] {
-        let (down, paused) = world.stopped
+        let (down, paused) = stopped
         let nodes = cluster.allMembers + cluster.routers.indices.map { .router($0) }
         let dead = nodes.filter { !cluster.isRunning($0) }.map(cluster.shortName)
         let faults = cluster.network.faults.filter { !$0.isKill }.map(cluster.title)
@@ -74,10 +77,10 @@ extension Machine {
             default: break
             }
         }
-        var known = Set(world.stopped.down + world.stopped.paused)
+        var known = Set(stopped.down + stopped.paused)
         back = back.filter { known.insert($0).inserted }
-        let started = world.recoveries(since: event).filter { known.insert($0).inserted }
-        let interrupted = started.isEmpty ? [] : Set(world.outages.map(\.name))
+        let started = recoveries(since: event).filter { known.insert($0).inserted }
+        let interrupted = started.isEmpty ? [] : Set(outages.map(\.name))
         return sentence(back + started.filter(interrupted.contains), "is up again", "are up again")
             + sentence(started.filter { !interrupted.contains($0) }, "is ready", "are ready")
             + sentence(ended, "has ended", "have ended")

@@ -24,31 +24,37 @@ struct WaitRecord: Sendable {
 extension Machine {
     /// Records the counters, once per input (and again inside `fork`).
     mutating func beginWaiting() {
-        guard waiting.start == nil else { return }
-        waiting.start = WaitRecord.Start(
-            time: world.now, batches: loadCount("batches"), documents: loadCount("documents"),
-            failed: loadCount("failed"), requests: world.requestCounts,
-            moves: world.cluster.migrations.history.count, partitionMoves: world.partitionMoves,
-            events: world.eventCount)
+        if waiting.start == nil { waiting.start = world.simulation?.counters }
+    }
+
+    func waitSummary() -> String { waiting.start.flatMap { world.simulation?.summary(since: $0) } ?? "" }
+}
+
+extension SandboxPointer {
+    fileprivate var counters: WaitRecord.Start {
+        WaitRecord.Start(
+            time: now, batches: loadCount("batches"), documents: loadCount("documents"),
+            failed: loadCount("failed"), requests: requestCounts,
+            moves: cluster.migrations.history.count, partitionMoves: partitionMoves,
+            events: eventCount)
     }
 
     private func loadCount(_ name: String) -> Double { fact("load." + name)?.double ?? 0 }
 
     /// `409 batches, 40.9 M documents, 0 failed, p95 4.2 s; 52 ranges moved`, or `2,927 requests answered, 3 failed`, and
     /// then elections and faults.
-    func waitSummary() -> String {
-        guard let start = waiting.start else { return "" }
+    fileprivate func summary(since start: WaitRecord.Start) -> String {
         var parts: [String] = []
         let batches = loadCount("batches") - start.batches
         let failed = loadCount("failed") - start.failed
         if batches > 0 || failed > 0 {
-            let window: BSONDocument = ["since": .date(VirtualDate.ms(start.time)), "until": .date(world.date)]
+            let window: BSONDocument = ["since": .date(VirtualDate.ms(start.time)), "until": .date(date)]
             var text =
                 "\(plural(batches, "batch", "batches")), \(Self.magnitude(loadCount("documents") - start.documents)) documents, \(NumberText.text(failed)) failed"
             if let p95 = fact("load.p95", [.document(window)])?.double { text += ", p95 \(Unit.text(p95, "s"))" }
             parts.append(text)
         }
-        let requests = world.requestCounts - start.requests
+        let requests = requestCounts - start.requests
         if requests.answered > 0 || requests.failed > 0 {
             parts.append(
                 "\(plural(Double(requests.answered), "request", "requests")) answered, \(NumberText.grouped(Double(requests.failed))) failed"
@@ -56,11 +62,11 @@ extension Machine {
         }
         let moves = movesText(since: start.moves)
         if !moves.isEmpty || batches > 0 || failed > 0 { parts.append(moves.isEmpty ? "0 ranges moved" : moves) }
-        let partitions = world.partitionMoves - start.partitionMoves
+        let partitions = partitionMoves - start.partitionMoves
         if partitions > 0 { parts.append(plural(Double(partitions), "partition moved", "partitions moved")) }
         let incidents = incidents(since: start)
         if parts.isEmpty {
-            let passed = "\(Unit.span(world.now - start.time)) passed"
+            let passed = "\(Unit.span(now - start.time)) passed"
             guard !incidents.isEmpty else { return "\(passed). No load ran and nothing moved." }
             parts.append(passed)
         }
@@ -69,7 +75,7 @@ extension Machine {
 
     /// `52 ranges moved`, or `0 ranges moved, 1 move failed: ` and the last error; empty if there was no migration.
     private func movesText(since first: Int) -> String {
-        let ended = world.cluster.migrations.history.suffix(from: first)
+        let ended = cluster.migrations.history.suffix(from: first)
         guard !ended.isEmpty else { return "" }
         var errors: [String] = []
         for migration in ended {

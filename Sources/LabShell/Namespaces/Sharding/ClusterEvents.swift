@@ -9,7 +9,7 @@ extension Machine {
     mutating func eventDocuments(_ call: Call) throws(Interruption) -> [BSONDocument] {
         try step(50, at: call.span)
         let (since, until) = try dateWindow(call)
-        let cluster = world.cluster
+        let cluster = try simulation(for: "cluster.events", at: call.span).cluster
         return cluster.timeline.entries.compactMap { entry in
             let date = VirtualDate.ms(entry.time)
             return date >= since && date < until ? cluster.document(of: entry) : nil

@@ -24,11 +24,27 @@ extension Machine {
         }
     }
 
+    /// All shards, or the one with a name.
+    fileprivate mutating func shardDocuments(named name: String?, _ call: Call) throws(Interruption) -> [BSONDocument] {
+        try step(50, at: call.span)
+        if let catalog = remoteCatalog {
+            let shards = try reading(at: call.span) { () throws(ShellError) in try catalog.shards() }
+            return shards.filter { name == nil || $0.name == name }.map(\.document)
+        }
+        let cluster = try simulation(for: "cluster.shards", at: call.span).cluster
+        guard let name else { return cluster.shardFacts.map { document(of: $0) } }
+        return cluster.shardFacts(name).map { [document(of: $0)] } ?? []
+    }
+
     fileprivate mutating func chunkDocuments(_ call: Call) throws(Interruption) -> [BSONDocument] {
         try step(50, at: call.span)
+        let name = try namespace(call[0], at: call.span)
+        if let catalog = remoteCatalog {
+            return try reading(at: call.span) { () throws(ShellError) in try catalog.measuredChunks(of: name) }
+        }
+        let cluster = try simulation(for: "cluster.chunks", at: call.span).cluster
         do {
-            let name = try Namespace(parsing: string(call[0]))
-            return try world.cluster.chunkFacts(name).map { facts in
+            return try cluster.chunkFacts(name).map { facts in
                 var chunk: BSONDocument = [
                     "min": .document(facts.min), "max": .document(facts.max), "shard": .string(facts.shard),
                     "documents": .int64(Int64(facts.documents)), "bytes": .int64(facts.bytes),
@@ -46,7 +62,13 @@ extension Machine {
         let name = try namespace(call[0], at: call.span)
         let filter = try bsonDocument(call[1], at: call.span)
         var result = BSONDocument()
-        let cluster = world.cluster
+        if let catalog = remoteCatalog {
+            let all = try reading(at: call.span) { () throws(ShellError) in try catalog.documentsByShard(of: name) }
+            guard !filter.isEmpty else { return all }
+            let found = try explainedCounts(name, filter, call)
+            return BSONDocument(all.keys.map { ($0, .int64(found[$0] ?? 0)) })
+        }
+        let cluster = try simulation(for: "cluster.where", at: call.span).cluster
         guard !filter.isEmpty else {
             for id in cluster.activeShards {
                 result.append(cluster[id].name, .int64(Int64(cluster.ownedDocuments(of: name, on: id))))
@@ -77,7 +99,11 @@ extension Machine {
     fileprivate mutating func migrationDocuments(_ call: Call) throws(Interruption) -> [BSONDocument] {
         try step(50, at: call.span)
         let (since, until) = try dateWindow(call)
-        let cluster = world.cluster
+        if let catalog = remoteCatalog {
+            let moves = try reading(at: call.span) { () throws(ShellError) in try catalog.migrations() }
+            return moves.filter { move in move.end.map { $0 >= since && $0 <= until } ?? false }.map(\.document)
+        }
+        let cluster = try simulation(for: "cluster.migrations", at: call.span).cluster
         var result: [BSONDocument] = []
         for record in cluster.migrations.history {
             let end = VirtualDate.ms(record.end)
@@ -114,16 +140,16 @@ let clusterTable = platformTable(
             example: "cluster.shards()"
         ) {
             (machine, call) throws(Interruption) in
-            try machine.step(50, at: call.span)
-            return try machine.plain(machine.world.cluster.shardFacts.map { machine.document(of: $0) })
+            try machine.plain(try machine.shardDocuments(named: nil, call))
         },
         Method(
             "shard", [.string("name")], .reads, "One shard, or null.", example: "cluster.shard(\"shard-01\").documents"
         ) {
             (machine, call) throws(Interruption) in
-            try machine.step(50, at: call.span)
-            guard let facts = machine.world.cluster.shardFacts(machine.string(call[0])) else { return .null }
-            return machine.value(of: .document(machine.document(of: facts)), plain: true)
+            guard let shard = try machine.shardDocuments(named: machine.string(call[0]), call).first else {
+                return .null
+            }
+            return machine.value(of: .document(shard), plain: true)
         },
         Method(
             "chunks", [.string("namespace")], .reads,
@@ -151,7 +177,9 @@ let clusterTable = platformTable(
             "Transactions: first the finished ones, then the open ones with their participants' states.",
             example: "cluster.transactions().at(-1).state"
         ) {
-            (machine, _) throws(Interruption) in try machine.plain(machine.world.cluster.transactionFacts)
+            (machine, call) throws(Interruption) in
+            try machine.plain(
+                try machine.simulation(for: "cluster.transactions", at: call.span).cluster.transactionFacts)
         },
         Method(
             "rollbacks", [], .reads,
@@ -160,7 +188,7 @@ let clusterTable = platformTable(
             example: "cluster.rollbacks().map(r => r.documents)"
         ) {
             (machine, call) throws(Interruption) in
-            let records = machine.world.cluster.rollbackDocuments
+            let records = try machine.simulation(for: "cluster.rollbacks", at: call.span).cluster.rollbackDocuments
             try machine.step(50 + records.count, at: call.span)
             return try machine.plain(records)
         },

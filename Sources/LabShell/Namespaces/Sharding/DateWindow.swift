@@ -14,7 +14,9 @@ extension Machine {
         var since = Int64.min
         do throws(CommandError) {
             if window["for"] != nil {
-                let exact = try Window(.document(window), now: world.cluster.now)
+                // A window counts from the start of virtual time, whichever clock the dates come from.
+                let now = world.simulation?.cluster.now ?? (world.date - VirtualDate.ms(0)) * 1_000
+                let exact = try Window(.document(window), now: now)
                 return (VirtualDate.ms(exact.from), VirtualDate.ms(exact.to))
             }
             if let last = window["last"] { since = world.date - (try Span.parse(last, named: "last")) / 1000 }

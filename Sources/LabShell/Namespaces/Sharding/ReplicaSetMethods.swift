@@ -53,7 +53,7 @@ extension Machine {
     fileprivate mutating func removeMember(_ call: Call) throws(Interruption) -> Value {
         let host = string(call[0])
         let span = call.span
-        let acceptsShortNames = world.rules.removesMembersByShortName
+        let acceptsShortNames = world.simulation?.rules.removesMembersByShortName ?? false
         return try reconfigure(call) { members throws(Interruption) in
             let hosts = members.map { $0.document?["host"]?.string ?? "" }
             let exact = hosts.firstIndex { $0 == host || $0.hasPrefix(host + ":") }
@@ -162,20 +162,26 @@ private let reading: [Method] = [
             "DeprecationWarning: .setSecondaryOk() is deprecated. Use .setReadPref(\"primaryPreferred\") instead\n"
                 + "Setting read preference from \"primary\" to \"primaryPreferred\"")
     },
-    Method(
-        "printReplicationInfo", [], .reads, "Prints the size and time span of the oplog.",
-        example: "rs.printReplicationInfo()"
-    ) {
-        (machine, call) throws(Interruption) in .string(try machine.replicationInfo(call))
-    },
-    Method(
-        "printSecondaryReplicationInfo", [], .reads, "Prints the secondaries' replication lag.",
-        example: "rs.printSecondaryReplicationInfo()"
-    ) {
-        (machine, call) throws(Interruption) in .string(try machine.secondaryReplicationInfo(call))
-    },
 ]
+
+/// `rs` and `db` both have these.
+func replicationReports(of owner: String) -> [Method] {
+    [
+        Method(
+            "printReplicationInfo", [], .reads, "Prints the size and time span of the oplog.",
+            example: "\(owner).printReplicationInfo()"
+        ) {
+            (machine, call) throws(Interruption) in .string(try machine.replicationInfo(call))
+        },
+        Method(
+            "printSecondaryReplicationInfo", [], .reads, "Prints the secondaries' replication lag.",
+            example: "\(owner).printSecondaryReplicationInfo()"
+        ) {
+            (machine, call) throws(Interruption) in .string(try machine.secondaryReplicationInfo(call))
+        },
+    ]
+}
 
 let replicaSetTable = namespace(
     "rs", "The replica set of the connection, as in mongosh: `db = connect(\"shard-01-a\")` connects to a member",
-    reading + changing)
+    reading + replicationReports(of: "rs") + changing)

@@ -106,6 +106,9 @@ private let zones: [Method] = [
         "removeShardFromZone", "removeShardFromZone", [.string("shard"), .string("zone")], fields: ["zone"],
         "Removes a shard from a zone.", example: "sh.removeShardFromZone(\"shard-01\", \"EU\")"),
     sending(
+        "removeShardTag", "removeShardFromZone", [.string("shard"), .string("zone")], fields: ["zone"],
+        "The old name of removeShardFromZone.", example: "sh.removeShardTag(\"shard-01\", \"EU\")"),
+    sending(
         "updateZoneKeyRange", "updateZoneKeyRange",
         [.string("namespace"), .document("min"), .document("max"), .any("zone")], fields: ["min", "max", "zone"],
         "Assigns a range of keys to a zone; null removes it from its zone.",
@@ -114,9 +117,14 @@ private let zones: [Method] = [
         "addTagRange", "updateZoneKeyRange",
         [.string("namespace"), .document("min"), .document("max"), .string("zone")], fields: ["min", "max", "zone"],
         "The old name of updateZoneKeyRange.", example: "sh.addTagRange(\"shop.orders\", { c: 0 }, { c: 9 }, \"EU\")"),
+    removingRange("removeRangeFromZone", [], "Removes a range of keys from its zone."),
+    removingRange("removeTagRange", [.string("zone").optional], "The old name of removeRangeFromZone."),
+]
+
+private func removingRange(_ name: String, _ ignored: [Parameter], _ summary: String) -> Method {
     Method(
-        "removeRangeFromZone", [.string("namespace"), .document("min"), .document("max")], .writes,
-        "Removes a range of keys from its zone.", example: "sh.removeRangeFromZone(\"shop.orders\", { c: 0 }, { c: 9 })"
+        name, [.string("namespace"), .document("min"), .document("max")] + ignored, .writes, summary,
+        example: "sh.\(name)(\"shop.orders\", { c: 0 }, { c: 9 })"
     ) {
         (machine, call) throws(Interruption) in
         let min = try machine.bson(of: call[1], at: call.span)
@@ -124,8 +132,8 @@ private let zones: [Method] = [
         return try machine.reply(
             [("updateZoneKeyRange", .string(machine.string(call[0]))), ("min", min), ("max", max), ("zone", .null)],
             on: "admin", call)
-    },
-]
+    }
+}
 
 private let balancer: [Method] = [
     sending("startBalancer", "balancerStart", [], fields: [], "Starts the balancer.", example: "sh.startBalancer()"),

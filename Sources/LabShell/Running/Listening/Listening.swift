@@ -11,7 +11,7 @@ extension Machine {
     /// Calls listeners, in order, for the events since the last call. Events that they cause themselves follow after they
     /// have returned.
     mutating func notifyListeners(at span: SourceSpan) throws(Interruption) {
-        guard listens else { return }
+        guard listens, let world = world.simulation else { return }
         isNotifying = true
         defer { isNotifying = false }
         state.client.listeners.notifiedCount = min(state.client.listeners.notifiedCount, world.eventCount)

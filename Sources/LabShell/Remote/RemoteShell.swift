@@ -1,0 +1,53 @@
+import BSON
+import ShellSyntax
+import SimKernel
+
+/// A shell on a real cluster. It is not a value: a copy would use transaction numbers twice, and nothing can be undone.
+package final class RemoteShell {
+    package let cluster: any RemoteCluster
+    private var shell: Shell
+
+    /// A step limit would end a long script halfway; Control-C is there for endless ones.
+    private static let limits = ShellLimits(
+        steps: 1 << 50, outputBytes: ShellLimits.command.outputBytes, objects: ShellLimits.command.objects)
+    private static let completionTimeout: Micros = .seconds(2 as Int64)
+
+    package init(_ cluster: any RemoteCluster) {
+        self.cluster = cluster
+        let address = Address(remote: cluster.address)
+        shell = Shell(database: address.database)
+        shell.rules.undoesAtStepLimit = false
+        shell.state.generator = Generator(seed: UInt64.random(in: .min ... .max))
+        shell.state.objectIDCounter = UInt32.random(in: .min ... .max)
+        shell.state.client.settings[Connection().identity] = address.options
+    }
+
+    package var database: String { shell.database }
+
+    /// The node that `db` is connected to; nil for the first connection.
+    package var node: String? { shell.state.client.connection.node }
+
+    package var variableNames: [String] { shell.variableNames }
+
+    /// Evaluates an input, once. What it did before an error or a `StopRequest` stays.
+    ///
+    /// - Parameter show: receives each output at once; without it the result has them.
+    package func run(_ source: String, show: ((Output) -> Void)? = nil) -> ShellResult {
+        switch Parser.parse(source) {
+        case .failure(let diagnostic): return ShellResult(error: ShellError(diagnostic))
+        case .success(let program):
+            return shell.evaluate(in: .remote(cluster), start: nil, limits: Self.limits) {
+                (machine) throws(Interruption) in
+                machine.show = show
+                return try machine.runAndPrint(program.statements)
+            }
+        }
+    }
+
+    /// See `Shell.complete`. It evaluates nothing, and gives up quickly if the cluster does not answer.
+    package func complete(_ line: String) -> [String] {
+        shell.complete(line) { command in
+            cluster.run(command, database: database, on: node, timeout: Self.completionTimeout)
+        }
+    }
+}

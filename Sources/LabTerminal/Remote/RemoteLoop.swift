@@ -1,0 +1,131 @@
+import LabEngine
+import LabShell
+import LabViews
+import SystemIO
+
+/// The loop of a shell on a real cluster. It has no session and no journal, so nothing can run an input again.
+struct RemoteLoop {
+    let shell: RemoteShell
+    let display: any Display
+    let surface: () -> Surface
+    let isScript: Bool
+    let isJSON: Bool
+    let canRedraw: Bool
+    var outcome = ScriptOutcome()
+
+    private var prompt: String { "[real] \(TerminalText.cleanLine(shell.database))> " }
+
+    mutating func run(_ reader: InputReader) throws -> PlayResult {
+        var isRunning = true
+        while isRunning {
+            let prompt: String = prompt
+            switch try reader.next(prompt: prompt, isVariable: shell.variableNames.contains) {
+            case .interrupted: continue
+            case .end:
+                if !isScript { try display.tell([""], word: "end") }
+                isRunning = false
+            case .text(let line, let isAsTyped):
+                if isScript { try echo(line) }
+                isRunning = try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil, depth: 0)
+                StopRequest.process.reset()
+            }
+        }
+        try display.tell([], word: "end")
+        return isScript ? outcome.result : .success
+    }
+
+    private func echo(_ line: String) throws {
+        if !line.allSatisfy(\.isWhitespace) { try display.echo(Secrets(in: line).redacted, prompt: prompt) }
+    }
+
+    /// False when the line asks to leave.
+    private mutating func handle(_ line: String, promptWidth: Int?, depth: Int) throws -> Bool {
+        let typed = TypedLine(line)
+        switch typed {
+        case .empty: break
+        case _ where typed.needsLab: try refuse("This command is only available in a lab. Type :help for a list.")
+        case .problem(let message): try refuse(message)
+        case .view("quit", _): return false
+        case .view("clear", _): if canRedraw { try Console.write("\u{1B}[H\u{1B}[2J") }
+        case .view(let word, let argument):
+            switch RemoteView(shell: shell, surface: surface()).lines(word, argument) {
+            case .success(let lines): try display.tell(lines, word: word)
+            case .failure(let problem): try refuse(problem.message)
+            }
+        case .input(.command(let text)):
+            if let path = LoadCall.path(in: text) { return try play(script: path, depth: depth) }
+            try perform(text, promptWidth: promptWidth)
+        case .input: try refuse(":undo is not available on a real cluster, where changes are permanent.")
+        }
+        return true
+    }
+
+    private mutating func refuse(_ message: String) throws {
+        outcome.noteProblem()
+        try display.problem(message)
+    }
+
+    /// Handles a script's inputs up to the first that fails. False when one asks to leave.
+    private mutating func play(script path: String, depth: Int) throws -> Bool {
+        let reader: InputReader
+        do throws(TerminalError) {
+            reader = try LoadCall.reader(of: path, depth: depth)
+        } catch {
+            try refuse(error.message)
+            return true
+        }
+        let failures: Int = outcome.failures
+        while case .text(let line, _) = try reader.next(prompt: prompt, isVariable: shell.variableNames.contains) {
+            try echo(line)
+            guard try handle(line, promptWidth: TextWidth.of(prompt), depth: depth + 1) else { return false }
+            if outcome.failures > failures {
+                try display.problem("\(path) stopped at its first error.")
+                break
+            }
+        }
+        return true
+    }
+
+    private mutating func perform(_ source: String, promptWidth: Int?) throws {
+        var width: Int? = promptWidth
+        var failure: (any Error)?
+        let show: (Output) -> Void = { [surface] output in
+            width = nil
+            do {
+                try Console.print(Self.lines(output, of: source, on: surface()).joined(separator: "\n"))
+            } catch {
+                failure = error
+                _ = StopRequest.process.make()
+            }
+        }
+        let result: ShellResult = shell.run(source, show: isJSON ? nil : show)
+        if let failure { throw failure }
+        let secrets = Secrets(in: source)
+        let error: ShellError? = result.error.map { Self.shown($0, without: secrets) }
+        if error != nil { outcome.noteProblem() }
+        if isJSON {
+            let output: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text)]
+            try JSONDisplay().show(output + (error.map { [.error($0, source: secrets.redacted)] } ?? []))
+        } else if let error {
+            let rows: [String] = ErrorText(surface: surface()).rows(error, in: secrets.redacted, promptWidth: width)
+            try display.tell(rows.map { surface().paint($0, .red) }, word: "error")
+        }
+    }
+
+    private static func lines(_ output: Output, of source: String, on surface: Surface) -> [String] {
+        if let brief = output.brief { return BriefText(surface: surface).lines(brief) }
+        let rows: [String] = ErrorText.rows(output.text)
+        return HelpLines.areShown(by: source) ? HelpLines.broken(rows, on: surface) : rows
+    }
+
+    private static func shown(_ error: ShellError, without secrets: Secrets) -> ShellError {
+        var error: ShellError = error
+        if StopRequest.process.isMade { error.remedy = "What was already sent to the cluster is not undone." }
+        guard !secrets.isEmpty else { return error }
+        error.span = nil
+        error.message = secrets.removed(from: error.message)
+        error.remedy = secrets.removed(from: error.remedy)
+        error.details = secrets.removed(from: error.details)
+        return error
+    }
+}
