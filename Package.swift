@@ -120,7 +120,7 @@ let package = Package(
         module("Handouts", ["LabLibrary", "LabMarkup"]),
         module(
             "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Passback", "CZlib"] + web),
-        module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "CPeerHeap"]),
+        module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "WireServer", "CPeerHeap"]),
         .executableTarget(
             name: "shardlab",
             dependencies: [
@@ -143,6 +143,7 @@ let package = Package(
         tests("CloudPlatformTests", ["CloudPlatform", "ElasticSwarm"]),
         tests("ElasticSwarmTests", ["ElasticSwarm"]),
         tests("LabSandboxTests", ["LabSandbox"]),
+        tests("MongoWireTests", ["MongoWire", "SimKernel"]),
         tests("LabShellTests", ["LabShell"]),
         tests("LabViewsTests", ["LabViews"], reading: ["Golden"]),
         tests("ScenesTests", ["Scenes", "LabShell"], reading: ["Golden"]),

@@ -205,7 +205,11 @@ class Translation:
     def runner_text(self, call: str, arguments: dict) -> str:
         if call in ("failPoint", "targetedFailPoint"):
             self.fail_points.add(arguments["failPoint"]["configureFailPoint"])
-            return f"db.adminCommand({literal(arguments['failPoint'])})"
+            point = dict(arguments["failPoint"])
+            if "data" in point:
+                # The shell plays the test's client, and has no application name.
+                point["data"] = {key: value for key, value in point["data"].items() if key != "appName"}
+            return f"db.adminCommand({literal(point)})"
         found = re.fullmatch(r"assert(Collection|Index)(Not)?Exists", call)
         if not found:
             raise NotApplicable(f"{call}, which looks into a driver")

@@ -39,8 +39,7 @@ class Sandbox:
         """Runs the admin command and returns its result."""
         if self._admin is None:
             self._admin = self.client()
-        command = {"shardlab": method, "arguments": list(arguments)}
-        return self._admin.admin.command(command, read_preference=pymongo.ReadPreference.PRIMARY_PREFERRED)["result"]
+        return self._admin.admin.command("shardlab", method, arguments=arguments)["result"]
 
     def stop(self):
         """Returns the exit status, which is 0 unless the sandbox has crashed."""

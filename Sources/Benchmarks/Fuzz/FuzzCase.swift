@@ -15,6 +15,7 @@ struct FuzzCase {
         case script, lab, submission
         case progressFile = "progress file"
         case growth = "growing value"
+        case wire = "wire messages"
     }
 
     let seed: UInt64
@@ -32,6 +33,7 @@ struct FuzzCase {
             case 0: .lab
             case 1: .submission
             case 2: .progressFile
+            case 6 where seed % 16 == 14: .wire
             case 7: .growth
             default: .script
             }
@@ -43,6 +45,7 @@ struct FuzzCase {
         switch kind {
         case .script: return try runScript(&input)
         case .growth: return runGrowth(input.growthScript())
+        case .wire: return (try input.sendWireMessages(seed: seed), nil)
         case .lab: return runLab(&input)
         case .submission: return try runSubmission(&input)
         case .progressFile: return try openProgress(&input)

@@ -24,6 +24,9 @@ extension CommandTable {
 }
 
 extension Cluster {
+    /// It is stored for a client that has not logged in yet.
+    private static let maxFirstMessageBytes = 16 * 1_024
+
     fileprivate mutating func saslStart(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["mechanism", "payload", "options", "autoAuthorize"])
         guard let text = try arguments.string("mechanism"), let mechanism = ScramMechanism(rawValue: text) else {
@@ -34,6 +37,9 @@ extension Cluster {
             )
         }
         let message = try Self.payload(arguments)
+        guard message.count <= Self.maxFirstMessageBytes || request.client.connection == nil else {
+            throw .badValue("The first SCRAM message may have at most \(Self.maxFirstMessageBytes) bytes")
+        }
         let directory = users
         let conversation = try ScramConversation(
             mechanism, database: request.database, message: message, nonce: clients[request.client].nonce + nonce()

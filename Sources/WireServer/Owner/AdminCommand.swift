@@ -29,7 +29,9 @@ extension LiveSandbox {
             let result: BSONValue = try perform(method, arguments)
             return ["result": result, "now": .date(current.sandbox.date), "ok": .double(1)]
         } catch {
-            return error.reply
+            guard error.extra?.contains("unknownNode") == true else { return error.reply }
+            let names: String = current.sandbox.cluster.nodeNames.joined(separator: ", ")
+            return CommandError.badValue("\(error.message) Available: \(names).").reply
         }
     }
 

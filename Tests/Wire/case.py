@@ -1,0 +1,26 @@
+"""The base of the tests, each of which has a sandbox of its own."""
+
+import time
+import unittest
+
+import raw
+from sandbox import Sandbox
+
+
+class SandboxCase(unittest.TestCase):
+    def start(self, *arguments):
+        """The test fails if the sandbox does not exit with status 0 afterwards."""
+        self.sandbox = Sandbox(*arguments)
+        self.addCleanup(self.sandbox.__exit__, None)
+        return self.sandbox
+
+    def connect(self, port=None):
+        connection = raw.Connection(port or self.sandbox.port)
+        self.addCleanup(connection.close)
+        return connection
+
+    def eventually(self, condition):
+        deadline = time.monotonic() + raw.TIMEOUT
+        while not condition():
+            self.assertLess(time.monotonic(), deadline, "the condition did not become true")
+            time.sleep(0.02)
