@@ -84,6 +84,8 @@ package struct Cluster: Sendable {
     var nextResharding: UInt32 = 1
     var joinCount = 0
     var expiryIsScheduled = false
+    /// Whether a collection or view was ever created with a collation. Until then commands do not look one up.
+    var hasDefaultCollations = false
     /// The size of all writes so far, from which the growth of the stored data can be estimated.
     package internal(set) var writtenBytes: Int64 = 0
     package var rules = ClusterRules()

@@ -49,7 +49,7 @@ package final class PipelineRun {
         case .match(let matcher): MatchRun(matcher, environment.constants)
         case .group(let stage): GroupRun(stage, environment)
         case .bucketAuto(let stage): BucketAutoRun(stage, environment)
-        case .sort(let pattern): SortRun(pattern, environment.budget)
+        case .sort(let pattern): SortRun(pattern, environment)
         case .limit(let count): LimitRun(count)
         case .skip(let count): SkipRun(count)
         case .unwind(let stage): UnwindRun(stage)

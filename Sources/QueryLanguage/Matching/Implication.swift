@@ -29,6 +29,9 @@ extension MatchPredicate {
     fileprivate func implies(_ other: MatchPredicate, isNested: Bool) -> Bool {
         switch other {
         case .exists: return needsValue(isNested: isNested)
+        case .collated(let wanted):
+            guard case .collated(let own) = self, own.collation == wanted.collation else { return false }
+            return own.keyed.implies(wanted.keyed, isNested: isNested)
         case .type(let types):
             if case .type(let own) = self { return own == types }
             return false
@@ -58,6 +61,7 @@ extension MatchPredicate {
             .greaterOrEqual(let value):
             value != .null
         case .isIn(let values, _): !values.contains(.null)
+        case .collated(let comparison): comparison.given.needsValue(isNested: isNested)
         case .not(let inner):
             // {a: []} matches {"a.b": {$ne: null}} and has no a.b.
             if !isNested, inner.count == 1, case .equal(.null) = inner[0] { true } else { false }
@@ -86,6 +90,7 @@ extension MatchPredicate {
         case .equal(let value): value != .null
         case .isIn(let values, _): !values.contains(.null)
         case .lessOrEqual(let value), .greaterOrEqual(let value): value != .null
+        case .collated(let comparison): comparison.given.isSparseSafe
         case .not: false
         default: true
         }

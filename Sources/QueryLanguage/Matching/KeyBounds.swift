@@ -113,10 +113,10 @@ package struct KeyBounds: Sendable, Hashable {
     }
 
     /// Whether a key's values lie in the intervals of the fields that `ranges` leave out.
-    package func admits(_ document: BSONDocument, _ paths: [[String]]) -> Bool {
+    package func admits(_ document: BSONDocument, _ paths: [[String]], _ collation: Collation) -> Bool {
         for place in rangedFields..<fields.count {
             guard let bounds = fields[place] else { continue }
-            let value = KeyRows.value(at: paths[place], of: document)
+            let value = collation.key(KeyRows.value(at: paths[place], of: document))
             guard bounds.intervals.contains(where: { $0.contains(value) }) else { return false }
         }
         return true
@@ -136,8 +136,15 @@ extension Matcher {
         isAlwaysTrue ? nil : KeyBounds(self, shape, arrays: arrays)
     }
 
-    /// The paths that the filter fixes to one value; an upsert starts from them.
+    /// The paths that the filter fixes to one value. A string under a collation is not fixed: others are equal to it.
     package func fixedPaths() -> [(path: FieldPath, value: BSONValue)] { Self.fixedPaths(root) }
+
+    /// The filter's equalities, which an upsert starts from.
+    func upsertPaths() -> [(path: FieldPath, value: BSONValue)] {
+        guard !collation.isSimple else { return fixedPaths() }
+        return Self.fixedPaths(
+            root.replacingPredicates { if case .collated(let inner) = $0 { inner.given } else { $0 } })
+    }
 
     private static func fixedPaths(_ node: MatchNode) -> [(path: FieldPath, value: BSONValue)] {
         switch node {

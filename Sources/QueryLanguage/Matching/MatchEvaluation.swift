@@ -77,6 +77,7 @@ extension MatchPredicate {
         case .isIn(let values, let patterns):
             return MatchComparison.contains(values, value)
                 || patterns.contains { MatchComparison.fits($0, value) }
+        case .collated(let comparison): return comparison.holds(value)
         case .exists: return value != nil
         case .type(let types): return value.map(types.contains) ?? false
         case .modulo(let divisor, let remainder):

@@ -32,6 +32,8 @@ package enum MatchPredicate: Sendable {
     case elementSatisfies([MatchPredicate])
     case bits(BitTest)
     case not([MatchPredicate])
+    /// A comparison with strings under a collation other than simple.
+    indirect case collated(CollatedComparison)
 }
 
 extension MatchPredicate {

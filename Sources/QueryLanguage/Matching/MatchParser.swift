@@ -26,7 +26,7 @@ struct MatchParser {
         var nodes: [MatchNode] = []
         nodes.reserveCapacity(2)
         for (key, value) in filter {
-            if FieldNames.startsWithDollar(key) {
+            if FieldNames.startsWithDollar(key), !FieldNames.isDBRefField(key) {
                 if let node = try logical(key, value) { nodes.append(node) }
             } else {
                 switch value {
@@ -95,7 +95,7 @@ struct MatchParser {
 
     static func isOperators(_ document: BSONDocument) -> Bool {
         guard let first = document.firstKey else { return false }
-        return FieldNames.startsWithDollar(first) && first != "$ref" && first != "$id"
+        return FieldNames.startsWithDollar(first) && !FieldNames.isDBRefField(first)
     }
 
     private mutating func predicates(_ document: BSONDocument) throws(CommandError) -> [MatchPredicate] {

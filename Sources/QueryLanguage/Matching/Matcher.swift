@@ -20,7 +20,7 @@ package struct Matcher: Sendable {
         self.filter = filter
         self.constants = constants
         let all = constants.variables.isEmpty ? variables : variables + constants.variables.keys
-        root = try MatchParser.parse(filter, variables: all)
+        root = try MatchParser.parse(filter, variables: all).collated(by: constants.collation)
         equalities = PlainEqualities(root)
         if filter.bytes.count > 512 { units = root.conditionCount / 32 }
     }
@@ -34,6 +34,8 @@ package struct Matcher: Sendable {
         self.root = root
         equalities = PlainEqualities(root)
     }
+
+    package var collation: Collation { constants.collation }
 
     package var isAlwaysTrue: Bool {
         if case .always = root { true } else { false }

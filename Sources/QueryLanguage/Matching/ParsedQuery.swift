@@ -37,6 +37,7 @@ extension MatchPredicate {
         case .greater(let value): ["$gt": value]
         case .greaterOrEqual(let value): ["$gte": value]
         case .isIn(let values, let patterns): patterns.isEmpty ? ["$in": .array(values)] : nil
+        case .collated(let comparison): comparison.given.parsedQuery
         case .exists: ["$exists": true]
         case .not(let inner):
             inner.count == 1 ? inner[0].parsedQuery.map { ["$not": .document($0)] } : nil

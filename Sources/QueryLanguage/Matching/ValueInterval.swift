@@ -33,6 +33,14 @@ package struct ValueInterval: Sendable, Hashable {
         "\(includesLow ? "[" : "(")\(low.serverText), \(high.serverText)\(includesHigh ? "]" : ")")"
     }
 
+    /// The same for an index with a collation, whose strings are sort keys.
+    package var collatedText: String {
+        let ends = [low, high].map { end in
+            end.string.map { "CollationKey(0x\(Hexadecimal.text(Array($0.utf8))))" } ?? end.serverText
+        }
+        return "\(includesLow ? "[" : "(")\(ends[0]), \(ends[1])\(includesHigh ? "]" : ")")"
+    }
+
     func contains(_ value: BSONValue) -> Bool {
         let below = BSONValue.compare(low, value)
         let above = BSONValue.compare(value, high)

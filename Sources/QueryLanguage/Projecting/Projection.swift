@@ -41,6 +41,7 @@ package struct Projection: Sendable {
         if isInclusion { try run.addComputed(tree, to: &result) }
         try WorkMeter.charge(elementMatches.count * document.bytes.count / 4_096)
         for (name, node) in elementMatches {
+            let node = node.collated(by: constants.collation)
             let found = document[name]?.array?.first { node.matchesElement(["e": .array([$0])]) }
             result[name] = found.map { .array([$0]) }
         }

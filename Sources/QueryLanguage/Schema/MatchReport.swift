@@ -5,8 +5,12 @@ import BSON
 ///     { operatorName: "$gt", specifiedAs: { a: { $gt: 5 } }, reason: "comparison failed", consideredValue: 1 }
 struct MatchReport {
     private let document: BSONDocument
+    private let collation: Collation
 
-    init(on document: BSONDocument) { self.document = document }
+    init(on document: BSONDocument, _ collation: Collation) {
+        self.document = document
+        self.collation = collation
+    }
 
     /// - Parameter wanted: Whether the filter should match; if not, as inside `$nor`, the report is about conditions that
     ///   are met.
@@ -33,7 +37,7 @@ struct MatchReport {
     }
 
     private func matches(_ filter: BSONDocument) -> Bool {
-        (try? Matcher(filter))?.matchesSafely(document) ?? false
+        (try? Matcher(filter, constants: .comparing(by: collation)))?.matchesSafely(document) ?? false
     }
 
     private func report(_ clauses: [BSONDocument], of name: String, wanted: Bool) -> BSONDocument {

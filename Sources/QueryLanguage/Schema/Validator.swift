@@ -6,12 +6,12 @@ package struct Validator: Sendable {
     private let matcher: Matcher
 
     /// Throws the server's error for an invalid filter, and for `$where` and `$text`.
-    package init(_ filter: BSONDocument) throws(CommandError) {
+    package init(_ filter: BSONDocument, collation: Collation = .simple) throws(CommandError) {
         for name in filter.keys where ["$where", "$text"].contains(name) {
             throw .badValue("\(name) is not allowed in this context")
         }
         self.filter = filter
-        matcher = try Matcher(filter)
+        matcher = try Matcher(filter, constants: .comparing(by: collation))
     }
 
     /// A document on which an `$expr` fails is not valid.
@@ -24,7 +24,7 @@ package struct Validator: Sendable {
             extra: [
                 "errInfo": [
                     "failingDocumentId": document["_id"] ?? .null,
-                    "details": .document(MatchReport(on: document).report(filter, wanted: true)),
+                    "details": .document(MatchReport(on: document, matcher.collation).report(filter, wanted: true)),
                 ]
             ])
     }

@@ -45,11 +45,11 @@ enum ElementOrder: Sendable {
         }
     }
 
-    func sorted(_ elements: [BSONValue]) -> [BSONValue] {
+    func sorted(_ elements: [BSONValue], _ collation: Collation) -> [BSONValue] {
         switch self {
         case .elements(let isDescending):
             return StableSort.sorted(elements) {
-                isDescending ? BSONValue.compare($1, $0) : BSONValue.compare($0, $1)
+                isDescending ? collation.compare($1, $0) : collation.compare($0, $1)
             }
         case .fields(let fields):
             if fields.count > 4 {
@@ -61,7 +61,7 @@ enum ElementOrder: Sendable {
             }
             return StableSort.sorted(keyed) { left, right in
                 for (place, field) in fields.enumerated() {
-                    let order = BSONValue.compare(left.key[place], right.key[place])
+                    let order = collation.compare(left.key[place], right.key[place])
                     if order != 0 { return field.isDescending ? -order : order }
                 }
                 return 0

@@ -4,6 +4,7 @@ import SimKernel
 /// A sort specification such as `{a: 1, "b.c": -1}`.
 package struct SortPattern: Sendable {
     package let fields: [Field]
+    private var collation = Collation.simple
 
     package struct Field: Sendable, Hashable {
         package let path: FieldPath
@@ -33,6 +34,12 @@ package struct SortPattern: Sendable {
         self.fields = fields
     }
 
+    package func collated(by collation: Collation) -> SortPattern {
+        var pattern = self
+        pattern.collation = collation
+        return pattern
+    }
+
     package var isEmpty: Bool { fields.isEmpty }
 
     /// `{$natural: 1}`: the order of the collection scan.
@@ -44,16 +51,20 @@ package struct SortPattern: Sendable {
     ///
     /// - Throws: BadValue (2) for fields in two different arrays.
     package func key(_ document: BSONDocument) throws(CommandError) -> KeyString {
-        let directions = fields.map { $0.isDescending ? -1 : 1 }
         if fields.count == 1, fields[0].path.parts.count == 1 {
             let value = document[metered: fields[0].path.parts[0]] ?? .null
-            if value.array == nil { return KeyString([value], directions: directions) }
+            if value.array == nil { return key(values: [value]) }
         }
         let found: KeyRows
         do throws(CommandError) { found = try KeyRows(fields.map(\.path.parts), of: document) } catch {
             throw error.code == 171 ? .badValue("cannot sort with keys that are parallel arrays") : error
         }
-        return found.rows.map { KeyString($0, directions: directions) }.min() ?? .lowest
+        return found.rows.map(key(values:)).min() ?? .lowest
+    }
+
+    /// The key of one value per field.
+    func key(values: [BSONValue]) -> KeyString {
+        KeyString(collation.keys(values), directions: fields.map { $0.isDescending ? -1 : 1 })
     }
 
     package func compare(_ a: BSONDocument, _ b: BSONDocument) throws(CommandError) -> Int {

@@ -4,7 +4,7 @@ import BSON
 struct ArrayFilters: Sendable {
     private var filters: [(identifier: String, node: MatchNode)] = []
 
-    init(_ documents: [BSONDocument]) throws(CommandError) {
+    init(_ documents: [BSONDocument], _ collation: Collation) throws(CommandError) {
         for document in documents {
             if document.contains("$expr") {
                 throw CommandError.notAllowed("$expr is not allowed in this context").inside(
@@ -29,7 +29,7 @@ struct ArrayFilters: Sendable {
             guard !filters.contains(where: { $0.identifier == name }) else {
                 throw .failedToParse("Found multiple array filters with the same top-level field name \(name)")
             }
-            filters.append((name, try MatchParser.parse(document)))
+            filters.append((name, try MatchParser.parse(document).collated(by: collation)))
         }
     }
 

@@ -16,7 +16,7 @@ package struct UpdateExpression: Sendable {
     package init(
         _ update: BSONValue, arrayFilters: [BSONDocument] = [], constants: ExpressionConstants = .none
     ) throws(CommandError) {
-        self.arrayFilters = try ArrayFilters(arrayFilters)
+        self.arrayFilters = try ArrayFilters(arrayFilters, constants.collation)
         switch update {
         case .array(let stages):
             guard arrayFilters.isEmpty else {
@@ -86,6 +86,7 @@ extension UpdateExpression {
             var result = document
             try WorkMeter.charge(stages.count / 8)
             for stage in stages { result = try stage.apply(to: result, constants) }
+            if constants.treatsIDLikeServer { return try replaced(document, by: result) }
             return try keepingID(of: document, in: result)
         case .operators(let operations):
             var run = UpdateRun(

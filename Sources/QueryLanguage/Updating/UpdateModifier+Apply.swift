@@ -13,8 +13,8 @@ extension UpdateModifier {
         switch self {
         case .set(let value), .setOnInsert(let value): return current == value ? .unchanged : .value(value)
         case .unset: return current == nil ? .unchanged : .removed
-        case .minimum(let value): return better(value, current) { $0 < 0 }
-        case .maximum(let value): return better(value, current) { $0 > 0 }
+        case .minimum(let value): return better(value, current, run) { $0 < 0 }
+        case .maximum(let value): return better(value, current, run) { $0 > 0 }
         case .increment, .multiply, .bit: return .value(try number(current, path, run))
         case .currentDate(let asTimestamp):
             return .value(asTimestamp ? .timestamp(run.constants.clusterTime) : .date(run.constants.now))
@@ -23,9 +23,11 @@ extension UpdateModifier {
         }
     }
 
-    private func better(_ value: BSONValue, _ current: BSONValue?, _ isBetter: (Int) -> Bool) -> Outcome {
+    private func better(_ value: BSONValue, _ current: BSONValue?, _ run: UpdateRun, _ isBetter: (Int) -> Bool)
+        -> Outcome
+    {
         guard let current else { return .value(value) }
-        return isBetter(BSONValue.compare(value, current)) ? .value(value) : .unchanged
+        return isBetter(run.constants.collation.compare(value, current)) ? .value(value) : .unchanged
     }
 
     private func number(_ current: BSONValue?, _ path: FieldPath, _ run: UpdateRun) throws(CommandError) -> BSONValue {
@@ -88,10 +90,11 @@ extension UpdateModifier {
     private func applyToArray(
         _ current: BSONValue?, _ path: FieldPath, _ run: UpdateRun
     ) throws(CommandError) -> Outcome {
+        let collation = run.constants.collation
         switch self {
         case .push(let push):
             guard let elements = try array(current, orEmpty: true, run, path) else { return .unchanged }
-            return .value(.array(push.apply(to: elements)))
+            return .value(.array(push.apply(to: elements, collation)))
         case .addToSet(let values):
             if let current, current.array == nil {
                 throw .badValue(
@@ -101,7 +104,7 @@ extension UpdateModifier {
             let elements = current?.array ?? []
             try WorkMeter.charge(comparing: values.count, with: elements.count + values.count / 2)
             var result = elements
-            for value in values where !result.contains(where: { BSONValue.compare($0, value) == 0 }) {
+            for value in values where !result.contains(where: { collation.compare($0, value) == 0 }) {
                 result.append(value)
             }
             return current != nil && result.count == elements.count ? .unchanged : .value(.array(result))
@@ -114,10 +117,11 @@ extension UpdateModifier {
                 ? .unchanged : .value(.array(Array(first ? elements.dropFirst() : elements.dropLast())))
         case .pull(let condition):
             try WorkMeter.charge(comparing: current?.array?.count ?? 0, with: 2)
-            return try removing(current) { condition.fits($0) }
+            let collated = condition.collated(by: collation)
+            return try removing(current) { collated.fits($0, collation) }
         case .pullAll(let values):
             try WorkMeter.charge(comparing: values.count, with: current?.array?.count ?? 0)
-            return try removing(current) { element in values.contains { BSONValue.compare($0, element) == 0 } }
+            return try removing(current) { element in values.contains { collation.compare($0, element) == 0 } }
         default: return .unchanged
         }
     }
@@ -148,9 +152,18 @@ extension UpdateRun {
 }
 
 extension PullCondition {
-    func fits(_ element: BSONValue) -> Bool {
+    func collated(by collation: Collation) -> PullCondition {
         switch self {
-        case .equal(let value): return BSONValue.compare(element, value) == 0
+        case .predicates(let predicates) where !collation.isSimple:
+            .predicates(predicates.map { $0.collated(by: collation) })
+        case .filter(let node): .filter(node.collated(by: collation))
+        default: self
+        }
+    }
+
+    func fits(_ element: BSONValue, _ collation: Collation) -> Bool {
+        switch self {
+        case .equal(let value): return collation.compare(element, value) == 0
         case .predicates(let predicates):
             var offset: Int?
             return predicates.allSatisfy { $0.holds(element, offset: &offset) }

@@ -60,7 +60,7 @@ struct PushModifier: Sendable {
     /// Whether it only adds values at the end.
     var isPlain: Bool { position == nil && slice == nil && order == nil }
 
-    func apply(to elements: [BSONValue]) -> [BSONValue] {
+    func apply(to elements: [BSONValue], _ collation: Collation) -> [BSONValue] {
         var result = elements
         let place: Int
         if let position {
@@ -70,7 +70,7 @@ struct PushModifier: Sendable {
             place = elements.count
         }
         result.insert(contentsOf: values, at: place)
-        if let order { result = order.sorted(result) }
+        if let order { result = order.sorted(result, collation) }
         return slice.map { ArraySlicing.slice(result, count: $0) } ?? result
     }
 }

@@ -30,7 +30,7 @@ extension UpdateExpression {
     ) throws(CommandError) -> BSONDocument {
         var base = BSONDocument()
         var seen: [FieldPath] = []
-        for (path, value) in matcher.fixedPaths() where !isReplacement || path.parts[0] == "_id" {
+        for (path, value) in matcher.upsertPaths() where !isReplacement || path.parts[0] == "_id" {
             if let other = seen.first(where: { $0.isPrefix(of: path) || path.isPrefix(of: $0) }) {
                 let which =
                     other == path

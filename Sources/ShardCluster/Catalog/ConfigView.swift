@@ -1,4 +1,5 @@
 package import BSON
+import QueryLanguage
 import SimKernel
 
 /// The collections of the config database, whose documents are created from the catalog when they are read.
@@ -84,6 +85,7 @@ extension Cluster {
             "uuid": .binary(entry.uuid), "key": .document(entry.pattern.document), "unique": .bool(entry.unique),
             "noBalance": .bool(entry.noBalance),
         ]
+        document["defaultCollation"] = defaultCollation(of: entry.namespace).document.map(BSONValue.document)
         if let bytes = entry.maxChunkSizeBytes { document.append("maxChunkSizeBytes", .int64(bytes)) }
         if entry.unsplittable { document.append("unsplittable", true) }
         if let phase = entry.defragmentation {

@@ -1,12 +1,19 @@
 package import BSON
+import QueryLanguage
 
 /// A view: what a pipeline makes of a collection, or of another view, of the same database.
 package struct ViewDefinition: Sendable {
     package var viewOn: String
     package var pipeline: [BSONValue]
+    /// A view does not inherit its collection's collation.
+    var collation = Collation.simple
 
     /// As in `listCollections`: `{ viewOn: "orders", pipeline: [{ $match: { paid: true } }] }`.
-    package var options: BSONDocument { ["viewOn": .string(viewOn), "pipeline": .array(pipeline)] }
+    package var options: BSONDocument {
+        var options: BSONDocument = ["viewOn": .string(viewOn), "pipeline": .array(pipeline)]
+        if let collation = collation.document { options.append("collation", .document(collation)) }
+        return options
+    }
 
     /// The collections and views that it reads: `viewOn`, and those that its stages join.
     var sources: [String] {

@@ -50,7 +50,6 @@ struct CommandArguments {
     private struct Survey {
         /// The first unknown field.
         var unknown: String?
-        var hasCollation = false
         var hasSwitches = false
         var names = FieldNameFilter()
     }
@@ -63,7 +62,6 @@ struct CommandArguments {
             while cursor.next() {
                 survey.names.insert(cursor.keyBytes)
                 if cursor.key(isOneOf: fields) {
-                    if cursor.keyEquals("collation") { survey.hasCollation = true }
                     if cursor.key(isOneOf: switches) { survey.hasSwitches = isCommand }
                 } else if !isCommand || !cursor.key(isOneOf: generic) {
                     survey.unknown = cursor.key
@@ -76,7 +74,6 @@ struct CommandArguments {
 
     private func check(_ survey: Survey) throws(CommandError) {
         if let name = survey.unknown { throw Self.unknown(name, of: command) }
-        if survey.hasCollation { try checkCollation() }
         guard survey.hasSwitches else { return }
         for option in Self.switches { _ = try bool(option.description) }
     }
@@ -84,25 +81,6 @@ struct CommandArguments {
     private static func unknown(_ name: String, of command: String) -> CommandError {
         CommandError(
             code: 40415, codeName: "IDLUnknownField", message: "BSON field '\(command).\(name)' is an unknown field.")
-    }
-
-    /// Strings are compared byte by byte, as in the simple collation.
-    ///
-    /// - Throws: TypeMismatch (14), IDLFailedToParse (40414), CommandNotSupported (115) for any other collation.
-    private func checkCollation() throws(CommandError) {
-        guard let collation = try document("collation") else { return }
-        guard let locale = collation["locale"] else {
-            throw CommandError(
-                code: 40414, codeName: "IDLFailedToParse",
-                message: "BSON field 'collation.locale' is missing but a required field")
-        }
-        guard let name = locale.string else {
-            throw .typeMismatch(
-                "BSON field 'collation.locale' is the wrong type '\(locale.typeName)', expected type 'string'")
-        }
-        guard name == "simple" else {
-            throw .commandNotSupported("\(command) with a collation other than simple is not available in this cluster")
-        }
     }
 
     subscript(field: String) -> BSONValue? { names.mayContain(field) ? document[field] : nil }

@@ -83,11 +83,14 @@ extension Cluster {
 
     /// The shards that a command targets. An invalid command targets none, so that it runs and fails.
     private func shards(of target: DocumentTarget, _ request: CommandRequest, in table: RoutingTable) -> [ShardID] {
-        target.documents(in: request.document).flatMap { document -> [ShardID] in
+        // Every collation other than simple targets the same shards.
+        let isCollated = target.hasCollation(in: request.document)
+        let collation = isCollated ? Collation.english : defaultCollation(of: table.namespace)
+        return target.documents(in: request.document).flatMap { document -> [ShardID] in
             if target == .newDocuments {
                 return (try? table.pattern.key(of: document)).map { [table.shard(owning: $0)] } ?? []
             }
-            guard let matcher = try? Matcher(document) else { return [] }
+            guard let matcher = try? Matcher(document, constants: .comparing(by: collation)) else { return [] }
             return table.shards(matching: matcher, rules: rules)
         }
     }

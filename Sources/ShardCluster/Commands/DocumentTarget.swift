@@ -13,6 +13,15 @@ enum DocumentTarget: Sendable, Hashable {
     /// The `ops` of a bulkWrite, each with a collection of its own; see `Cluster.writes(in:)`.
     case operations
 
+    /// Whether the command or one of its statements names a collation other than simple.
+    func hasCollation(in command: BSONDocument) -> Bool {
+        func isCollated(_ options: BSONDocument?) -> Bool {
+            options?["collation"]?.document?["locale"]?.string ?? "simple" != "simple"
+        }
+        guard case .statements(let field) = self else { return isCollated(command) }
+        return (command[field]?.array ?? []).contains { isCollated($0.document) }
+    }
+
     /// The filters, or the new documents of an insert.
     func documents(in command: BSONDocument) -> [BSONDocument] {
         switch self {

@@ -76,6 +76,6 @@ extension Cluster {
                     : stored?.options?.document ?? [:]))
         entry.append("info", .document(info))
         guard !isOplog else { return }
-        entry.append("idIndex", .document(["v": 2, "key": .document(["_id": 1]), "name": "_id_"]))
+        entry.append("idIndex", .document((stored?.indexes.first ?? .id).document))
     }
 }

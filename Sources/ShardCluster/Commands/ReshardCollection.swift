@@ -15,6 +15,8 @@ extension Cluster {
         let entry = try trackedCollection(arguments.namespace())
         let pattern = try ShardKeyPattern(arguments.require(arguments.document("key"), "key"))
         guard try arguments.bool("unique") != true else { throw .badValue("The unique field must be false") }
+        try arguments.requireSimpleCollation(of: "reshardCollection")
+        try IndexSpec(key: pattern.document).requireCollation(ofCollection: defaultCollation(of: entry.namespace))
         let zones = try reshardingZones(arguments, of: entry.namespace, pattern)
         let distribution = try shardDistribution(arguments, pattern)
         let redistributes = try arguments.bool("forceRedistribution") ?? false

@@ -23,6 +23,8 @@ extension Cluster {
         let pattern = try ShardKeyPattern(arguments.require(arguments.document("key"), "key"))
         let unique = try arguments.bool("unique") ?? false
         guard !(unique && pattern.isHashed) else { throw Self.uniqueHashed }
+        try arguments.requireSimpleCollation(of: "shardCollection", default: defaultCollation(of: name))
+        try IndexSpec(key: pattern.document).requireCollation(ofCollection: defaultCollation(of: name))
         let reply: BSONDocument = ["collectionsharded": .string(name.text)]
         if let entry = catalog.collections[name], !entry.unsplittable {
             try requireSame(entry, pattern: pattern, unique: unique)

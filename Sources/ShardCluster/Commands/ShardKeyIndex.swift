@@ -45,25 +45,28 @@ struct ShardKeyIndexes {
         guard try !isSupported() else { return }
         throw .invalidOptions(
             "Please create an index that starts with the proposed shard key before \(purpose.rawValue)"
-                + (stored.indexes.contains(where: \.sparse) ? "  " + sparseFaults : ""))
+                + (optionFaults.isEmpty ? "" : "  " + optionFaults))
     }
 
     /// Shards can enforce uniqueness only within a shard key.
     func requireCompatibleUniqueIndexes() throws(CommandError) {
         for index in stored.indexes where index.unique || index.prepareUnique {
-            guard index.key.firstKey != "_id", !pattern.isPrefix(of: index.key) else { continue }
+            guard index.key.firstKey != "_id", !pattern.allowsUnique(index) else { continue }
             throw .invalidOptions(
                 "can't shard collection '\(stored.namespace)' with unique index on \(index.key.serverText), proposed "
-                    + "shard key \(pattern.document.serverText) and collation {}. Uniqueness can't be maintained unless "
-                    + "shard key is a prefix and has simple collation")
+                    + "shard key \(pattern.document.serverText) and collation \(index.collation.serverText). "
+                    + "Uniqueness can't be maintained unless shard key is a prefix and has simple collation")
         }
     }
 
-    private func isCandidate(_ index: IndexSpec) -> Bool { !index.sparse && pattern.isExactPrefix(of: index.key) }
+    private func isCandidate(_ index: IndexSpec) -> Bool {
+        !index.sparse && index.collation.isSimple && pattern.isExactPrefix(of: index.key)
+    }
 
-    private var sparseFaults: String {
-        stored.indexes.filter(\.sparse).map {
-            "Index name: \"\($0.name)\" cannot be used for sharding because [ Index key is sparse. ]"
+    private var optionFaults: String {
+        stored.indexes.filter { $0.sparse || !$0.collation.isSimple && pattern.isExactPrefix(of: $0.key) }.map {
+            let reason = $0.sparse ? "Index key is sparse." : "Index has a non-simple collation."
+            return "Index name: \"\($0.name)\" cannot be used for sharding because [ \(reason) ]"
         }.joined(separator: " ")
     }
 
@@ -72,6 +75,7 @@ struct ShardKeyIndexes {
         var reasons = ""
         if index.filter != nil { reasons += " Index key is partial." }
         if index.spec.sparse { reasons += " Index key is sparse." }
+        if !index.spec.collation.isSimple { reasons += " Index has a non-simple collation." }
         if !pattern.isExactPrefix(of: index.spec.key) { reasons += " Shard key is not a prefix of index key." }
         if reasons.isEmpty, index.isMultikey { reasons = " Index key is multikey." }
         return reasons.isEmpty ? nil : "Index \(index.spec.name) cannot be used for sharding because:\(reasons)"
@@ -105,6 +109,9 @@ extension ShardKeyPattern {
         let names = key.keys
         return fields.count <= names.count && zip(fields, names).allSatisfy { $0.name == $1 }
     }
+
+    /// Whether shards can enforce an index's uniqueness, because equal keys are on the same shard.
+    func allowsUnique(_ index: IndexSpec) -> Bool { isPrefix(of: index.key) && index.collation.isSimple }
 
     /// Whether an index begins with the shard key, with the same directions.
     func isExactPrefix(of key: BSONDocument) -> Bool { shape.isPrefix(of: KeyShape(key)) }

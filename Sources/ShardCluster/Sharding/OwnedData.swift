@@ -121,7 +121,7 @@ extension ShardKeyPattern {
 
     /// Whether an index begins with the shard key's fields, as the server requires for sharding.
     package func isSupported(by index: IndexSpec) -> Bool {
-        guard !index.sparse, index.partialFilter == nil else { return false }
+        guard !index.sparse, index.partialFilter == nil, index.collation.isSimple else { return false }
         var indexed = index.key.makeIterator()
         for field in fields {
             guard let (name, kind) = indexed.next(), name == field.name else { return false }
@@ -148,6 +148,8 @@ extension StoredCollection {
         var multikey: String?
         for place in storedIndexes.indices {
             let definition = storedIndexes[place].definition
+            // The key `{_id: 1}` with a collated index belongs to an unsharded collection, whose one chunk has all keys.
+            guard definition.fields.collation.isSimple || place == 0 else { continue }
             guard definition.holdsAll, pattern.shape.isPrefix(of: definition.shape) else { continue }
             if !storedIndexes[place].isMultikey { return definition.spec.name }
             if multikey == nil { multikey = definition.spec.name }

@@ -28,11 +28,14 @@ package final class CollectionOptions: Sendable {
     package let validator: Validator?
     package let validationLevel: ValidationLevel?
     package let validationAction: ValidationAction?
+    /// The default of commands and indexes, and the collation of the `_id` index.
+    package let collation: Collation
 
     package init(
         capped: Capped? = nil, validator: Validator? = nil, validationLevel: ValidationLevel? = nil,
-        validationAction: ValidationAction? = nil
+        validationAction: ValidationAction? = nil, collation: Collation = .simple
     ) {
+        self.collation = collation
         self.capped = capped
         self.validator = validator
         self.validationLevel = validationLevel
@@ -50,6 +53,7 @@ package final class CollectionOptions: Sendable {
         if let validator { document.append("validator", .document(validator.filter)) }
         if let validationLevel { document.append("validationLevel", .string(validationLevel.rawValue)) }
         if let validationAction { document.append("validationAction", .string(validationAction.rawValue)) }
+        if let collation = collation.document { document.append("collation", .document(collation)) }
         return document
     }
 

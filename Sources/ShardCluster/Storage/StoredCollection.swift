@@ -27,7 +27,7 @@ package struct StoredCollection: Sendable {
         self.uuid = uuid
         self.options = options
         self.hash = hash
-        storedIndexes = [try StoredIndex(.id, hash: hash)]
+        storedIndexes = [try StoredIndex(.id(options?.collation ?? .simple), hash: hash)]
         for spec in indexes where spec.name != IndexSpec.id.name {
             storedIndexes.append(try StoredIndex(spec, hash: hash))
         }
@@ -59,8 +59,11 @@ package struct StoredCollection: Sendable {
 
     /// The stored document with this `_id`; nil for a generated one.
     package func record(withID id: BSONValue) -> RecordID? {
-        storedIndexes[0].tree.firstRecord(IndexKey(id)).map(RecordID.init(raw:))
+        storedIndexes[0].tree.firstRecord(key(ofID: id)).map(RecordID.init(raw:))
     }
+
+    /// The key in the `_id` index.
+    func key(ofID id: BSONValue) -> IndexKey { IndexKey(options?.collation.key(id) ?? id) }
 
     func position(ofIndex name: String) throws(CommandError) -> Int {
         guard let position = storedIndexes.firstIndex(where: { $0.spec.name == name }) else {

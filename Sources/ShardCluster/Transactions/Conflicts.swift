@@ -119,7 +119,7 @@ extension StoredCollection {
     func document(withID id: BSONValue) -> BSONDocument? { record(withID: id).flatMap(document) }
 
     func idKey(_ id: BSONValue, on shard: ShardID) -> LockKey {
-        LockKey(shard: shard, namespace: namespace, index: IndexSpec.id.name, key: IndexKey(KeyString(id)))
+        LockKey(shard: shard, namespace: namespace, index: IndexSpec.id.name, key: key(ofID: id))
     }
 
     /// A document's keys in the unique indexes.

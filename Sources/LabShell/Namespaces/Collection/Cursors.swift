@@ -166,8 +166,8 @@ private let cursorSettings: [Method] = [
     setting("skip", .number("count"), "Skips the first documents.", example: "5"),
     setting("projection", .document("fields"), "Selects the returned fields.", example: "{ qty: 1 }"),
     setting(
-        "collation", .document("collation"), "How strings are compared: only { locale: \"simple\" } is supported.",
-        example: "{ locale: \"simple\" }"),
+        "collation", .document("collation"), "Sets how strings are compared.",
+        example: "{ locale: \"en\", strength: 2 }"),
     setting("hint", .of(.stringOrDocument, "index"), "The index to use.", example: "{ qty: 1 }"),
     setting("batchSize", .number("count"), "Sets the number of documents per batch.", example: "5"),
     setting("comment", .any("comment"), "Adds a comment for logs.", example: "\"nightly report\""),

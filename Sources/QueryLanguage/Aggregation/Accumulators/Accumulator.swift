@@ -35,11 +35,12 @@ package struct Accumulator: Sendable {
     ///
     /// - Throws: 7548607 if the number of values is not a positive whole number.
     func begin(_ id: BSONValue, _ constants: ExpressionConstants) throws(CommandError) -> AccumulatorState {
-        guard let count else { return AccumulatorState(kind) }
+        guard let count else { return AccumulatorState(kind, constants.collation) }
         guard let number = try count.evaluate(id.document ?? [:], constants)?.int64, number > 0 else {
             throw .location(7_548_607, Self.wrongCount)
         }
-        return AccumulatorState(kind, keeping: Int(clamping: min(number, Int64(AccumulatorState.valueLimit))))
+        return AccumulatorState(
+            kind, constants.collation, keeping: Int(clamping: min(number, Int64(AccumulatorState.valueLimit))))
     }
 
     private static let wrongCount = "parameter 'n' must be coercible to a positive 64-bit integer"

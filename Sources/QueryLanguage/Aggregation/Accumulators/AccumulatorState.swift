@@ -5,6 +5,7 @@ import SimKernel
 struct AccumulatorState: Sendable {
     private let kind: AccumulatorKind
     private let maxCount: Int
+    private let collation: Collation
     private var sum = NumberSum()
     private var count: Int64 = 0
     private var value: BSONValue?
@@ -24,7 +25,8 @@ struct AccumulatorState: Sendable {
     static let valueLimit = 1_000_000
 
     /// - Parameter maxCount: How many values `$topN` and similar accumulators return.
-    init(_ kind: AccumulatorKind, keeping maxCount: Int = 1) {
+    init(_ kind: AccumulatorKind, _ collation: Collation, keeping maxCount: Int = 1) {
+        self.collation = collation
         self.kind = kind
         self.maxCount = maxCount
     }
@@ -52,7 +54,7 @@ struct AccumulatorState: Sendable {
             if let new { try collect(new) }
         case .addToSet:
             guard let new else { return }
-            let key = KeyString(new)
+            let key = KeyString(collation.key(new))
             try WorkMeter.charge(key.bytes.count / 256)
             guard seen.insert(key).inserted else { return }
             valueBytes += StepBudget.entryBytes + key.bytes.count
@@ -72,7 +74,7 @@ struct AccumulatorState: Sendable {
             if let new, !new.isNullish { try collect(new) }
         case .ranked(let pattern, _, _):
             try collect(new ?? .null)
-            let key = try pattern.key(document ?? BSONDocument())
+            let key = try pattern.collated(by: collation).key(document ?? BSONDocument())
             valueBytes += StepBudget.entryBytes + key.bytes.count
             keys.append(key)
         }
@@ -94,7 +96,7 @@ struct AccumulatorState: Sendable {
 
     private mutating func keep(_ new: BSONValue?, _ isBetter: (Int) -> Bool) {
         guard let new, !new.isNullish else { return }
-        if value.map({ isBetter(BSONValue.compare(new, $0)) }) ?? true { set(new) }
+        if value.map({ isBetter(collation.compare(new, $0)) }) ?? true { set(new) }
     }
 
     /// Welford's recurrence.
@@ -124,9 +126,9 @@ struct AccumulatorState: Sendable {
         case .minimum, .maximum, .first, .last: return value ?? .null
         case .push, .addToSet, .firstN: return .array(values)
         case .lastN: return .array(Array(values.suffix(maxCount)))
-        case .minN: return .array(Array(StableSort.sorted(values, by: BSONValue.compare).prefix(maxCount)))
+        case .minN: return .array(Array(StableSort.sorted(values, by: collation.compare).prefix(maxCount)))
         case .maxN:
-            return .array(Array(StableSort.sorted(values) { BSONValue.compare($1, $0) }.prefix(maxCount)))
+            return .array(Array(StableSort.sorted(values) { collation.compare($1, $0) }.prefix(maxCount)))
         case .deviation(let isSample):
             let divisor = count - (isSample ? 1 : 0)
             return divisor > 0 ? .double(Arithmetic.sqrt(squares / Double(divisor))) : .null

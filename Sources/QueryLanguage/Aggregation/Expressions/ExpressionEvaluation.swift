@@ -24,7 +24,7 @@ extension Expression {
             }
             return .array(values)
         case .call(let function, let operands):
-            return try Self.call(function, try Self.values(of: operands, scope, held), held)
+            return try Self.call(function, try Self.values(of: operands, scope, held), scope, held)
         case .and(let operands):
             for operand in operands where try !operand.isTrue(scope, held) { return .bool(false) }
             return .bool(true)
@@ -141,9 +141,14 @@ extension Expression {
 
     @inline(__always)
     private static func call(
-        _ function: ExpressionOperator, _ operands: [BSONValue?], _ held: Int
+        _ function: ExpressionOperator, _ operands: [BSONValue?], _ scope: ExpressionScope, _ held: Int
     ) throws(CommandError) -> BSONValue? {
-        let result = try function.body(operands)
+        let result: BSONValue?
+        if !scope.constants.collation.isSimple, let body = function.comparingBody {
+            result = try body(operands, scope.constants.collation)
+        } else {
+            result = try function.body(operands)
+        }
         _ = try ValueLimits.admit(result, level: 0, held: held)
         return result
     }
@@ -191,7 +196,7 @@ extension Expression {
     ) throws(CommandError) -> BSONValue? {
         let values = try values(of: operands, scope, held)
         do throws(CommandError) {
-            let result = try call(function, values, held)
+            let result = try call(function, values, scope, held)
             guard values[0].isNullish, let onNull else { return result }
             return try onNull.evaluate(scope, held: held)
         } catch {

@@ -4,9 +4,13 @@ import BSON
 package struct ExpressionOperator: Sendable {
     typealias Body = @Sendable ([BSONValue?]) throws(CommandError) -> BSONValue?
 
+    typealias ComparingBody = @Sendable ([BSONValue?], Collation) throws(CommandError) -> BSONValue?
+
     let name: String
     let parameters: Parameters
     let body: Body
+    /// The function of an operator that compares values, for a collation other than simple.
+    private(set) var comparingBody: ComparingBody?
 
     enum Parameters: Sendable, Hashable {
         /// `{$op: x}` or `{$op: [x, y]}`.
@@ -24,6 +28,13 @@ package struct ExpressionOperator: Sendable {
         self.name = name
         self.parameters = parameters
         self.body = body
+    }
+
+    /// An operator whose result depends on the collation.
+    static func comparing(_ name: String, _ parameters: Parameters, _ body: @escaping ComparingBody) -> Self {
+        var function = Self(name, parameters) { operands throws(CommandError) in try body(operands, .simple) }
+        function.comparingBody = body
+        return function
     }
 
     /// An operator with exactly `count` operands.

@@ -79,7 +79,7 @@ struct ExpressionParser {
         }
         var fields: [(name: String, value: Expression)] = []
         for (key, value) in document {
-            guard !FieldNames.startsWithDollar(key) else {
+            guard !FieldNames.startsWithDollar(key) || FieldNames.isDBRefField(key) else {
                 throw .location(
                     16410, "FieldPath field names may not start with '$'. Consider using $getField or $setField.")
             }

@@ -11,6 +11,11 @@ package struct ExpressionConstants: Sendable {
     package var variables: BSONDocument
     /// Nil where no command is run, as when a query is only checked.
     let random: RandomNumbers?
+    /// How the command compares strings.
+    package var collation = Collation.simple
+    /// Whether `$sort` by `_id` alone compares arrays as a whole, and a pipeline update keeps `_id` in front. Only a replay
+    /// of older work turns it off.
+    package var treatsIDLikeServer = true
 
     package init(
         now: Int64, clusterTime: BSONTimestamp, variables: BSONDocument = [:], random: RandomNumbers? = nil
@@ -49,6 +54,13 @@ package struct ExpressionConstants: Sendable {
     }
 
     package static let none = ExpressionConstants(now: 0, clusterTime: BSONTimestamp(raw: 0))
+
+    /// No constants except a collation, for filters that outlive a command or get their variables later.
+    package static func comparing(by collation: Collation) -> ExpressionConstants {
+        var constants = none
+        constants.collation = collation
+        return constants
+    }
 }
 
 /// The document and the variables that an expression can use.

@@ -74,13 +74,14 @@ extension ExpressionParser {
         let document = try ArgumentErrors.of("$sortArray").check(
             operand, of: "$sortArray", allowed: ["input", "sortBy"])
         let order = try ElementOrder(sorting: document["sortBy"] ?? .null)
-        let function = ExpressionOperator("$sortArray", 1) { operands throws(CommandError) in
+        let function = ExpressionOperator.comparing("$sortArray", .positional(1...1)) {
+            (operands, collation) throws(CommandError) in
             guard let input = operands[0], !input.isNullish else { return .null }
             guard let elements = input.array else {
                 throw .location(
                     2_942_504, "The input argument to $sortArray must be an array, but was of type: \(input.typeName)")
             }
-            return .array(order.sorted(elements))
+            return .array(order.sorted(elements, collation))
         }
         return .call(function, [try parse(document["input"] ?? .null)])
     }

@@ -48,13 +48,13 @@ extension ExpressionOperator {
             }
             return .array(result)
         },
-        ExpressionOperator("$in", 2) { operands throws(CommandError) in
+        .comparing("$in", .positional(2...2)) { (operands, collation) throws(CommandError) in
             guard let elements = operands[1]?.array else {
                 throw .location(40081, "$in requires an array as a second argument, found: \(operands[1].typeName)")
             }
-            return .bool(elements.contains { order($0, operands[0]) == 0 })
+            return .bool(elements.contains { order($0, operands[0], collation) == 0 })
         },
-        ExpressionOperator("$indexOfArray", .positional(2...4)) { operands throws(CommandError) in
+        .comparing("$indexOfArray", .positional(2...4)) { (operands, collation) throws(CommandError) in
             guard let input = operands[0], !input.isNullish else { return .null }
             guard let elements = input.array else {
                 throw .location(40090, "$indexOfArray requires an array as a first argument, found: \(input.typeName)")
@@ -62,7 +62,7 @@ extension ExpressionOperator {
             let start = try bound("$indexOfArray", operands, 2) ?? 0
             let end = min(try bound("$indexOfArray", operands, 3) ?? elements.count, elements.count)
             guard start < end else { return .int32(-1) }
-            let place = elements[start..<end].firstIndex { order($0, operands[1]) == 0 }
+            let place = elements[start..<end].firstIndex { order($0, operands[1], collation) == 0 }
             return .int32(Int32(clamping: place ?? -1))
         },
         ExpressionOperator("$slice", .positional(2...3)) { operands throws(CommandError) in try slice(operands) },

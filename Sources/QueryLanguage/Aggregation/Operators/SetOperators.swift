@@ -4,25 +4,27 @@ import SimKernel
 extension ExpressionOperator {
     /// Operators that treat arrays as sets. Results are sorted and have no duplicates.
     static let sets: [ExpressionOperator] = [
-        ExpressionOperator("$setUnion", atLeast: 0) { operands throws(CommandError) in
+        .comparing("$setUnion", .positional(0...Int.max)) { (operands, collation) throws(CommandError) in
             guard let sets = try members("$setUnion", 17043, operands) else { return .null }
-            return .array(SortedValues(sets.flatMap { $0 }).values)
+            return .array(SortedValues(sets.flatMap { $0 }, collation).values)
         },
-        ExpressionOperator("$setIntersection", atLeast: 0) { operands throws(CommandError) in
+        .comparing("$setIntersection", .positional(0...Int.max)) { (operands, collation) throws(CommandError) in
             guard let sets = try members("$setIntersection", 17047, operands) else { return .null }
             guard let first = sets.first else { return .array([]) }
             try WorkMeter.charge(comparing: first.count, with: sets.count)
-            let others = sets.dropFirst().map(SortedValues.init)
-            return .array(SortedValues(first).values.filter { value in others.allSatisfy { $0.contains(value) } })
+            let others = sets.dropFirst().map { SortedValues($0, collation) }
+            return .array(
+                SortedValues(first, collation).values.filter { value in others.allSatisfy { $0.contains(value) } })
         },
-        ExpressionOperator("$setDifference", 2) { operands throws(CommandError) in
+        .comparing("$setDifference", .positional(2...2)) { (operands, collation) throws(CommandError) in
             if operands.contains(where: \.isNullish) { return .null }
             let sets = try pair("$setDifference", 17048, 17049, operands)
-            let removed = SortedValues(sets[1])
+            let removed = SortedValues(sets[1], collation)
             var seen: Set<KeyString> = []
-            return .array(sets[0].filter { !removed.contains($0) && seen.insert(KeyString($0)).inserted })
+            return .array(
+                sets[0].filter { !removed.contains($0) && seen.insert(KeyString(collation.key($0))).inserted })
         },
-        ExpressionOperator("$setEquals", atLeast: 0) { operands throws(CommandError) in
+        .comparing("$setEquals", .positional(0...Int.max)) { (operands, collation) throws(CommandError) in
             var sets: [SortedValues] = []
             for (place, operand) in operands.enumerated() {
                 guard let elements = operand?.array else {
@@ -31,13 +33,13 @@ extension ExpressionOperator {
                         "All operands of $setEquals must be arrays. \(place + 1)-th argument is of type: \(operand.typeName)"
                     )
                 }
-                sets.append(SortedValues(elements))
+                sets.append(SortedValues(elements, collation))
             }
             return .bool(sets.dropFirst().allSatisfy { $0 == sets[0] })
         },
-        ExpressionOperator("$setIsSubset", 2) { operands throws(CommandError) in
+        .comparing("$setIsSubset", .positional(2...2)) { (operands, collation) throws(CommandError) in
             let sets = try pair("$setIsSubset", 17046, 17042, operands)
-            return .bool(sets[0].allSatisfy(SortedValues(sets[1]).contains))
+            return .bool(sets[0].allSatisfy(SortedValues(sets[1], collation).contains))
         },
         ExpressionOperator("$anyElementTrue", 1) { operands throws(CommandError) in
             guard let elements = operands[0]?.array else {
@@ -86,22 +88,28 @@ extension ExpressionOperator {
 /// Sorted values without duplicates, by query equality.
 struct SortedValues: Sendable, Equatable {
     private(set) var values: [BSONValue] = []
+    /// The collation's key of each value.
+    private var keys: [BSONValue] = []
+    private let collation: Collation
 
-    init(_ elements: [BSONValue]) {
+    init(_ elements: [BSONValue], _ collation: Collation) {
+        self.collation = collation
         WorkMeter.spend(sorting: elements.count)
-        for element in elements.sorted(by: { BSONValue.compare($0, $1) < 0 })
-        where values.last.map({ BSONValue.compare($0, element) != 0 }) ?? true {
-            values.append(element)
+        let all = collation.keys(elements)
+        for place in all.indices.sorted(by: { BSONValue.compare(all[$0], all[$1]) < 0 })
+        where keys.last.map({ BSONValue.compare($0, all[place]) != 0 }) ?? true {
+            values.append(elements[place])
+            keys.append(all[place])
         }
     }
 
     func contains(_ value: BSONValue) -> Bool {
-        let place = values.partitioningIndex { BSONValue.compare($0, value) >= 0 }
-        return place < values.count && BSONValue.compare(values[place], value) == 0
+        let key = collation.key(value)
+        let place = keys.partitioningIndex { BSONValue.compare($0, key) >= 0 }
+        return place < keys.count && BSONValue.compare(keys[place], key) == 0
     }
 
     static func == (left: SortedValues, right: SortedValues) -> Bool {
-        left.values.count == right.values.count
-            && zip(left.values, right.values).allSatisfy { BSONValue.compare($0, $1) == 0 }
+        left.keys.count == right.keys.count && zip(left.keys, right.keys).allSatisfy { BSONValue.compare($0, $1) == 0 }
     }
 }

@@ -98,7 +98,7 @@ final class BucketAutoRun: StageRun {
             found = []
             memory.release()
         }
-        let ordered = StableSort.sorted(found) { BSONValue.compare($0.value, $1.value) }
+        let ordered = StableSort.sorted(found) { constants.collation.compare($0.value, $1.value) }
         // Each bucket gets its rounded share, but at least one document.
         let (share, rest) = ordered.count.quotientAndRemainder(dividingBy: stage.buckets)
         let size = max(1, rest >= stage.buckets - rest ? share + 1 : share)
@@ -106,7 +106,9 @@ final class BucketAutoRun: StageRun {
         while begin < ordered.count {
             bucket += 1
             var end = bucket == stage.buckets ? ordered.count : min(begin + size, ordered.count)
-            while end < ordered.count, BSONValue.compare(ordered[end].value, ordered[end - 1].value) == 0 { end += 1 }
+            while end < ordered.count, constants.collation.compare(ordered[end].value, ordered[end - 1].value) == 0 {
+                end += 1
+            }
             // A bucket ends at the next one's least value, the last one at its own greatest.
             let high = end < ordered.count ? ordered[end].value : ordered[end - 1].value
             let document = try memory.budget.releasing { () throws(CommandError) in

@@ -18,7 +18,9 @@ enum StageSugar {
         return [.group(GroupStage(id: id, accumulators: [count])), .sort(try SortPattern(["count": -1]))]
     }
 
-    static func bucket(_ operand: BSONValue, variables: [String]) throws(CommandError) -> [Stage] {
+    static func bucket(_ operand: BSONValue, variables: [String], _ collation: Collation) throws(CommandError)
+        -> [Stage]
+    {
         guard let document = operand.document else {
             throw .location(40201, "Argument to $bucket stage must be an object, but found type: \(operand.typeName).")
         }
@@ -56,14 +58,14 @@ enum StageSugar {
                     "All values in the 'boundaries' option to $bucket must have the same type. Found conflicting types \(low.typeName) and \(high.typeName)."
                 )
             }
-            guard BSONValue.compare(low, high) < 0 else {
+            guard collation.compare(low, high) < 0 else {
                 throw .location(
                     40194, "The 'boundaries' option to $bucket must be sorted, but elements are not in ascending order."
                 )
             }
         }
         if let other = document["default"], let low = boundaries.first, let high = boundaries.last,
-            BSONValue.compare(other, low) >= 0, BSONValue.compare(other, high) < 0
+            collation.compare(other, low) >= 0, collation.compare(other, high) < 0
         {
             throw .location(
                 40199,

@@ -110,7 +110,7 @@ final class GraphLookupRun: StageRun {
         while !frontier.isEmpty, depth <= stage.maxDepth ?? .max {
             var reached: [Int] = []
             for value in frontier {
-                let matches = places[KeyString(value)] ?? []
+                let matches = places[KeyString(environment.constants.collation.key(value))] ?? []
                 try environment.budget.take(1 + matches.count / 32)
                 for place in matches where visited.insert(place).inserted {
                     reached.append(place)
@@ -151,7 +151,7 @@ final class GraphLookupRun: StageRun {
             if let restriction = stage.restriction {
                 guard try restriction.matches(document, environment.constants) else { continue }
             }
-            try places.add(documents.count, at: stage.connectTo, of: document, environment.budget)
+            try places.add(documents.count, at: stage.connectTo, of: document, environment)
             documents.append(document)
         }
         foreign = documents

@@ -72,7 +72,7 @@ final class GroupRun: StageRun {
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
         let scope = ExpressionScope(document, environment.constants)
         let id = try stage.id.evaluate(scope) ?? .null
-        let key = KeyString(id)
+        let key = KeyString(environment.constants.collation.key(id))
         try WorkMeter.charge(key.bytes.count / 256 + stage.accumulators.count / 16)
         let place: Int
         if let known = places[key] {

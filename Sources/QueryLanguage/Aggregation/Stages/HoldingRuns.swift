@@ -4,6 +4,8 @@ import SimKernel
 /// `$sort`: collects all documents, then returns them in order.
 final class SortRun: StageRun {
     private let pattern: SortPattern
+    /// A sort by `_id` alone takes an array as one value, as the `_id` index would.
+    private let isByWholeID: Bool
     private var documents: [BSONDocument] = []
     private var keys: [KeyString] = []
     private var bytes = 0
@@ -12,9 +14,10 @@ final class SortRun: StageRun {
     /// As the server's `internalQueryMaxBlockingSortMemoryUsageBytes`.
     static let memoryLimit = 104_857_600
 
-    init(_ pattern: SortPattern, _ budget: StepBudget) {
-        self.pattern = pattern
-        memory = CollectedMemory(budget)
+    init(_ pattern: SortPattern, _ environment: PipelineEnvironment) {
+        self.pattern = pattern.collated(by: environment.constants.collation)
+        isByWholeID = environment.constants.treatsIDLikeServer && pattern.fields.map(\.path.text) == ["_id"]
+        memory = CollectedMemory(environment.budget)
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
@@ -23,7 +26,7 @@ final class SortRun: StageRun {
             throw .queryExceededMemoryLimitNoDiskUseAllowed(
                 "Sort exceeded memory limit of \(Self.memoryLimit) bytes, but did not opt in to external sorting.")
         }
-        let key = try pattern.key(document)
+        let key = isByWholeID ? pattern.key(values: [document["_id"] ?? .null]) : try pattern.key(document)
         try WorkMeter.charge(key.bytes.count / 256)
         try memory.add(key)
         try memory.add(document)

@@ -10,7 +10,7 @@ package struct LookupStage: Sendable {
     let variables: [(name: String, value: Expression)]
     let pipeline: Pipeline?
 
-    init(_ operand: BSONValue, variables outer: [String], depth: Int) throws(CommandError) {
+    init(_ operand: BSONValue, variables outer: [String], depth: Int, _ collation: Collation) throws(CommandError) {
         guard let document = operand.document else {
             throw .failedToParse("the $lookup stage specification must be an object, but found \(operand.typeName)")
         }
@@ -61,7 +61,9 @@ package struct LookupStage: Sendable {
         self.variables = variables
         pipeline =
             if let stages {
-                try Pipeline(stages, variables: outer + variables.map(\.name), depth: depth + 1)
+                try Pipeline(
+                    stages, variables: outer + variables.map(\.name), depth: depth + 1,
+                    constants: .comparing(by: collation))
             } else {
                 nil
             }
@@ -131,14 +133,14 @@ final class LookupRun: StageRun {
         let all = try loaded()
         if let comparison {
             let value = try comparison.value.evaluate([:], constants)
-            return (places[Self.key(value)] ?? []).map { all[$0] }
+            return (places[key(value)] ?? []).map { all[$0] }
         }
         guard let (local, _) = stage.equality else { return all }
         var matched: Set<Int> = []
         let values = local.joinValues(in: .document(document))
         for value in values.isEmpty ? [.null] : values {
             environment.budget.spend(1)
-            let found = places[KeyString(value)] ?? []
+            let found = places[KeyString(constants.collation.key(value))] ?? []
             if !matched.isEmpty { try WorkMeter.charge(found.count / 32) }
             for place in found { matched.insert(place) }
         }
@@ -147,7 +149,9 @@ final class LookupRun: StageRun {
     }
 
     /// Missing, undefined and null are different in an expression, but the pipeline's filter tells them apart.
-    private static func key(_ value: BSONValue?) -> KeyString { KeyString(value.isNullish ? .null : value ?? .null) }
+    private func key(_ value: BSONValue?) -> KeyString {
+        KeyString(environment.constants.collation.key(value.isNullish ? .null : value ?? .null))
+    }
 
     /// Reads the foreign collection and indexes it by the field that is compared, if there is one.
     private func loaded() throws(CommandError) -> [BSONDocument] {
@@ -155,11 +159,11 @@ final class LookupRun: StageRun {
         let documents = try environment.read(stage.from)
         if let (_, foreignPath) = stage.equality {
             for (index, document) in documents.enumerated() {
-                try places.add(index, at: foreignPath, of: document, environment.budget)
+                try places.add(index, at: foreignPath, of: document, environment)
             }
         } else if let comparison {
             for (index, document) in documents.enumerated() {
-                let key = Self.key(comparison.field.value(in: document))
+                let key = key(comparison.field.value(in: document))
                 try environment.budget.hold(key)
                 places[key, default: []].append(index)
             }
@@ -172,15 +176,15 @@ final class LookupRun: StageRun {
 extension [KeyString: [Int]] {
     /// Lists a document's index under each of its values at a path.
     mutating func add(
-        _ index: Int, at path: FieldPath, of document: BSONDocument, _ budget: StepBudget
+        _ index: Int, at path: FieldPath, of document: BSONDocument, _ environment: PipelineEnvironment
     ) throws(CommandError) {
         var keys: [KeyString] = []
         _ = path.visit(document, leaf: .expanded) { element in
-            keys.append(KeyString(element.value ?? .null))
+            keys.append(KeyString(environment.constants.collation.key(element.value ?? .null)))
             return false
         }
         for key in keys where self[key]?.last != index {
-            try budget.hold(key)
+            try environment.budget.hold(key)
             self[key, default: []].append(index)
         }
     }

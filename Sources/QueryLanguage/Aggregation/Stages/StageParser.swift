@@ -12,7 +12,7 @@ enum StageParser {
             throw .location(40323, "A pipeline stage specification object must contain exactly one field.")
         }
         if let stage = try DocumentStage(name, operand, variables: variables) { return [.document(stage)] }
-        if let stages = try counting(name, operand, variables) { return stages }
+        if let stages = try counting(name, operand, variables, constants.collation) { return stages }
         switch name {
         case "$match":
             guard let filter = operand.document else {
@@ -24,11 +24,12 @@ enum StageParser {
         case "$limit": return [.limit(try limit(operand))]
         case "$skip": return [.skip(try skip(operand))]
         case "$unwind": return [.unwind(try UnwindStage(operand))]
-        case "$lookup": return [.lookup(try LookupStage(operand, variables: variables, depth: depth))]
+        case "$lookup":
+            return [.lookup(try LookupStage(operand, variables: variables, depth: depth, constants.collation))]
         case "$graphLookup":
             return [.graphLookup(try GraphLookupStage(operand, variables: variables, constants: constants))]
-        case "$unionWith": return [try unionWith(operand, variables, depth)]
-        case "$facet": return [.facet(try facet(operand, variables, depth))]
+        case "$unionWith": return [try unionWith(operand, variables, depth, constants.collation)]
+        case "$facet": return [.facet(try facet(operand, variables, depth, constants.collation))]
         case "$sample": return [.sample(try sample(operand))]
         case "$out": return [.out(try OutStage(operand))]
         case "$merge": return [.merge(try MergeStage(operand))]
@@ -52,12 +53,12 @@ enum StageParser {
     ]
 
     private static func counting(
-        _ name: String, _ operand: BSONValue, _ variables: [String]
+        _ name: String, _ operand: BSONValue, _ variables: [String], _ collation: Collation
     ) throws(CommandError) -> [Stage]? {
         switch name {
         case "$group": return [.group(try GroupStage(operand, variables: variables))]
         case "$sortByCount": return try StageSugar.sortByCount(operand, variables: variables)
-        case "$bucket": return try StageSugar.bucket(operand, variables: variables)
+        case "$bucket": return try StageSugar.bucket(operand, variables: variables, collation)
         case "$bucketAuto": return [.bucketAuto(try BucketAutoStage(operand, variables: variables))]
         case "$count":
             guard let name = operand.string else {
@@ -121,7 +122,7 @@ enum StageParser {
     }
 
     private static func unionWith(
-        _ operand: BSONValue, _ variables: [String], _ depth: Int
+        _ operand: BSONValue, _ variables: [String], _ depth: Int, _ collation: Collation
     ) throws(CommandError) -> Stage {
         if let name = operand.string { return .unionWith(collection: name, try Pipeline([])) }
         guard let document = operand.document else {
@@ -141,7 +142,8 @@ enum StageParser {
         guard let stages = (document["pipeline"] ?? .array([])).array else {
             throw .typeMismatch("A pipeline must be an array of objects")
         }
-        let pipeline = try Pipeline(stages, variables: variables, depth: depth + 1)
+        let pipeline = try Pipeline(
+            stages, variables: variables, depth: depth + 1, constants: .comparing(by: collation))
         if let output = pipeline.outputName {
             throw .location(31441, "\(output) is not allowed within a $unionWith's sub-pipeline")
         }
@@ -149,7 +151,7 @@ enum StageParser {
     }
 
     private static func facet(
-        _ operand: BSONValue, _ variables: [String], _ depth: Int
+        _ operand: BSONValue, _ variables: [String], _ depth: Int, _ collation: Collation
     ) throws(CommandError) -> [(name: String, pipeline: Pipeline)] {
         guard let document = operand.document, !document.isEmpty else {
             throw .location(40169, "the $facet specification must be a non-empty object")
@@ -173,7 +175,11 @@ enum StageParser {
                 }
                 throw .location(40600, "\(inner) is not allowed to be used within a $facet stage")
             }
-            facets.append((name, try Pipeline(stages, variables: variables, depth: depth + 1)))
+            facets.append(
+                (
+                    name,
+                    try Pipeline(stages, variables: variables, depth: depth + 1, constants: .comparing(by: collation))
+                ))
         }
         return facets
     }

@@ -18,13 +18,18 @@ extension CollectionOptions {
             guard let size else { throw .invalidOptions("specify size:<n> when capped is true") }
             capped = Capped(sizeBytes: size, maxDocuments: count.map(CollectionOptions.maxDocuments))
         }
+        let collation = try arguments.newCollation()
         let validator = try arguments.document("validator").flatMap { (filter) throws(CommandError) in
-            try filter.isEmpty ? nil : Validator(filter)
+            try filter.isEmpty ? nil : Validator(filter, collation: collation)
         }
         let level: ValidationLevel? = try arguments.choice("validationLevel")
         let action: ValidationAction? = try arguments.choice("validationAction")
-        guard capped != nil || validator != nil || level != nil || action != nil else { return nil }
-        self.init(capped: capped, validator: validator, validationLevel: level, validationAction: action)
+        guard capped != nil || validator != nil || level != nil || action != nil || !collation.isSimple else {
+            return nil
+        }
+        self.init(
+            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation
+        )
     }
 
     /// The options after a collMod command; nil where all are the defaults.
@@ -41,16 +46,23 @@ extension CollectionOptions {
             if let size { capped?.sizeBytes = size }
             if let count { capped?.maxDocuments = CollectionOptions.maxDocuments(count) }
         }
+        let collation = old?.collation ?? .simple
         var validator = old?.validator
         if let filter = try arguments.document("validator") {
-            do throws(CommandError) { validator = try filter.isEmpty ? nil : Validator(filter) } catch {
+            do throws(CommandError) {
+                validator = try filter.isEmpty ? nil : Validator(filter, collation: collation)
+            } catch {
                 throw error.inside("Parsing of collection validator failed")
             }
         }
         let level: ValidationLevel? = try arguments.choice("validationLevel") ?? old?.validationLevel
         let action: ValidationAction? = try arguments.choice("validationAction") ?? old?.validationAction
-        guard capped != nil || validator != nil || level != nil || action != nil else { return nil }
-        self.init(capped: capped, validator: validator, validationLevel: level, validationAction: action)
+        guard capped != nil || validator != nil || level != nil || action != nil || !collation.isSimple else {
+            return nil
+        }
+        self.init(
+            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation
+        )
     }
 
     /// Without a positive number there is no limit.

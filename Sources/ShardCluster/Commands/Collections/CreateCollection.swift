@@ -29,6 +29,7 @@ extension Cluster {
             return .reply(success(), latency: CommandCosts.catalogRead)
         }
         try requireWritable(name)
+        if options?.collation.isSimple == false { hasDefaultCollations = true }
         try createImplicitly(name, options: options)
         return .reply(success(), latency: CommandCosts.metadata)
     }

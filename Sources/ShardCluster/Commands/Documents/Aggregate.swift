@@ -16,7 +16,7 @@ extension Cluster {
             throw .failedToParse(
                 "The 'cursor' option is required, except for aggregate with the explain argument")
         }
-        let constants = try constants(evaluating: arguments.document("let"))
+        let constants = try constants(arguments, on: try? request.namespace())
         let stages = try arguments.require(try arguments.array("pipeline"), "pipeline")
         let size = options["batchSize"]?.int64.map { Int(clamping: max(0, $0)) }
         if isCollectionless { return try aggregateWithoutCollection(request, stages, constants, batchSize: size) }
@@ -36,6 +36,7 @@ extension Cluster {
             return try aggregate(
                 begun, behind: stages, namespace: name.text, constants, batchSize: size, request)
         }
+        try requireCollation(constants.collation, ofView: name)
         let view = resolved(name)
         let pipeline = try Pipeline(
             view.stages + stages, variables: constants.variables.keys, constants: constants)
@@ -152,7 +153,8 @@ extension Cluster {
             constants: constants, budget: budget,
             read: { (collection) throws(CommandError) in
                 var cluster = snapshot
-                let source = try cluster.source(of: Namespace(database, collection), for: .all, request)
+                let all = Matcher(root: .always, constants: .comparing(by: constants.collation))
+                let source = try cluster.source(of: Namespace(database, collection), for: all, request)
                 var documents: [BSONDocument] = []
                 try source.forEach(FindQuery(.all), budget) { (document) throws(CommandError) in
                     try budget.hold(document)

@@ -10,7 +10,7 @@ extension Cluster {
         // The shell sends it, and the server ignores it.
         _ = try arguments.document("fields")
         let name = try request.namespace()
-        let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants())
+        let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants(arguments, on: name))
         let skip = try Self.bound(arguments, "skip") ?? 0
         // A negative limit counts as a positive one.
         let limit = try arguments.integer("limit").map { Int(clamping: $0.magnitude) }.flatMap { $0 == 0 ? nil : $0 }
@@ -105,6 +105,7 @@ extension ReadSource {
             }
         }
         for index in part.stored.storedIndexes where index.isComplete && !index.isMultikey {
+            let matcher = matcher.keyed(by: index.spec.collation)
             guard let bounds = matcher.keyBounds(for: index.spec.key), bounds.rangedFields == bounds.boundFields,
                 IndexScan.decides(matcher, bounds, index.spec.key)
             else { continue }

@@ -9,7 +9,7 @@ extension Cluster {
         let statements = try WriteBatch.statements(arguments, "deletes")
         for statement in statements { _ = try Self.deletion(statement) }
         let isOrdered = try arguments.bool("ordered") ?? true
-        let constants = try constants(evaluating: arguments.document("let"))
+        let constants = try constants(arguments, on: name)
         var batch = WriteBatch()
         for (index, statement) in statements.enumerated() {
             do throws(CommandError) {
@@ -34,7 +34,7 @@ extension Cluster {
             return try run(delete: statement, from: name, constants, request, &batch)
         }
         if !isNew(id) {
-            let matcher = try Matcher(statement["q"]?.document ?? [:], constants: constants)
+            let matcher = try Self.deletion(statement).matcher(constants)
             let targets = try targets(of: matcher, in: name, request)
             if let result = try earlierResult(of: id, on: targets) {
                 return batch.repeated(id, result, index: index)
@@ -48,9 +48,7 @@ extension Cluster {
     }
 
     /// A malformed statement refuses the whole command.
-    private static func deletion(
-        _ statement: BSONDocument
-    ) throws(CommandError) -> (filter: BSONDocument, limit: Int64) {
+    private static func deletion(_ statement: BSONDocument) throws(CommandError) -> Deletion {
         let arguments = try CommandArguments(
             statement: statement, at: "delete.deletes", fields: ["q", "limit", "hint", "collation"])
         let filter = try arguments.require(try arguments.document("q"), "q")
@@ -58,15 +56,15 @@ extension Cluster {
         guard limit == 0 || limit == 1 else {
             throw .failedToParse("The limit field in delete objects must be 0 or 1. Got \(limit)")
         }
-        return (filter, limit)
+        return Deletion(arguments: arguments, filter: filter, limit: limit)
     }
 
     private mutating func run(
         delete statement: BSONDocument, from name: Namespace, _ constants: ExpressionConstants,
         _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) {
-        let (filter, limit) = try Self.deletion(statement)
-        let matcher = try Matcher(filter, constants: constants)
+        let deletion = try Self.deletion(statement)
+        let (matcher, limit) = (try deletion.matcher(constants), deletion.limit)
         if name.database == "config" {
             batch.matched += try deleteConfig(name, matcher, limit: Int(limit))
             return
@@ -85,5 +83,18 @@ extension Cluster {
             batch.wrote(on: document.shard)
         }
         batch.matched += found.count
+    }
+}
+
+/// One element of a delete command's `deletes`.
+private struct Deletion {
+    let arguments: CommandArguments
+    let filter: BSONDocument
+    let limit: Int64
+
+    func matcher(_ outer: ExpressionConstants) throws(CommandError) -> Matcher {
+        var constants = outer
+        if let collation = try arguments.collation() { constants.collation = collation }
+        return try Matcher(filter, constants: constants)
     }
 }

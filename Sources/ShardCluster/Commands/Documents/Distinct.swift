@@ -11,7 +11,7 @@ extension Cluster {
         let key = try arguments.require(try arguments.string("key"), "key")
         guard !key.isEmpty else { throw .location(40352, "FieldPath cannot be constructed with empty string") }
         let path = FieldPath(key)
-        let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants())
+        let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants(arguments, on: name))
         let source = try source(of: name, for: matcher, request)
         var query = FindQuery(matcher)
         query.hint = Self.hint(arguments)
@@ -22,7 +22,7 @@ extension Cluster {
         let statistics = try source.running(query, .distinct) { () throws(CommandError) in
             try source.distinct(query, path) { value in
                 guard bytes <= BSONLimits.documentBytes else { return }
-                let key = KeyString(value)
+                let key = KeyString(matcher.collation.key(value))
                 WorkMeter.spend(key.bytes.count / 256)
                 guard seen.insert(key).inserted else { return }
                 bytes += key.bytes.count
@@ -30,7 +30,7 @@ extension Cluster {
             }
         }
         guard bytes <= BSONLimits.documentBytes else { throw .location(17217, "distinct too big, 16mb cap") }
-        var fields: BSONDocument = ["values": .array(StableSort.sorted(values, by: BSONValue.compare))]
+        var fields: BSONDocument = ["values": .array(StableSort.sorted(values, by: matcher.collation.compare))]
         if let time = shownReadTime { fields.append("atClusterTime", .timestamp(time)) }
         return .reply(success(fields), latency: DocumentCosts.read(statistics))
     }

@@ -41,9 +41,14 @@ extension Cluster {
     /// The query by which a command finds its documents.
     private func explainedQuery(_ request: CommandRequest) throws(CommandError) -> FindQuery {
         let document = request.document
-        let constants = try constants(evaluating: document["let"]?.document)
+        let name = try request.namespace()
+        var constants = constants()
+        let statement = (document["updates"] ?? document["deletes"])?.array?.first?.document
+        let given = (statement ?? document)["collation"]?.document ?? [:]
+        constants.collation = given.isEmpty ? defaultCollation(of: name) : try Collation(given)
+        constants = try constants.evaluating(document["let"]?.document ?? [:])
         switch request.definition?.target {
-        case .filter where request.name == "find": return try findQuery(try Self.findArguments(request))
+        case .filter where request.name == "find": return try findQuery(try Self.findArguments(request), on: name)
         case .filter(let field):
             var query = try FindQuery(
                 firstOf: try Matcher(document[field]?.document ?? [:], constants: constants),
@@ -60,8 +65,7 @@ extension Cluster {
             let pipeline = try Pipeline(
                 document["pipeline"]?.array ?? [], variables: constants.variables.keys, constants: constants)
             return pipeline.query(try Matcher(pipeline.leadingFilter, constants: constants), hint: document["hint"])
-        case .statements(let field):
-            let statement = document[field]?.array?.first?.document
+        case .statements:
             var query = try FindQuery(
                 firstOf: try Matcher(statement?["q"]?.document ?? [:], constants: constants),
                 sort: statement?["sort"]?.document, hint: statement?["hint"])

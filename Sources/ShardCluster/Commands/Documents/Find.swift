@@ -10,7 +10,7 @@ extension Cluster {
         if try arguments.bool("tailable") ?? false, firstShare(of: name)?.options?.capped != nil {
             throw .commandNotSupported("find with tailable is not available in this cluster")
         }
-        let query = try findQuery(arguments)
+        let query = try findQuery(arguments, on: name)
         let size = try Self.batchSize(arguments)
         let isSingle = try arguments.bool("singleBatch") ?? false
         let source = try source(of: name, for: query.matcher, request)
@@ -47,7 +47,7 @@ extension Cluster {
             ])
     }
 
-    func findQuery(_ arguments: CommandArguments) throws(CommandError) -> FindQuery {
+    func findQuery(_ arguments: CommandArguments, on name: Namespace) throws(CommandError) -> FindQuery {
         let isTailable = try arguments.bool("tailable") ?? false
         if try arguments.bool("awaitData") ?? false, !isTailable {
             throw .failedToParse("Cannot set 'awaitData' without also setting 'tailable'")
@@ -60,10 +60,15 @@ extension Cluster {
         for field in ["filter", "projection", "sort"] where arguments[field]?.isNull == true {
             throw .typeMismatch("Expected field \(field)to be of type object")
         }
-        let constants = try constants(evaluating: arguments.document("let"))
+        do throws(CommandError) { _ = try arguments.collation() } catch {
+            throw error.inside("unable to parse collation")
+        }
+        let constants = try constants(arguments, on: name)
         var query = FindQuery(try Matcher(try arguments.document("filter") ?? [:], constants: constants))
         query.constants = constants
-        if let sort = try arguments.document("sort"), !sort.isEmpty { query.sort = try SortPattern(sort) }
+        if let sort = try arguments.document("sort"), !sort.isEmpty {
+            query.sort = try SortPattern(sort).collated(by: constants.collation)
+        }
         if let fields = try arguments.document("projection"), !fields.isEmpty {
             query.projection = try Projection(find: fields, variables: constants.variables.keys)
             query.projected = fields

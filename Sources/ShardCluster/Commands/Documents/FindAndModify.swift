@@ -16,7 +16,7 @@ extension Cluster {
         let showsNew = try arguments.bool("new") ?? false
         let isUpsert = try arguments.bool("upsert") ?? false
         try Self.check(removes, showsNew, isUpsert, arguments)
-        let constants = try constants(evaluating: arguments.document("let"))
+        let constants = try constants(arguments, on: name)
         let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants)
         if isUpsert { try matcher.checkUpsert() }
         let query = try FindQuery(firstOf: matcher, sort: try arguments.document("sort"), hint: arguments["hint"])
@@ -100,8 +100,9 @@ extension Cluster {
         let id = try upsert(statement, into: name, request, &batch)
         var value = BSONValue.null
         if moment == .after {
-            let source = try source(of: name, for: try Matcher(["_id": id]), request)
-            let inserted = try source.read(FindQuery(try Matcher(["_id": id])), first: 1, StepBudget())
+            let byID = try Matcher(["_id": id], constants: .comparing(by: defaultCollation(of: name)))
+            let source = try source(of: name, for: byID, request)
+            let inserted = try source.read(FindQuery(byID), first: 1, StepBudget())
             value =
                 try inserted.documents.first.map { (document) throws(CommandError) in try shown.document(document) }
                 ?? .null

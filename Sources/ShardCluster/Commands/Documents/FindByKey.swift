@@ -12,6 +12,7 @@ extension Cluster {
         guard case .sharded(let table)? = placement(of: name, router: router), table.pattern.fields.count == 1,
             !table.pattern.isHashed, UTF8Order.equal(table.pattern.fields[0].name, lookup.field)
         else { return nil }
+        if hasDefaultCollations, !defaultCollation(of: name).isSimple { return nil }
         let key = KeyString(lookup.value)
         let refusals = routers[router].staleConfigErrors
         let shard = try shardOwning(name, key: key, router: router)

@@ -14,7 +14,7 @@ extension Cluster {
         _ request: CommandRequest
     ) throws(CommandError) -> Micros {
         try requireWritable(name)
-        let fields = try matchFields(of: stage, in: name, request)
+        let fields = try matchFields(of: stage, in: name, constants.collation, request)
         var batch = WriteBatch()
         let route = try writeRoute(name, request)
         for result in results {
@@ -24,7 +24,7 @@ extension Cluster {
                 fields.contains("_id") && result["_id"] == nil
                 ? BSONDocument([("_id", .objectID(clock.objectID(at: now)))] + result.map { ($0.key, $0.value) })
                 : result
-            let matcher = try Matcher(filter(for: document, on: fields))
+            let matcher = try Matcher(filter(for: document, on: fields), constants: .comparing(by: constants.collation))
             if let found = try findOne(name, FindQuery(matcher), request, &batch) {
                 guard let changed = try Self.merged(document, into: found.document, stage, constants) else { continue }
                 try requireSameShardKey(changed, as: found.document, in: name)
@@ -50,14 +50,15 @@ extension Cluster {
 
     /// The fields of `on`, which need a unique index. The default is `_id` and the shard key.
     private func matchFields(
-        of stage: MergeStage, in name: Namespace, _ request: CommandRequest
+        of stage: MergeStage, in name: Namespace, _ collation: Collation, _ request: CommandRequest
     ) throws(CommandError) -> [String] {
         if stage.on.isEmpty {
             let key = rules.mergesOnShardKey ? shardKey(of: name)?.fields.map(\.name) ?? [] : []
             return key.contains("_id") ? key : key + ["_id"]
         }
         let isUnique = firstShare(of: name)?.indexes.contains {
-            $0.unique && !$0.sparse && $0.partialFilter == nil && Set($0.key.keys) == Set(stage.on)
+            $0.unique && $0.collation == collation && !$0.sparse && $0.partialFilter == nil
+                && Set($0.key.keys) == Set(stage.on)
         }
         guard stage.on == ["_id"] || isUnique == true else {
             throw .location(

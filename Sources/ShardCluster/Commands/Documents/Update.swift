@@ -8,7 +8,7 @@ extension Cluster {
         let name = try request.namespace()
         let statements = try WriteBatch.statements(arguments, "updates")
         let isOrdered = try arguments.bool("ordered") ?? true
-        let constants = try constants(evaluating: arguments.document("let"))
+        let constants = try constants(arguments, on: name)
         var batch = WriteBatch()
         for (index, statement) in statements.enumerated() {
             do throws(CommandError) {

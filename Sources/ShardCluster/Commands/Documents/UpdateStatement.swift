@@ -21,6 +21,7 @@ struct UpdateStatement: Sendable {
         let filter = try arguments.require(try arguments.document("q"), "q")
         let change = try arguments.require(arguments["u"], "u")
         var constants = outer
+        if let collation = try arguments.collation() { constants.collation = collation }
         let own = try arguments.document("c")
         for (key, value) in own ?? [:] { constants.variables[key] = value }
         self.constants = constants

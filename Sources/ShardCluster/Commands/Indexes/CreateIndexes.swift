@@ -17,7 +17,7 @@ extension Cluster {
         let ignoresUnknown = try arguments.bool("ignoreUnknownIndexOptions") ?? false
         for var document in try arguments.documents("indexes") {
             if ignoresUnknown { document = IndexSpecParser.withoutUnknownOptions(document) }
-            specs.append(try IndexSpecParser(document).spec(shardKey: pattern))
+            specs.append(try IndexSpecParser(document).spec(shardKey: pattern, default: defaultCollation(of: name)))
         }
         try requireWritable(name)
         try requireNoMovePrimary(name)

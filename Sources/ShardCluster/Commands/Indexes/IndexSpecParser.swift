@@ -9,7 +9,7 @@ struct IndexSpecParser {
 
     /// - Throws: CannotCreateIndex (67), FailedToParse (9), TypeMismatch (14), BadValue (2),
     ///   InvalidIndexSpecificationOption (197), CommandNotSupported (115) for unsupported kinds of indexes.
-    func spec(shardKey: ShardKeyPattern?) throws(CommandError) -> IndexSpec {
+    func spec(shardKey: ShardKeyPattern?, default standard: Collation) throws(CommandError) -> IndexSpec {
         let key = try key()
         let name = try name()
         try checkFields(isID: key == ["_id": 1])
@@ -27,7 +27,11 @@ struct IndexSpecParser {
         spec.background = document["background"]?.truthy
         spec.partialFilter = try partialFilter()
         spec.expireAfterSeconds = try expiry(key)
-        if key == ["_id": 1] { return .id }
+        spec.collation = try collation() ?? standard
+        if key == ["_id": 1] {
+            try spec.requireCollation(ofCollection: standard)
+            return .id(standard)
+        }
         if isUnique, key.contains(where: { $0.value.string == "hashed" }) {
             throw .location(16764, "Currently hashed indexes cannot guarantee uniqueness. Use a regular index.")
         }
@@ -35,6 +39,11 @@ struct IndexSpecParser {
             throw .cannotCreateIndex(
                 "cannot create unique index over \(key.serverText) with shard key pattern "
                     + shardKey.document.serverText)
+        }
+        if isUnique || spec.prepareUnique, let shardKey, !spec.collation.isSimple {
+            throw .cannotCreateIndex(
+                "cannot create index with 'unique' or 'prepareUnique' option over \(key.serverText) with shard key "
+                    + "pattern \(shardKey.document.serverText) and collation \(spec.collation.serverText)")
         }
         return spec
     }
@@ -80,10 +89,6 @@ struct IndexSpecParser {
                             + version.serverText))
             }
         }
-        if let collation = document["collation"], collation.document?["locale"]?.string != "simple" {
-            throw .commandNotSupported(
-                "createIndexes with a collation other than simple is not available in this cluster")
-        }
         if let engine = document["storageEngine"], engine.document == nil {
             throw wrapped(.typeMismatch(Self.mustBe("storageEngine", "an object", engine)))
         }
@@ -113,7 +118,8 @@ struct IndexSpecParser {
         if parts.contains("$**") {
             throw .commandNotSupported("wildcard indexes are not available in this cluster")
         }
-        guard !parts.contains(where: FieldNames.startsWithDollar) else {
+        let names = parts.prefix(1) + parts.dropFirst().filter { !FieldNames.isDBRefField($0) }
+        guard !names.contains(where: FieldNames.startsWithDollar) else {
             throw wrapped(
                 .cannotCreateIndex("Index key contains an illegal field name: field name starts with '$'."))
         }
@@ -158,6 +164,17 @@ struct IndexSpecParser {
                     "The field '\(field)' has value \(field): \(value.serverText), which is not convertible to bool"))
         }
         return value.truthy
+    }
+
+    private func collation() throws(CommandError) -> Collation? {
+        guard let value = document["collation"] else { return nil }
+        guard let given = value.document else {
+            throw wrapped(.typeMismatch(Self.mustBe("collation", "an object", value)))
+        }
+        guard !given.isEmpty else { throw wrapped(.badValue("The field 'collation' cannot be an empty object.")) }
+        do throws(CommandError) { return try Collation(given) } catch {
+            throw error.inside("failed to add collation information to index spec for index creation: \(versioned)")
+        }
     }
 
     private func partialFilter() throws(CommandError) -> BSONDocument? {

@@ -151,10 +151,10 @@ private struct IndexChange {
         if unique == true, !spec.prepareUnique {
             throw .invalidOptions("Cannot make index unique with 'prepareUnique=false'. Run collMod to set it first.")
         }
-        if prepareUnique == true, let shardKey, !shardKey.isPrefix(of: spec.key) {
+        if prepareUnique == true, let shardKey, !shardKey.allowsUnique(spec) {
             throw .invalidOptions(
                 "cannot set 'prepareUnique' for index \(spec.key.serverText) with shard key pattern "
-                    + "\(shardKey.document.serverText) and collation {}")
+                    + "\(shardKey.document.serverText) and collation \(spec.collation.serverText)")
         }
     }
 

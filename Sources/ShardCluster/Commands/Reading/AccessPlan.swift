@@ -111,11 +111,11 @@ extension AccessPlan {
             let definition = stored.storedIndexes[place].definition
             // An index with no more fields than the best one has fixed can only be better by its order.
             if sort == nil, let best, definition.shape.fields.count <= best.score.0 { continue }
-            var bounds = matcher.keyBounds(for: definition.shape, arrays: stored.storedIndexes[place].arrays)
+            var bounds = stored.storedIndexes[place].bounds(of: matcher)
             if definition.spec.sparse, !definition.spec.key.keys.contains(where: matcher.root.isSparseSafe(on:)) {
                 bounds = nil
             }
-            let order = sort == nil ? .none : SortFit(stored.storedIndexes[place], bounds, sort)
+            let order = sort == nil ? .none : SortFit(stored.storedIndexes[place], bounds, sort, matcher.collation)
             guard bounds != nil || isHinted || (order != .none && stored.storedIndexes[place].isComplete) else {
                 continue
             }

@@ -11,6 +11,8 @@ struct CoveredProjection: Sendable {
     init?(_ query: FindQuery, _ plan: AccessPlan, _ pattern: ShardKeyPattern?) {
         guard let scan = plan.scan, scan.isExact, !scan.isMultikey, plan.isSorted, let wanted = Self.fields(query)
         else { return nil }
+        // An index with a collation holds sort keys instead of strings.
+        guard wanted.isEmpty || scan.index.collation.isSimple else { return nil }
         let held = scan.index.key.filter { $0.value.double != nil }.map(\.key)
         guard wanted.allSatisfy(held.contains) else { return nil }
         if let pattern, !pattern.fields.allSatisfy({ held.contains($0.name) }) { return nil }

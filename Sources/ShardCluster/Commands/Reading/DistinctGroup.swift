@@ -43,7 +43,7 @@ extension Pipeline {
         let rest = afterLeadingFilter
         var query = FindQuery(matcher)
         query.hint = hint
-        (query.sort, query.limit) = (rest.leadingSort?.sort, rest.leadingSort?.limit)
+        (query.sort, query.limit) = (rest.leadingSort?.sort.collated(by: matcher.collation), rest.leadingSort?.limit)
         if case .group(let group)? = rest.stages.first, group.countOnly != nil {
             query.answer = .number
         } else if let group = rest.distinctGroup {

@@ -10,17 +10,18 @@ struct DistinctScan: Sendable {
     /// Nil where documents must be read: without an index that has the field after fixed ones only and provides the
     /// sort order, on arrays, on shards with orphans, and where the filter is more than an interval of that field.
     init?(_ part: ReadSource.Part, _ query: FindQuery, _ path: FieldPath, isBackward: Bool = false) {
-        guard part.hidden == nil, !path.hasPosition else { return nil }
+        guard part.hidden == nil, !path.hasPosition, query.matcher.collation.isSimple else { return nil }
         var best: (scan: IndexScan, shape: KeyShape, place: Int)?
         for index in part.stored.storedIndexes {
             let shape = index.definition.shape
-            guard index.isComplete, !index.isMultikey, Self.matchesHint(index.spec, query.hint),
+            guard index.isComplete, !index.isMultikey, index.spec.collation.isSimple,
+                Self.matchesHint(index.spec, query.hint),
                 let place = shape.fields.firstIndex(where: { $0.isOrdered && $0.name == path.text }),
                 shape.fields[..<place].allSatisfy(\.isOrdered),
                 best.map({ shape.fields.count < $0.shape.fields.count }) ?? true
             else { continue }
             let bounds = query.matcher.keyBounds(for: shape, arrays: index.arrays)
-            let order = SortFit(index, bounds, query.sort)
+            let order = SortFit(index, bounds, query.sort, .simple)
             guard query.sort == nil || order != .none, Self.isInterval(bounds, at: place) else { continue }
             let scan = IndexScan(index, bounds, query.matcher, isReverse: (order == .backward) != isBackward)
             if scan.isExact, scan.keyFilter == nil { best = (scan, shape, place) }

@@ -44,7 +44,7 @@ struct FindQuery: Sendable {
         self.init(matcher)
         self.hint = hint
         guard let order, !order.isEmpty else { return }
-        sort = try SortPattern(order)
+        sort = try SortPattern(order).collated(by: matcher.collation)
         limit = 1
         try followScan(as: order)
     }

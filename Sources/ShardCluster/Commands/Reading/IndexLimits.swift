@@ -39,7 +39,7 @@ struct IndexLimits: Sendable {
         }
         let directions = key.map { ($0.value.double ?? 1) < 0 ? -1 : 1 }
         func bound(_ limit: BSONDocument?) -> KeyString? {
-            limit.map { KeyString($0.map(\.value), directions: directions) }
+            limit.map { KeyString(index.collation.keys($0.map(\.value)), directions: directions) }
         }
         let range = KeyRange(low: bound(min) ?? .lowest, high: bound(max) ?? .highest)
         guard !range.isEmpty else {

@@ -21,11 +21,12 @@ final class IndexScan: Sendable {
         arrays = stored.arrays
         self.bounds = bounds
         self.isReverse = isReverse
+        let keyed = matcher.keyed(by: stored.spec.collation)
         let isExactInBounds =
             bounds == nil
-            ? matcher.isAlwaysTrue : !stored.isMultikey && Self.decides(matcher, bounds, stored.definition.shape)
+            ? matcher.isAlwaysTrue : !stored.isMultikey && Self.decides(keyed, bounds, stored.definition.shape)
         let fields = isExactInBounds || stored.isMultikey ? [] : Self.bound(bounds, stored.definition.shape)
-        keyFilter = !fields.isEmpty && matcher.root.isDecidedByKeys(on: fields) ? matcher : nil
+        keyFilter = !fields.isEmpty && keyed.root.isDecidedByKeys(on: fields) ? matcher : nil
         isExact = isExactInBounds || keyFilter != nil
         limits = nil
     }
@@ -102,7 +103,9 @@ final class IndexScan: Sendable {
             let access = StoredCollection.Access.index(index.name, ranges: [range], reverse: isReverse)
             try stored.forEach(access, keys: &keys) { (record, document) throws(CommandError) in
                 if let keyFilter, try !keyFilter.matches(document) { return true }
-                if checksRest, bounds?.admits(document, definition.fields.paths) == false { return true }
+                if checksRest, bounds?.admits(document, definition.fields.paths, definition.fields.collation) == false {
+                    return true
+                }
                 if isMultikey, let record, !seen.insert(record.raw).inserted { return true }
                 continues = try body(record, document)
                 return continues

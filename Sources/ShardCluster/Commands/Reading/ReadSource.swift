@@ -124,13 +124,9 @@ extension Cluster {
         // Not drawn from the cluster's generator, so that a query does not change what happens later.
         var chance = generator
         let seed = chance.next() ^ UInt64(bitPattern: now) ^ clock.latest.raw
-        return ExpressionConstants(
+        var constants = ExpressionConstants(
             now: VirtualDate.ms(now), clusterTime: clock.latest, random: RandomNumbers(Generator(seed: seed)))
-    }
-
-    /// With the values of a command's `let`.
-    func constants(evaluating variables: BSONDocument?) throws(CommandError) -> ExpressionConstants {
-        guard let variables else { return constants() }
-        return try constants().evaluating(variables)
+        constants.treatsIDLikeServer = rules.treatsIDLikeServer
+        return constants
     }
 }

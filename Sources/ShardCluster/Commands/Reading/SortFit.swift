@@ -7,9 +7,9 @@ enum SortFit: Sendable, Hashable {
     case forward
     case backward
 
-    init(_ index: StoredIndex, _ bounds: KeyBounds?, _ sort: SortPattern?) {
+    init(_ index: StoredIndex, _ bounds: KeyBounds?, _ sort: SortPattern?, _ collation: Collation) {
         self = .none
-        guard let sort, !sort.isEmpty, !sort.isNatural else { return }
+        guard let sort, !sort.isEmpty, !sort.isNatural, index.spec.collation == collation else { return }
         // A sort compares one element of an array, which a scan finds first only without bounds.
         if index.isMultikey, bounds != nil { return }
         // Fields that are fixed to one value may precede the sort's.

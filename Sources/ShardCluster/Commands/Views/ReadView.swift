@@ -18,12 +18,23 @@ extension Cluster {
     mutating func source(
         ofView name: Namespace, for matcher: Matcher, _ request: CommandRequest
     ) throws(CommandError) -> ReadSource {
+        try requireCollation(matcher.collation, ofView: name)
         let (source, stages) = resolved(name)
         var constants = constants()
+        constants.collation = matcher.collation
         constants.variables = matcher.constants.variables
         let filter: [BSONValue] = matcher.filter.isEmpty ? [] : [["$match": .document(matcher.filter)]]
         let pipeline = try Pipeline(stages + filter, variables: constants.variables.keys, constants: constants)
         return ReadSource(documents: try results(of: pipeline, on: source, nil, constants, request).0)
+    }
+
+    /// A view's stages run under its own collation, so a command cannot name another one.
+    ///
+    /// - Throws: OptionNotSupportedOnView (167).
+    func requireCollation(_ collation: Collation, ofView name: Namespace) throws(CommandError) {
+        guard !catalog.views.isEmpty, let view = catalog.views[name], view.collation != collation else { return }
+        throw CommandError(
+            code: 167, codeName: "OptionNotSupportedOnView", message: "Cannot override a view's default collation")
     }
 
     /// The aggregation on the collection behind a view that answers a read of the view; for `explain`.
@@ -40,9 +51,14 @@ extension Cluster {
             if let sort = document["sort"]?.document, !sort.isEmpty { stages.append(["$sort": .document(sort)]) }
         default: try requireNoView(name)
         }
+        var command: BSONDocument = [
+            "aggregate": .string(source.collection), "pipeline": .array(stages), "cursor": [:],
+        ]
+        if hasDefaultCollations {
+            command.append("collation", .document(defaultCollation(of: name).option))
+        }
         return CommandRequest(
-            calledAs: "aggregate",
-            document: ["aggregate": .string(source.collection), "pipeline": .array(stages), "cursor": [:]],
+            calledAs: "aggregate", document: command,
             database: request.database, node: request.node, client: request.client)
     }
 }

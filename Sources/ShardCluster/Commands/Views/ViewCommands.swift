@@ -16,10 +16,16 @@ extension Cluster {
         guard active == nil else {
             throw .operationNotSupportedInTransaction("Cannot create a view in a multi-document transaction.")
         }
-        let view = ViewDefinition(viewOn: viewOn, pipeline: try arguments.array("pipeline") ?? [])
+        let view = ViewDefinition(
+            viewOn: viewOn, pipeline: try arguments.array("pipeline") ?? [], collation: try arguments.newCollation())
         if let old = catalog.views[name] {
             guard BSONValue.compare(.document(old.options), .document(view.options)) != 0 else {
                 return .reply(success(), latency: CommandCosts.catalogRead)
+            }
+            guard old.collation == view.collation else {
+                throw .namespaceExists(
+                    "namespace \(name) already exists, but with collation: \(old.collation.serverText) rather than "
+                        + view.collation.serverText)
             }
             throw .namespaceExists(
                 old.viewOn == viewOn
@@ -38,6 +44,7 @@ extension Cluster {
         try check(view, as: checked)
         _ = try databasePrimary(name.database)
         catalog.views[checked] = view
+        if !view.collation.isSimple { hasDefaultCollations = true }
         return .reply(success(), latency: CommandCosts.metadata)
     }
 
@@ -74,7 +81,7 @@ extension Cluster {
                     + "location \(index) of the pipeline cannot be used in the view definition of \(name) because it "
                     + "writes to disk")
         }
-        _ = try Pipeline(view.pipeline)
+        _ = try Pipeline(view.pipeline, constants: .comparing(by: view.collation))
         try follow(view, from: name, path: [name])
     }
 
@@ -91,7 +98,13 @@ extension Cluster {
                 throw CommandError(
                     code: 5, codeName: "GraphContainsCycle", message: "View cycle detected: \(circle)")
             }
-            if let next = catalog.views[source] { try follow(next, from: source, path: path + [source]) }
+            guard let next = catalog.views[source] else { continue }
+            guard next.collation == view.collation else {
+                throw CommandError(
+                    code: 167, codeName: "OptionNotSupportedOnView",
+                    message: "View \(name) has conflicting collation with view \(source)")
+            }
+            try follow(next, from: source, path: path + [source])
         }
     }
 }

@@ -23,6 +23,7 @@ struct IndexFields: Sendable {
 
     let fields: [Field]
     let paths: [[String]]
+    let collation: Collation
     private let hash: HashedKeyFunction
     /// The field's name in an ascending single-field index.
     private let ascendingName: [UInt8]?
@@ -32,7 +33,9 @@ struct IndexFields: Sendable {
     private let hashedName: String?
 
     /// Throws `CannotCreateIndex` unless the pattern consists of 1, -1 and at most one "hashed".
-    init(_ pattern: BSONDocument, hash: @escaping HashedKeyFunction) throws(CommandError) {
+    init(_ pattern: BSONDocument, _ collation: Collation = .simple, hash: @escaping HashedKeyFunction)
+        throws(CommandError)
+    {
         var fields: [Field] = []
         for (name, direction) in pattern {
             let path = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
@@ -52,10 +55,13 @@ struct IndexFields: Sendable {
         self.fields = fields
         paths = fields.map(\.path)
         self.hash = hash
-        let isAscending = fields.count == 1 && !fields[0].isDescending && !fields[0].isHashed
+        self.collation = collation
+        // The fast paths below take strings as they are.
+        let isSingle = fields.count == 1 && collation.isSimple
+        let isAscending = isSingle && !fields[0].isDescending && !fields[0].isHashed
         ascendingName = isAscending ? Array(fields[0].name.utf8) : nil
         plainName = fields[0].path.count == 1 ? ascendingName : nil
-        hashedName = fields.count == 1 && fields[0].isHashed && fields[0].path.count == 1 ? fields[0].name : nil
+        hashedName = isSingle && fields[0].isHashed && fields[0].path.count == 1 ? fields[0].name : nil
     }
 
     /// Whether this is an ascending index on only this field.
@@ -89,7 +95,8 @@ struct IndexFields: Sendable {
         if isHashed { try checkHashed(found.arrays) }
         let directions = directions
         var keys: Set<IndexKey> = []
-        for row in found.rows {
+        for values in found.rows {
+            let row = collation.keys(values)
             keys.insert(IndexKey(KeyString(isHashed ? hashed(row) : row, directions: directions)))
         }
         if !found.hasArrays, let key = keys.first { return .one(key) }
@@ -132,9 +139,9 @@ struct IndexFields: Sendable {
     /// The same for one key of a multikey index: array elements instead of arrays.
     func keyDocument(of document: BSONDocument, with key: IndexKey) -> BSONDocument {
         let found = try? KeyRows(paths, of: document)
-        let row = found?.rows.lazy.map(hashed).first { IndexKey(KeyString($0, directions: directions)) == key }
+        let row = found?.rows.first { IndexKey(KeyString(hashed(collation.keys($0)), directions: directions)) == key }
         guard let row else { return keyDocument(of: document) }
-        return BSONDocument(zip(fields, row).map { ($0.name, $1) })
+        return BSONDocument(zip(fields, hashed(row)).map { ($0.name, $1) })
     }
 
     @inline(__always)

@@ -31,11 +31,20 @@ extension IndexSpec {
         return false
     }
 
-    /// Indexes are distinguished by key, `unique`, `sparse` and the partial filter.
+    /// - Throws: BadValue (2) for an index on `_id` alone whose collation is not the collection's.
+    func requireCollation(ofCollection standard: Collation) throws(CommandError) {
+        guard collation != standard, BSONValue.compare(key, Self.id.key) == 0 else { return }
+        throw .badValue(
+            "The _id index must have the same collation as the collection. Index collation: "
+                + "\(collation.option.serverText), collection collation: \(standard.option.serverText)")
+    }
+
+    /// Indexes are distinguished by key, `unique`, `sparse`, the partial filter and the collation.
     private func isSameIndex(as other: IndexSpec) -> Bool {
         guard BSONValue.compare(.document(key), .document(other.key)) == 0 else { return false }
         if other.name == Self.id.name { return true }
         return unique == other.unique && sparse == other.sparse && partialFilter == other.partialFilter
+            && collation == other.collation
     }
 
     private func hasSameOptions(as other: IndexSpec) -> Bool {
@@ -46,6 +55,7 @@ extension IndexSpec {
     package var document: BSONDocument {
         var document: BSONDocument = ["v": 2, "key": .document(key), "name": .string(name)]
         for (key, value) in options { document.append(key, value) }
+        if let collation = collation.document { document.append("collation", .document(collation)) }
         return document
     }
 
@@ -68,6 +78,7 @@ extension IndexSpec {
         for (key, value) in options { document.append(key, value) }
         document.append("key", .document(key))
         document.append("name", .string(name))
+        if let collation = collation.document { document.append("collation", .document(collation)) }
         return document.serverText
     }
 }

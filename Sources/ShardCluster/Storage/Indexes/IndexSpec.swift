@@ -1,4 +1,5 @@
 package import BSON
+import QueryLanguage
 
 /// An index's specification, as createIndexes takes it.
 package struct IndexSpec: Sendable, Hashable {
@@ -18,6 +19,8 @@ package struct IndexSpec: Sendable, Hashable {
     package var hidden = false
     /// Has no effect, but listIndexes shows it.
     var background: Bool?
+    /// Its keys have the collation's sort keys instead of strings.
+    var collation = Collation.simple
 
     package init(name: String, key: BSONDocument, unique: Bool = false) {
         self.name = name
@@ -34,4 +37,11 @@ package struct IndexSpec: Sendable, Hashable {
     }
 
     package static let id = IndexSpec(name: "_id_", key: ["_id": 1])
+
+    /// The `_id` index of a collection with a default collation.
+    static func id(_ collation: Collation) -> IndexSpec {
+        var spec = id
+        spec.collation = collation
+        return spec
+    }
 }

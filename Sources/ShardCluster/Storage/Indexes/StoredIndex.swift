@@ -30,8 +30,10 @@ struct StoredIndex: Sendable {
     private(set) var arrays: [UInt32]
 
     init(_ spec: IndexSpec, hash: @escaping HashedKeyFunction) throws(CommandError) {
-        let fields = try IndexFields(spec.key, hash: hash)
-        let filter: Matcher? = if let partial = spec.partialFilter { try Matcher(partial) } else { nil }
+        let fields = try IndexFields(spec.key, spec.collation, hash: hash)
+        let filter: Matcher? =
+            if let partial = spec.partialFilter { try Matcher(partial, constants: .comparing(by: spec.collation)) } else
+            { nil }
         arrays = Array(repeating: 0, count: fields.fields.count)
         definition = IndexDefinition(spec, fields, filter)
     }
@@ -46,6 +48,13 @@ struct StoredIndex: Sendable {
 
     /// Whether it contains every document and is not hidden.
     var isComplete: Bool { definition.holdsAll && !definition.spec.hidden }
+
+    /// The keys that can match a filter; nil if all can.
+    func bounds(of matcher: Matcher) -> KeyBounds? {
+        let collation = definition.fields.collation
+        if collation.isSimple { return matcher.keyBounds(for: definition.shape, arrays: arrays) }
+        return matcher.keyed(by: collation).keyBounds(for: definition.shape, arrays: arrays)
+    }
 
     /// Changes options that do not affect the keys.
     mutating func change(_ body: (inout IndexSpec) -> Void) {
@@ -114,9 +123,10 @@ struct StoredIndex: Sendable {
     /// The server's E11000 error.
     func duplicate(_ document: BSONDocument, of key: IndexKey, namespace: String) -> CommandError {
         let key = fields.keyDocument(of: document, with: key)
+        let collation = spec.collation.isSimple ? "" : "collation: \(spec.collation.serverText) "
         return .duplicateKey(
             "E11000 duplicate key error collection: \(namespace) index: \(spec.name) "
-                + "dup key: \(key.serverText)",
+                + "\(collation)dup key: \(key.serverText)",
             pattern: spec.key, value: key)
     }
 }

@@ -33,7 +33,7 @@ enum StorableDocument {
         switch value {
         case .document(let document):
             for (name, inner) in document {
-                if FieldNames.startsWithDollar(name), !["$ref", "$id", "$db"].contains(name) { return name }
+                if FieldNames.startsWithDollar(name), !FieldNames.isDBRefField(name) { return name }
                 if let found = dollarName(in: inner) { return found }
             }
             return nil
