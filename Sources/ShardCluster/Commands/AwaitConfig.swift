@@ -9,7 +9,7 @@ extension Cluster {
     /// Makes a command wait for a primary of the config servers, as long as a router waits for a shard's; nil if there
     /// is one.
     mutating func awaitConfig(_ request: CommandRequest, limit: Micros?) -> CommandOutcome? {
-        guard !configCanCommit else { return nil }
+        guard !configCanCommit, independentSet(at: request.node) == nil else { return nil }
         let operation = operations.open(.awaitingConfig(request, until: now + Self.selectionTimeout))
         events.schedule(.blockedCommandExpires(operation), at: now + min(limit ?? .max, Self.selectionTimeout))
         scheduleConfigPoll()

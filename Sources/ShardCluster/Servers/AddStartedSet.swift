@@ -59,6 +59,7 @@ extension Cluster {
         guard seeds.name ?? seeds.set != "config" else {
             throw .badValue("Use of shard replica set with name 'config' is not allowed")
         }
+        try requireMajorityDefault(ofNewShard: shard, seeds.text)
         try requireNewDatabases(of: shard, named: seeds.text)
         return shard
     }

@@ -12,6 +12,15 @@ extension Cluster {
         }
     }
 
+    /// Whether a node is a member of a shard, or was started with `--shardsvr` to become one.
+    func isShardServer(_ node: NodeAddress) -> Bool {
+        switch node {
+        case .primary, .member:
+            servers.isInUse ? server(at: node).map { servers.processes[$0].line.role } == .shard : topology.sharded
+        default: false
+        }
+    }
+
     /// Puts a set's own catalog in the place of the cluster's, for one command.
     mutating func enter(independentSet set: ShardID) {
         exchangeCatalogs(with: set)

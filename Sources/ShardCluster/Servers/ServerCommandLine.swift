@@ -27,6 +27,8 @@ package struct ServerCommandLine: Sendable, Hashable {
     /// `--configdb`: the set's name and its seeds.
     package let configSet: String
     package let configHosts: [String]
+    /// The server parameter, which can only be set at startup.
+    let allowsMultipleArbiters: Bool
 
     /// - Parameter file: The text of a file on the host; nil if there is none.
     /// - Throws: the message that the program prints before it exits.
@@ -47,6 +49,7 @@ package struct ServerCommandLine: Sendable, Hashable {
         auth = options.has("auth") || keyFile != nil
         binds = (options["bind_ip"] ?? "localhost").split(separator: ",").map(String.init)
         bindsAll = options.has("bind_ip_all")
+        allowsMultipleArbiters = ["true", "1"].contains(options.parameter("allowMultipleArbiters"))
         if options.has("bind_ip_all"), options.has("bind_ip") {
             throw .badOptions("BadValue: net.bindIp is not allowed when net.bindIpAll is specified", program)
         }

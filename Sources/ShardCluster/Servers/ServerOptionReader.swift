@@ -42,6 +42,12 @@ struct ServerOptionReader {
         if let path = self["config"] { try add(fileAt: path, file(path)) }
     }
 
+    /// The value that `--setParameter` gives to a server parameter.
+    func parameter(_ name: String) -> String? {
+        let setting = values.last { $0.name == "setParameter" && $0.value.hasPrefix(name + "=") }
+        return setting.map { String($0.value.dropFirst(name.count + 1)) }
+    }
+
     /// Adds the options of a configuration file; those of the command line have priority.
     private mutating func add(fileAt path: String, _ text: String?) throws(CommandError) {
         guard let text else {

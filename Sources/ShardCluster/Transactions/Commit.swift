@@ -27,6 +27,10 @@ extension Cluster {
             abort(transaction.serial, reason: "OperationNotSupportedInTransaction")
             throw .operationNotSupportedInTransaction("Cannot create new collections inside distributed transactions")
         }
+        if type == .twoPhaseCommit, let error = arbiterError(preparingOn: transaction.participants.map(\.shard)) {
+            abort(transaction.serial, reason: error.codeName)
+            throw error
+        }
         _ = transactions.update(transaction.serial) { $0.commitType = type }
         let writer = type == .twoPhaseCommit ? nil : transaction.participants.first { !$0.isReadOnly }
         if let shard = (writer ?? transaction.participants.first)?.shard {

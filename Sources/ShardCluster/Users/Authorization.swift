@@ -33,6 +33,7 @@ extension Cluster {
                         + ExtendedJSON.relaxed(.document(request.document)))
             }
         }
+        try authorizeDirectAccess(request, privilege, privileges)
     }
 
     /// Whether a client's users have an action on the cluster.

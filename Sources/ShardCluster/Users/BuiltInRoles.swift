@@ -44,7 +44,8 @@ enum BuiltInRoles {
     static let ofEveryDatabase = ["dbAdmin", "dbOwner", "read", "readWrite", "userAdmin"]
     /// Roles that exist in admin only.
     static let ofAdmin = [
-        "backup", "clusterAdmin", "clusterManager", "clusterMonitor", "dbAdminAnyDatabase", "hostManager",
+        "backup", "clusterAdmin", "clusterManager", "clusterMonitor", "dbAdminAnyDatabase", "directShardOperations",
+        "hostManager",
         "readAnyDatabase", "readWriteAnyDatabase", "restore", "root", "userAdminAnyDatabase",
     ]
 
@@ -92,6 +93,7 @@ enum BuiltInRoles {
         case "clusterManager":
             return [Privilege(resource: cluster, actions: managing)]
                 + [Privilege(resource: everything, actions: managingCollections)] + configReading + configWriting
+        case "directShardOperations": return [Privilege(resource: cluster, actions: ["issueDirectShardOperations"])]
         case "hostManager": return [Privilege(resource: cluster, actions: hosting)]
         case "clusterAdmin":
             return ["clusterManager", "clusterMonitor", "hostManager"].flatMap { ofAdmin($0) ?? [] }
@@ -105,7 +107,7 @@ enum BuiltInRoles {
         case "root":
             let parts = [
                 "readWriteAnyDatabase", "dbAdminAnyDatabase", "userAdminAnyDatabase", "clusterAdmin", "restore",
-                "backup",
+                "backup", "directShardOperations",
             ]
             return parts.flatMap { ofAdmin($0) ?? [] } + systemCollections
         default: return nil

@@ -33,6 +33,36 @@ extension Machine {
         return try reply([("replSetReconfig", .document(configuration))], on: "admin", call)
     }
 
+    /// Sends a configuration as the next version; a forced one keeps its own.
+    fileprivate mutating func install(
+        _ given: BSONDocument, options: BSONDocument, _ call: Call
+    ) throws(Interruption) -> Value {
+        var new = given
+        if options["force"]?.truthy != true {
+            new["version"] = .int64((try configuration(call)["version"]?.int64 ?? 0) + 1)
+        }
+        var command: [(String, BSONValue)] = [("replSetReconfig", .document(new))]
+        for (key, value) in options { command.append((key, value)) }
+        return try reply(command, on: "admin", call)
+    }
+
+    fileprivate mutating func reconfigureForPSASet(_ call: Call) throws(Interruption) -> Value {
+        let wanted = try bsonDocument(call[1], at: call.span)
+        let options = try bsonDocument(call[2], at: call.span)
+        var members = wanted["members"]?.array ?? []
+        let index = Int(clamping: try bson(of: call[0], at: call.span).int64 ?? -1)
+        guard members.indices.contains(index), let member = members[index].document, member["votes"]?.truthy == true
+        else {
+            throw .error(
+                ShellError(
+                    "MongoshInvalidInputError", "The new configuration has no member with votes: 1 at this index.",
+                    at: call.span, remedy: "Pass the position in config.members of the secondary that gets a vote."))
+        }
+        members[index] = .document(member.setting("priority", 0))
+        _ = try install(wanted.setting("members", .array(members)), options: options, call)
+        return try install(wanted, options: options, call)
+    }
+
     fileprivate mutating func addMember(_ call: Call, isArbiter: Bool) throws(Interruption) -> Value {
         var given: BSONDocument
         if case .string(let host) = call[0] {
@@ -86,16 +116,15 @@ private let changing: [Method] = [
         example: "const c = rs.conf(); c.members[1].priority = 2; rs.reconfig(c)"
     ) {
         (machine, call) throws(Interruption) in
-        var configuration = try machine.bsonDocument(call[0], at: call.span)
-        let options = try machine.bsonDocument(call[1], at: call.span)
-        let force = options["force"]?.truthy == true
-        if !force {
-            let present = try machine.configuration(call)
-            configuration["version"] = .int64((present["version"]?.int64 ?? 0) + 1)
-        }
-        var command: [(String, BSONValue)] = [("replSetReconfig", .document(configuration))]
-        for (key, value) in options { command.append((key, value)) }
-        return try machine.reply(command, on: "admin", call)
+        let configuration = try machine.bsonDocument(call[0], at: call.span)
+        return try machine.install(configuration, options: try machine.bsonDocument(call[1], at: call.span), call)
+    },
+    Method(
+        "reconfigForPSASet", [.number("memberIndex"), .document("config"), .document("options").optional], .writes,
+        "Gives a vote to the secondary of a set with a primary and an arbiter: first with priority 0, then with its own.",
+        example: "rs.reconfigForPSASet(1, rs.conf())"
+    ) {
+        (machine, call) throws(Interruption) in try machine.reconfigureForPSASet(call)
     },
     Method(
         "add", [.of(.stringOrDocument, "host")], .writes,

@@ -48,7 +48,9 @@ extension CommandTable {
 extension Cluster {
     /// Adds the default concerns to a command that has none.
     func applyConcernDefaults(to request: inout CommandRequest) {
-        guard let defaults = catalog.settings.concerns else { return }
+        var concerns = catalog.settings.concerns
+        if let set = independentSet(at: request.node) { concerns = independentCatalogs[set]?.settings.concerns }
+        guard let defaults = concerns else { return }
         if request.writeConcern.acknowledgement == nil {
             let isAbsent = request.document["writeConcern"]?.document?.isEmpty ?? true
             request.writeConcern = defaults.completing(request.writeConcern, isAbsent: isAbsent)
@@ -88,7 +90,8 @@ extension Cluster {
             "defaultReadConcern": saved?["defaultReadConcern"] ?? ["level": .string(ReadConcern.Level.local.rawValue)]
         ]
         // Where arbiters reduce it to w: 1, the server omits the implicit default.
-        let isMajority = topology.sharded || shards.first?.replicaSet.defaultAcknowledgement == .majority
+        let set = independentSet ?? (topology.sharded ? nil : ShardID(0))
+        let isMajority = set.map { self[$0].replicaSet.defaultAcknowledgement == .majority } ?? true
         if let write = saved?["defaultWriteConcern"] {
             reply.append("defaultWriteConcern", write)
         } else if isMajority {
@@ -161,10 +164,7 @@ extension Cluster {
 
     /// Only routers answer; the server refuses these commands on shards.
     private func requireNoShardServer(_ request: CommandRequest) throws(CommandError) {
-        guard topology.sharded else { return }
-        switch request.node {
-        case .primary, .member: throw .location(51301, "'\(request.calledAs)' is not supported on shard nodes.")
-        default: return
-        }
+        guard isShardServer(request.node) else { return }
+        throw .location(51301, "'\(request.calledAs)' is not supported on shard nodes.")
     }
 }

@@ -173,6 +173,7 @@ extension Cluster {
         _ changed: BSONDocument, of found: FoundDocument, in name: Namespace, to owner: ShardID,
         _ request: CommandRequest
     ) throws(CommandError) {
+        if active == nil, let error = arbiterError(preparingOn: [found.shard, owner]) { throw Self.failedMove(error) }
         let id: RecordID
         do throws(CommandError) {
             id = try change(name, on: owner) { stored throws(CommandError) in
@@ -191,12 +192,17 @@ extension Cluster {
 
     /// The server inserts the moved document in a transaction and names the probable cause of a duplicate `_id`.
     private static func refusedMove(_ error: CommandError) -> CommandError {
-        error.inside("During insert stage of updating a shard key").inside(
-            error.extra?["keyPattern"]?.document?.firstKey == "_id"
-                ? "Failed to update document's shard key field. There is either an orphan for this document or _id for "
-                    + "this collection is not globally unique."
-                : "Update operation was converted into a distributed transaction because the document being updated would "
-                    + "move shards and that transaction failed.")
+        let cause = error.inside("During insert stage of updating a shard key")
+        guard error.extra?["keyPattern"]?.document?.firstKey == "_id" else { return failedMove(cause) }
+        return cause.inside(
+            "Failed to update document's shard key field. There is either an orphan for this document or _id for "
+                + "this collection is not globally unique.")
+    }
+
+    private static func failedMove(_ error: CommandError) -> CommandError {
+        error.inside(
+            "Update operation was converted into a distributed transaction because the document being updated would "
+                + "move shards and that transaction failed.")
     }
 
     mutating func remove(_ found: FoundDocument, from name: Namespace) throws(CommandError) {

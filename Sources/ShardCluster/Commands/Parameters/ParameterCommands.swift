@@ -119,7 +119,7 @@ extension Cluster {
         switch request.node {
         case .router: break
         default:
-            guard !topology.sharded else {
+            guard !topology.sharded || independentSet != nil && !isShardServer(request.node) else {
                 throw .illegalOperation("setClusterParameter command can only run on mongos in sharded clusters")
             }
         }

@@ -3,7 +3,7 @@ import QueryLanguage
 import SimKernel
 
 extension Cluster {
-    /// replSetReconfig: on a primary, a safe change of at most one voter; with `force`, on any member.
+    /// replSetReconfig: on a primary, a safe change of the voters; with `force`, on any member.
     mutating func reconfigure(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["force"])
         let (set, member) = try processAddressed(request)
@@ -17,7 +17,15 @@ extension Cluster {
         let version = force ? forcedVersion(over: old, parsed) : parsed.version
         let term = force ? -1 : self[set].members[member].ballot.term
         try check(parsed, .init(term: term, number: version), over: old, at: member, in: set, force: force)
-        try requireQuorum(for: parsed, at: member, in: set, force: force)
+        try checkArbiters(
+            parsed.entries.map(\.settings), over: old.entries.map(\.settings), at: request.node, in: set, force: force)
+        if !force {
+            try requireQuorum(of: parsed.entries.filter { $0.settings.votes > 0 }.map(\.host), at: member, in: set)
+        }
+        // New voters must not outvote the old ones, which could still elect a primary under the old configuration.
+        if !force, Self.changedVoters(parsed, over: old).count > 1 {
+            try requireQuorum(of: old.voters.map { self[set].members[$0].host }, at: member, in: set)
+        }
         let slots = place(parsed, in: set)
         attachProcesses(toNewMembersOf: set)
         let configuration = SetConfiguration(
@@ -117,29 +125,35 @@ extension Cluster {
         }
     }
 
-    private func checkVoters(_ new: ConfigurationDocument, over old: SetConfiguration) throws(CommandError) {
+    /// The `_id`s of the members that get or lose a vote.
+    private static func changedVoters(_ new: ConfigurationDocument, over old: SetConfiguration) -> Set<Int> {
         let before = Set(old.entries.filter { $0.settings.votes > 0 }.map(\.id))
         let after = Set(new.entries.filter { $0.settings.votes > 0 }.map(\.id))
-        guard before.symmetricDifference(after).count <= 1 else {
-            throw .invalidReplicaSetConfig(
+        return before.symmetricDifference(after)
+    }
+
+    /// New members with data do not count: a server lets each of them vote only after its initial sync.
+    private func checkVoters(_ new: ConfigurationDocument, over old: SetConfiguration) throws(CommandError) {
+        let added = new.entries.filter { entry in
+            !entry.settings.arbiterOnly && !old.entries.contains { $0.id == entry.id }
+        }
+        let changed = Self.changedVoters(new, over: old).subtracting(rules.addsSeveralVoters ? added.map(\.id) : [])
+        guard changed.count <= 1 else {
+            throw .newConfigurationIncompatible(
                 "Non force replica set reconfig can only add or remove at most 1 voting member.")
         }
     }
 
     /// A new configuration requires that a majority of its voters is reachable.
-    private func requireQuorum(
-        for new: ConfigurationDocument, at member: Int, in set: SetRef, force: Bool
-    ) throws(CommandError) {
-        guard !force else { return }
-        let voters = new.entries.filter { $0.settings.votes > 0 }
+    private func requireQuorum(of voters: [String], at member: Int, in set: SetRef) throws(CommandError) {
         var silent: [String] = []
         var answering: [String] = []
-        for entry in voters {
-            let place = self[set].members.firstIndex { $0.host == entry.host }
+        for host in voters {
+            let place = self[set].members.firstIndex { $0.host == host }
             if let place, place != member, !reaches(.member(set, member), .member(set, place)) {
-                silent.append(entry.host)
+                silent.append(host)
             } else {
-                answering.append(entry.host)
+                answering.append(host)
             }
         }
         guard answering.count < voters.count / 2 + 1 else { return }
@@ -156,4 +170,9 @@ extension Cluster {
 extension SetConfiguration.Version {
     /// As in the server's messages.
     var serverText: String { "{version: \(number), term: \(term)}" }
+}
+
+extension ClusterRules {
+    /// Whether one reconfiguration may add several voting members.
+    fileprivate var addsSeveralVoters: Bool { behaviour >= 12 }
 }
