@@ -46,6 +46,8 @@ import Testing
                 let config: BSONDocument = [
                     "_id": .string(world.cluster[set].name), "version": .int32(version), "members": .array(members),
                 ]
+                // Only recorded work has such a shard: now it needs an explicit default.
+                world.cluster.rules = ClusterRules(behaviour: 11)
                 _ = world.cluster.begin(["replSetReconfig": .document(config)], database: "admin", on: shard)
                 world.wait(.minutes(1))
             }

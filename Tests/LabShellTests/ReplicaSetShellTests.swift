@@ -34,6 +34,7 @@ import Testing
                 "'SECONDARY', 'SECONDARY', 'SECONDARY'"))
         #expect(bench.run("rs.remove(\"shard-01-d.shardlab.test:27018\").ok") == "1")
         #expect(bench.run("rs.remove(\"shard-01-x\")").contains("Couldn't find shard-01-x in ["))
+        _ = bench.run("connect('mongos').adminCommand({ setDefaultRWConcern: 1, defaultWriteConcern: { w: 2 } })")
         #expect(bench.run("rs.addArb(\"arbiter.shardlab.test:27018\").ok") == "1")
         #expect(bench.run("wait(\"30s\"); rs.hello().arbiters") == "[ 'arbiter.shardlab.test:27018' ]")
         #expect(bench.run("const c = rs.conf(); c.members[1].priority = 2; rs.reconfig(c).ok") == "1")

@@ -59,10 +59,12 @@ import Testing
         #expect(harness.faults.isEmpty)
     }
 
-    @Test(arguments: [
-        (["locale": "sv"], "locale 'sv'"), (["locale": "en_US_POSIX"], "locale 'en_US_POSIX'"),
-        (["locale": "en", "strength": 4], "strength 4"), (["locale": "en", "normalization": true], "normalization"),
-    ] as [(BSONValue, String)])
+    @Test(
+        arguments: [
+            (["locale": "sv"], "locale 'sv'"), (["locale": "en_US_POSIX"], "locale 'en_US_POSIX'"),
+            (["locale": "en", "strength": 4], "strength 4"),
+            (["locale": "en", "normalization": true], "normalization"),
+        ] as [(BSONValue, String)])
     mutating func namesWhatIsNotAvailable(collation: BSONValue, name: String) {
         let index: BSONValue = ["key": ["s": 1], "name": "s", "collation": collation]
         let commands: [BSONDocument] = [

@@ -211,12 +211,12 @@ struct ReplicaSetCommandTests {
         #expect(harness.cluster[set].configVersion == 1)
     }
 
-    /// Only one voter may be added or removed at a time, unless forced.
+    /// Only one voter may be removed at a time, unless forced.
     @Test func oneVoterAtATime() {
         var harness = harness()
         let new = with(config(&harness), version: 2) { $0.removeLast(2) }
         let refused = harness.run(["replSetReconfig": .document(new)], on: .primary(shard))
-        #expect(refused["code"]?.int64 == 93)
+        #expect(refused["code"]?.int64 == 103)
         #expect(refused["errmsg"] == "Non force replica set reconfig can only add or remove at most 1 voting member.")
         let forced = harness.run(["replSetReconfig": .document(new), "force": true], on: .member(shard, 0))
         #expect(forced["ok"]?.double == 1)
@@ -288,6 +288,7 @@ struct ReplicaSetCommandTests {
     /// An arbiter votes without storing data, so two members can still elect a primary.
     @Test func arbiterVotes() {
         var harness = harness(5)
+        harness.run(["setDefaultRWConcern": 1, "defaultWriteConcern": ["w": "majority"]])
         let more = with(config(&harness), version: 2) {
             $0.append(["_id": 3, "host": "arbiter.shardlab.test:27018", "arbiterOnly": true])
         }

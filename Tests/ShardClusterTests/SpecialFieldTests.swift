@@ -9,7 +9,8 @@ import Testing
 
     init() {
         let documents: BSONValue = [
-            ["_id": 1, "t": ["b"], "links": [["$ref": "c", "$id": 3]]], ["_id": 2, "t": "c"], ["_id": 3, "t": ["a", "z"]],
+            ["_id": 1, "t": ["b"], "links": [["$ref": "c", "$id": 3]]], ["_id": 2, "t": "c"],
+            ["_id": 3, "t": ["a", "z"]],
         ]
         harness.run(["insert": "c", "documents": documents], in: "t")
     }
