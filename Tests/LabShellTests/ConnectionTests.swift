@@ -39,16 +39,15 @@ import Testing
         var bench = Bench()
         _ = bench.run("sh.enableSharding('test', 'shard-01'); db.c.insertOne({})")
         _ = bench.run("const a = Mongo('shard-01'), b = Mongo('shard-01'), early = a.getDB('test').c")
-        _ = bench.run(
-            "faults.kill('shard-01-b'); faults.kill('shard-01-c')")
         #expect(
-            bench.run("a.setReadPref('secondary'); [a.getReadPrefMode(), b.getReadPrefMode()]")
+            bench.run("a.setReadPref('secondary', [{ dc: 'none' }]); [a.getReadPrefMode(), b.getReadPrefMode()]")
                 == "[ 'secondary', 'primary' ]")
         #expect(bench.run("b.getDB('test').c.countDocuments()") == "1")
         #expect(bench.run("db.c.countDocuments()") == "1")
         #expect(bench.run("early.countDocuments()").contains("mode: \"secondary\""))
         #expect(
-            bench.run("db.getMongo().setReadPref('secondary'); db.c.countDocuments()").contains("mode: \"secondary\""))
+            bench.run("db.getMongo().setReadPref('secondary', [{ dc: 'none' }]); db.c.countDocuments()").contains(
+                "mode: \"secondary\""))
         #expect(bench.run("a.setReadPref('second')").hasPrefix("MongoInvalidArgumentError"))
     }
 

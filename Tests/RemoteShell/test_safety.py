@@ -18,7 +18,7 @@ class SafetyTests(ShellCase):
         with Proxy(self.port) as proxy, self.terminal(self.uri(proxy.port)) as terminal:
             terminal.prompt()
             terminal.type("db.ord\t")
-            terminal.expect("orders")
+            terminal.expect("ers")
             terminal.type(".deleteMany({ qua\t")
             terminal.expect("ntity")
             terminal.type(": db.orders.drop().\t\x05\x15")

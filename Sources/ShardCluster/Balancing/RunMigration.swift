@@ -133,7 +133,13 @@ extension Cluster {
                 migration.range, of: migration.namespace, on: migration.from, share,
                 after: skipsCleanupDelay(migration) ? MigrationTimes.rangeDeletion : nil)
         }
-        let details = movementDetails(migration.range, from: migration.from, to: migration.to)
+        var details = movementDetails(migration.range, from: migration.from, to: migration.to)
+        details.append(
+            "counts",
+            [
+                "cloned": .int64(Int64(share.count)), "clonedBytes": .int64(share.bytes), "catchup": .int64(0),
+                "steady": .int64(0),
+            ])
         log("moveChunk.to", on: migration.to, migration.namespace.text, details: stepDetails(migration, of: 8))
         logByConfig("moveChunk.commit", migration.namespace.text, details: details)
         enter(.releasing(documents: share.count, bytes: share.bytes), migration, for: MigrationTimes.release)

@@ -46,6 +46,7 @@ extension Cluster {
 
     private mutating func directRoute(_ name: Namespace, on shard: ShardID) throws(CommandError) -> WriteRoute {
         if topology.sharded, independentSet == nil {
+            if self[shard].collections[name] == nil, rules.createsOnShards { try createDirectly(name, on: shard) }
             guard self[shard].collections[name] != nil else {
                 throw .illegalOperation("writes to a shard go through a router")
             }
@@ -53,6 +54,16 @@ extension Cluster {
             try createImplicitly(name)
         }
         return .one(shard)
+    }
+
+    /// Creates a collection where a router would find it: on its database's primary shard, or with a new database.
+    private mutating func createDirectly(_ name: Namespace, on shard: ShardID) throws(CommandError) {
+        guard !["admin", "config", "local"].contains(name.database) else { return }
+        if catalog.database(name.database) == nil, !self[shard].isDraining {
+            _ = try Namespace(checking: name.database, name.collection)
+            _ = try createDatabase(name.database, on: shard)
+        }
+        if catalog.database(name.database)?.primary == shard { try createImplicitly(name) }
     }
 
     /// Changes the part of a collection that a shard stores, and creates it there if necessary.
@@ -71,4 +82,9 @@ extension Cluster {
         }
         return result
     }
+}
+
+extension ClusterRules {
+    /// Whether a write that is sent directly to a shard may create its collection.
+    fileprivate var createsOnShards: Bool { behaviour >= 12 }
 }
