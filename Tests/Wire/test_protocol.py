@@ -34,15 +34,23 @@ class ProtocolTests(SandboxCase):
         self.assertNotEqual(self.connect().run({"hello": 1})["connectionId"], reply.document["connectionId"])
         self.assertEqual(self.connect().exchange(raw.query({"find": "a"})).document["code"], 352)
 
-    def test_zlib_checksums_and_the_exhaust_flag(self):
+    def test_zlib_and_checksums(self):
         connection = self.connect()
         insert = raw.message({"insert": "a"}, "db", raw.CHECKSUM, documents=[{"_id": 1}, {"_id": 2}])
         reply = connection.exchange(raw.compressed(insert))
         self.assertEqual((reply.op_code, reply.document["n"]), (raw.OP_COMPRESSED, 2))
+
+    def test_an_exhaust_cursor_streams_its_batches(self):
+        connection = self.connect()
+        connection.run({"insert": "a"}, "db", documents=[{"_id": index} for index in range(5)])
         cursor = connection.run({"find": "a", "batchSize": 0}, "db")["cursor"]["id"]
-        more = {"getMore": bson.Int64(cursor), "collection": "a", "batchSize": 1}
-        reply = connection.exchange(raw.message(more, "db", raw.EXHAUST))
-        self.assertEqual((reply.flags, reply.document["cursor"]["nextBatch"]), (0, [{"_id": 1}]))
+        more = {"getMore": bson.Int64(cursor), "collection": "a", "batchSize": 2}
+        replies = [connection.exchange(raw.message(more, "db", raw.EXHAUST, request_id=9))]
+        while replies[-1].flags == raw.MORE_TO_COME:
+            replies.append(connection.receive())
+        self.assertEqual([len(reply.document["cursor"]["nextBatch"]) for reply in replies], [2, 2, 1])
+        self.assertEqual([reply.response_to for reply in replies], [9, replies[0].id, replies[1].id])
+        self.assertEqual(connection.run({"ping": 1})["ok"], 1)
 
     def test_unacknowledged_writes_get_no_reply_and_outlive_their_connection(self):
         def insert(name):

@@ -18,6 +18,8 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
         case running(Envelope, WireCommand)
         /// A hello waits for a change, for its timer, or for a silent node.
         case awaitingHello(Envelope, WireCommand, timer: Scheduled<Void>?)
+        /// An exhaust cursor's getMore is repeated once the client has read the last batch.
+        case exhausting(Envelope, WireCommand)
         case closed
     }
 
@@ -77,6 +79,9 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
     func process() {
         guard !isProcessing else { return }
         isProcessing = true
+        if case .exhausting(let envelope, let command) = state, context?.channel.isWritable == true {
+            run(command, envelope)
+        }
         while case .idle = state, context?.channel.isWritable ?? true, let next = inbox.next() {
             switch next {
             case .success(let request): start(request)
@@ -125,6 +130,12 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
         state = .idle
         if command.isHello, reply["ok"]?.truthy == true {
             sendHello(command, envelope, fresh: reply)
+        } else if envelope.allowsExhaust, envelope.expectsReply, command.continuesExhaust(after: reply), let context {
+            var next: Envelope = envelope
+            next.requestID = send(reply, to: envelope, moreToCome: true)
+            if case .idle = state { state = .exhausting(next, command) }
+            // Other connections get their turn between two batches.
+            return context.eventLoop.execute { self.process() }
         } else {
             send(addingProcessFacts(to: reply, of: command), to: envelope)
         }
@@ -164,11 +175,21 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
     private func account() {
         var count: Int = inbox.byteCount + (context?.channel.isWritable == false ? unsentBytes : 0)
         switch state {
-        case .running(_, let command), .awaitingHello(_, let command, _): count += command.document.bytes.count
+        case .running(_, let command), .awaitingHello(_, let command, _), .exhausting(_, let command):
+            count += command.document.bytes.count
         case .idle, .closed: break
         }
         let growth: Int = count - bufferedBytes
         bufferedBytes = count
         registry.addBufferedBytes(growth)
+    }
+}
+
+extension WireCommand {
+    /// An empty batch ends the stream, so that a tailable cursor does not spin.
+    fileprivate func continuesExhaust(after reply: BSONDocument) -> Bool {
+        guard document.firstKey == "getMore", let cursor = reply["cursor"]?.document else { return false }
+        return cursor["id"]?.truthy == true
+            && cursor.withCursor { $0.find("nextBatch") && $0.valueBytes.count > BSONDocument().bytes.count }
     }
 }
