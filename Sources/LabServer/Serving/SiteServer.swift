@@ -135,7 +135,7 @@ package struct SiteServer: Sendable {
     }
 
     /// Each connection needs a file descriptor, and the default limit is low. Returns the new limit.
-    private static func raiseFileLimit() -> Int {
+    package static func raiseFileLimit() -> Int {
         var limit = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return 1_024 }
         limit.rlim_cur = min(limit.rlim_max, 65_536)

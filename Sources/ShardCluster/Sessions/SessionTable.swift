@@ -65,7 +65,7 @@ struct SessionTable: Sendable {
 
     /// logicalSessionTimeoutMinutes.
     static let timeout: Micros = .minutes(30)
-    /// From this number of sessions on, expired ones are dropped.
+    /// Expired sessions are dropped whenever their table has grown to a multiple of this number.
     private static let reapingCount = 1_000
 
     var isEmpty: Bool { entries.isEmpty }
@@ -75,7 +75,7 @@ struct SessionTable: Sendable {
 
     /// - Parameter oplog: decides which of the session's writes are still valid.
     mutating func remember(_ id: StatementID, _ statement: Statement, _ oplog: Oplog, at now: Micros) {
-        if entries.count >= Self.reapingCount, entries[id.session] == nil {
+        if !entries.isEmpty, entries.count.isMultiple(of: Self.reapingCount), entries[id.session] == nil {
             entries = entries.filter { now - $0.value.lastUsed <= Self.timeout }
         }
         entries[id.session, default: Entry(number: id.number, newest: statement.optime, lastUsed: now)].note(

@@ -9,6 +9,9 @@ package struct ListenError: Error, Sendable {
 
 /// A socket that listens before the event loop takes it over, so that opening a port never waits for that loop.
 struct ListeningSocket: Sendable {
+    /// SOCK_STREAM, whose `rawValue` the compiler may attribute to a private module of SwiftNIO.
+    private static let stream: Int32 = 1
+
     let descriptor: Int32
     let port: Int
 
@@ -16,8 +19,7 @@ struct ListeningSocket: Sendable {
         guard (0...65_535).contains(port), let address = try? SocketAddress(ipAddress: host, port: port) else {
             throw ListenError(message: "Cannot listen on \(host):\(port): invalid address.", isPortInUse: false)
         }
-        let type = Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue)
-        let descriptor: Int32 = socket(Int32(address.protocol.rawValue), type, 0)
+        let descriptor: Int32 = socket(Int32(address.protocol.rawValue), Self.stream | O_CLOEXEC, 0)
         var isOn: Int32 = 1
         guard descriptor >= 0, setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &isOn, 4) == 0,
             address.withSockAddr({ bind(descriptor, $0, socklen_t($1)) }) == 0, listen(descriptor, SOMAXCONN) == 0

@@ -69,12 +69,16 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
         }
     }
 
-    package func save(as name: String) throws(CommandError) {
-        try wait { live in Result { () throws(CommandError) in try live.save(as: name) } }.get()
-    }
+    package func save(as name: String) throws(CommandError) { try attempt { try $0.save(as: name) } }
 
-    package func restore(_ name: String) throws(CommandError) {
-        try wait { live in Result { () throws(CommandError) in try live.restore(name) } }.get()
+    package func restore(_ name: String) throws(CommandError) { try attempt { try $0.restore(name) } }
+
+    private func attempt(_ body: (inout LiveSandbox) throws -> Void) throws(CommandError) {
+        let failure: CommandError? = wait { live in
+            do { try body(&live) } catch { return error as? CommandError }
+            return nil
+        }
+        if let failure { throw failure }
     }
 
     /// A routine command runs on the network thread if nothing else is running, which saves two thread switches.

@@ -2,6 +2,7 @@ import ArgumentParser
 import BSON
 import Foundation
 import LabSandbox
+import LabServer
 import SystemIO
 import WireServer
 
@@ -45,11 +46,7 @@ struct SandboxCommand: ParsableCommand {
     }
 
     private func listen(_ owner: SandboxOwner) throws(Problem) -> WireListener {
-        var files = rlimit()
-        if getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files) == 0 {
-            files.rlim_cur = max(files.rlim_cur, min(files.rlim_max, rlim_t(2 * ListenerLimits.connections)))
-            setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files)
-        }
+        _ = SiteServer.raiseFileLimit()
         do throws(ListenError) {
             return try owner.listen(host: access.address, port: port)
         } catch {

@@ -22,10 +22,9 @@ struct SandboxAccessOptions: ParsableArguments {
     private var secret: String { password ?? ProcessInfo.processInfo.environment[Self.passwordVariable] ?? "" }
 
     func validate() throws {
-        var version4 = in_addr()
-        var version6 = in6_addr()
-        let isVersion4: Bool = inet_pton(AF_INET, address, &version4) == 1
-        guard isVersion4 || inet_pton(AF_INET6, address, &version6) == 1 else {
+        var parsed = [UInt8](repeating: 0, count: 16)
+        let isVersion4: Bool = inet_pton(AF_INET, address, &parsed) == 1
+        guard isVersion4 || inet_pton(AF_INET6, address, &parsed) == 1 else {
             throw ValidationError("--host must be an IP address, such as 127.0.0.1.")
         }
         guard user != nil || password == nil else { throw ValidationError("--password requires --user.") }
