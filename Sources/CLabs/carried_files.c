@@ -96,322 +96,326 @@ static const unsigned char file_22[] = {
 };
 
 static const unsigned char file_23[] = {
-#embed "../../labs/mongodb/shard-keys.md"
+#embed "../../labs/mongodb/safe-writes.md"
 };
 
 static const unsigned char file_24[] = {
-#embed "../../labs/mongodb/sharded-cluster.md"
+#embed "../../labs/mongodb/shard-keys.md"
 };
 
 static const unsigned char file_25[] = {
-#embed "../../labs/patterns/architecture.md"
+#embed "../../labs/mongodb/sharded-cluster.md"
 };
 
 static const unsigned char file_26[] = {
-#embed "../../labs/patterns/cap.md"
+#embed "../../labs/patterns/architecture.md"
 };
 
 static const unsigned char file_27[] = {
-#embed "../../labs/patterns/enhancements.md"
+#embed "../../labs/patterns/cap.md"
 };
 
 static const unsigned char file_28[] = {
-#embed "../../labs/patterns/load-balancing.md"
+#embed "../../labs/patterns/enhancements.md"
 };
 
 static const unsigned char file_29[] = {
-#embed "../../labs/patterns/partitioning.md"
+#embed "../../labs/patterns/load-balancing.md"
 };
 
 static const unsigned char file_30[] = {
-#embed "../../labs/patterns/scaling.md"
+#embed "../../labs/patterns/partitioning.md"
 };
 
 static const unsigned char file_31[] = {
-#embed "../../labs/patterns/statelessness.md"
+#embed "../../labs/patterns/scaling.md"
 };
 
 static const unsigned char file_32[] = {
-#embed "../../labs/platform/database-scaling.md"
+#embed "../../labs/patterns/statelessness.md"
 };
 
 static const unsigned char file_33[] = {
-#embed "../../labs/platform/enhancements.md"
+#embed "../../labs/platform/database-scaling.md"
 };
 
 static const unsigned char file_34[] = {
-#embed "../../labs/platform/images/synchronous.svg"
+#embed "../../labs/platform/enhancements.md"
 };
 
 static const unsigned char file_35[] = {
-#embed "../../labs/platform/stress-test.md"
+#embed "../../labs/platform/images/synchronous.svg"
 };
 
 static const unsigned char file_36[] = {
-#embed "../../labs/scale-out/enhancements.md"
+#embed "../../labs/platform/stress-test.md"
 };
 
 static const unsigned char file_37[] = {
-#embed "../../labs/scale-out/execute.md"
+#embed "../../labs/scale-out/enhancements.md"
 };
 
 static const unsigned char file_38[] = {
-#embed "../../labs/scale-out/images/migration.svg"
+#embed "../../labs/scale-out/execute.md"
 };
 
 static const unsigned char file_39[] = {
-#embed "../../labs/scale-out/overview.md"
+#embed "../../labs/scale-out/images/migration.svg"
 };
 
 static const unsigned char file_40[] = {
-#embed "../../labs/scale-out/setup.md"
+#embed "../../labs/scale-out/overview.md"
 };
 
 static const unsigned char file_41[] = {
-#embed "../../labs/scale-up/enhancements.md"
+#embed "../../labs/scale-out/setup.md"
 };
 
 static const unsigned char file_42[] = {
-#embed "../../labs/scale-up/execute.md"
+#embed "../../labs/scale-up/enhancements.md"
 };
 
 static const unsigned char file_43[] = {
-#embed "../../labs/scale-up/images/duplicate-write.svg"
+#embed "../../labs/scale-up/execute.md"
 };
 
 static const unsigned char file_44[] = {
-#embed "../../labs/scale-up/overview.md"
+#embed "../../labs/scale-up/images/duplicate-write.svg"
 };
 
 static const unsigned char file_45[] = {
-#embed "../../labs/scale-up/setup.md"
+#embed "../../labs/scale-up/overview.md"
 };
 
 static const unsigned char file_46[] = {
-#embed "released/0.1.0+202612230745/elastic/consensus.md"
+#embed "../../labs/scale-up/setup.md"
 };
 
 static const unsigned char file_47[] = {
-#embed "released/0.1.0+202612230745/elastic/manager.md"
+#embed "released/0.1.0+202612230745/elastic/consensus.md"
 };
 
 static const unsigned char file_48[] = {
-#embed "released/0.1.0+202612230745/elastic/multi-region.md"
+#embed "released/0.1.0+202612230745/elastic/manager.md"
 };
 
 static const unsigned char file_49[] = {
-#embed "released/0.1.0+202612230745/elastic/nodes.md"
+#embed "released/0.1.0+202612230745/elastic/multi-region.md"
 };
 
 static const unsigned char file_50[] = {
-#embed "released/0.1.0+202612230745/elastic/rebalancing.md"
+#embed "released/0.1.0+202612230745/elastic/nodes.md"
 };
 
 static const unsigned char file_51[] = {
-#embed "released/0.1.0+202612230745/elastic/resource-scaling.md"
+#embed "released/0.1.0+202612230745/elastic/rebalancing.md"
 };
 
 static const unsigned char file_52[] = {
-#embed "released/0.1.0+202612230745/elastic/transactions.md"
+#embed "released/0.1.0+202612230745/elastic/resource-scaling.md"
 };
 
 static const unsigned char file_53[] = {
-#embed "released/0.1.0+202612230745/mongodb/auto-scaling.md"
+#embed "released/0.1.0+202612230745/elastic/transactions.md"
 };
 
 static const unsigned char file_54[] = {
-#embed "released/0.1.0+202612230745/mongodb/connection-pools.md"
+#embed "released/0.1.0+202612230745/mongodb/auto-scaling.md"
 };
 
 static const unsigned char file_55[] = {
-#embed "released/0.1.0+202612230745/mongodb/regional-reads.md"
+#embed "released/0.1.0+202612230745/mongodb/connection-pools.md"
 };
 
 static const unsigned char file_56[] = {
-#embed "released/0.1.0+202612230745/mongodb/shard-keys.md"
+#embed "released/0.1.0+202612230745/mongodb/regional-reads.md"
 };
 
 static const unsigned char file_57[] = {
-#embed "released/0.1.0+202612230745/mongodb/sharded-cluster.md"
+#embed "released/0.1.0+202612230745/mongodb/shard-keys.md"
 };
 
 static const unsigned char file_58[] = {
-#embed "released/0.1.0+202612230745/patterns/architecture.md"
+#embed "released/0.1.0+202612230745/mongodb/sharded-cluster.md"
 };
 
 static const unsigned char file_59[] = {
-#embed "released/0.1.0+202612230745/patterns/cap.md"
+#embed "released/0.1.0+202612230745/patterns/architecture.md"
 };
 
 static const unsigned char file_60[] = {
-#embed "released/0.1.0+202612230745/patterns/load-balancing.md"
+#embed "released/0.1.0+202612230745/patterns/cap.md"
 };
 
 static const unsigned char file_61[] = {
-#embed "released/0.1.0+202612230745/patterns/partitioning.md"
+#embed "released/0.1.0+202612230745/patterns/load-balancing.md"
 };
 
 static const unsigned char file_62[] = {
-#embed "released/0.1.0+202612230745/patterns/scaling.md"
+#embed "released/0.1.0+202612230745/patterns/partitioning.md"
 };
 
 static const unsigned char file_63[] = {
-#embed "released/0.1.0+202612230745/patterns/statelessness.md"
+#embed "released/0.1.0+202612230745/patterns/scaling.md"
 };
 
 static const unsigned char file_64[] = {
-#embed "released/0.1.0+202612230745/platform/database-scaling.md"
+#embed "released/0.1.0+202612230745/patterns/statelessness.md"
 };
 
 static const unsigned char file_65[] = {
-#embed "released/0.1.0+202612230745/platform/stress-test.md"
+#embed "released/0.1.0+202612230745/platform/database-scaling.md"
 };
 
 static const unsigned char file_66[] = {
-#embed "released/0.1.0+202612230745/scale-out/execute.md"
+#embed "released/0.1.0+202612230745/platform/stress-test.md"
 };
 
 static const unsigned char file_67[] = {
-#embed "released/0.1.0+202612230745/scale-out/overview.md"
+#embed "released/0.1.0+202612230745/scale-out/execute.md"
 };
 
 static const unsigned char file_68[] = {
-#embed "released/0.1.0+202612230745/scale-out/setup.md"
+#embed "released/0.1.0+202612230745/scale-out/overview.md"
 };
 
 static const unsigned char file_69[] = {
-#embed "released/0.1.0+202612230745/scale-up/execute.md"
+#embed "released/0.1.0+202612230745/scale-out/setup.md"
 };
 
 static const unsigned char file_70[] = {
-#embed "released/0.1.0+202612230745/scale-up/overview.md"
+#embed "released/0.1.0+202612230745/scale-up/execute.md"
 };
 
 static const unsigned char file_71[] = {
-#embed "released/0.1.0+202612230745/scale-up/setup.md"
+#embed "released/0.1.0+202612230745/scale-up/overview.md"
 };
 
 static const unsigned char file_72[] = {
-#embed "released/0.1.0/elastic/resource-scaling.md"
+#embed "released/0.1.0+202612230745/scale-up/setup.md"
 };
 
 static const unsigned char file_73[] = {
-#embed "released/0.1.0/patterns/architecture.md"
+#embed "released/0.1.0/elastic/resource-scaling.md"
 };
 
 static const unsigned char file_74[] = {
-#embed "released/0.1.0/scale-up/execute.md"
+#embed "released/0.1.0/patterns/architecture.md"
 };
 
 static const unsigned char file_75[] = {
-#embed "released/0.1.0/scale-up/overview.md"
+#embed "released/0.1.0/scale-up/execute.md"
 };
 
 static const unsigned char file_76[] = {
-#embed "released/0.1.0/scale-up/setup.md"
+#embed "released/0.1.0/scale-up/overview.md"
 };
 
 static const unsigned char file_77[] = {
-#embed "released/0.2.0/elastic/consensus.md"
+#embed "released/0.1.0/scale-up/setup.md"
 };
 
 static const unsigned char file_78[] = {
-#embed "released/0.2.0/elastic/manager.md"
+#embed "released/0.2.0/elastic/consensus.md"
 };
 
 static const unsigned char file_79[] = {
-#embed "released/0.2.0/elastic/multi-region.md"
+#embed "released/0.2.0/elastic/manager.md"
 };
 
 static const unsigned char file_80[] = {
-#embed "released/0.2.0/elastic/nodes.md"
+#embed "released/0.2.0/elastic/multi-region.md"
 };
 
 static const unsigned char file_81[] = {
-#embed "released/0.2.0/elastic/rebalancing.md"
+#embed "released/0.2.0/elastic/nodes.md"
 };
 
 static const unsigned char file_82[] = {
-#embed "released/0.2.0/elastic/resource-scaling.md"
+#embed "released/0.2.0/elastic/rebalancing.md"
 };
 
 static const unsigned char file_83[] = {
-#embed "released/0.2.0/elastic/transactions.md"
+#embed "released/0.2.0/elastic/resource-scaling.md"
 };
 
 static const unsigned char file_84[] = {
-#embed "released/0.2.0/mongodb/auto-scaling.md"
+#embed "released/0.2.0/elastic/transactions.md"
 };
 
 static const unsigned char file_85[] = {
-#embed "released/0.2.0/mongodb/connection-pools.md"
+#embed "released/0.2.0/mongodb/auto-scaling.md"
 };
 
 static const unsigned char file_86[] = {
-#embed "released/0.2.0/mongodb/regional-reads.md"
+#embed "released/0.2.0/mongodb/connection-pools.md"
 };
 
 static const unsigned char file_87[] = {
-#embed "released/0.2.0/mongodb/shard-keys.md"
+#embed "released/0.2.0/mongodb/regional-reads.md"
 };
 
 static const unsigned char file_88[] = {
-#embed "released/0.2.0/mongodb/sharded-cluster.md"
+#embed "released/0.2.0/mongodb/shard-keys.md"
 };
 
 static const unsigned char file_89[] = {
-#embed "released/0.2.0/patterns/architecture.md"
+#embed "released/0.2.0/mongodb/sharded-cluster.md"
 };
 
 static const unsigned char file_90[] = {
-#embed "released/0.2.0/patterns/cap.md"
+#embed "released/0.2.0/patterns/architecture.md"
 };
 
 static const unsigned char file_91[] = {
-#embed "released/0.2.0/patterns/load-balancing.md"
+#embed "released/0.2.0/patterns/cap.md"
 };
 
 static const unsigned char file_92[] = {
-#embed "released/0.2.0/patterns/partitioning.md"
+#embed "released/0.2.0/patterns/load-balancing.md"
 };
 
 static const unsigned char file_93[] = {
-#embed "released/0.2.0/patterns/scaling.md"
+#embed "released/0.2.0/patterns/partitioning.md"
 };
 
 static const unsigned char file_94[] = {
-#embed "released/0.2.0/patterns/statelessness.md"
+#embed "released/0.2.0/patterns/scaling.md"
 };
 
 static const unsigned char file_95[] = {
-#embed "released/0.2.0/platform/database-scaling.md"
+#embed "released/0.2.0/patterns/statelessness.md"
 };
 
 static const unsigned char file_96[] = {
-#embed "released/0.2.0/platform/stress-test.md"
+#embed "released/0.2.0/platform/database-scaling.md"
 };
 
 static const unsigned char file_97[] = {
-#embed "released/0.2.0/scale-out/execute.md"
+#embed "released/0.2.0/platform/stress-test.md"
 };
 
 static const unsigned char file_98[] = {
-#embed "released/0.2.0/scale-out/overview.md"
+#embed "released/0.2.0/scale-out/execute.md"
 };
 
 static const unsigned char file_99[] = {
-#embed "released/0.2.0/scale-out/setup.md"
+#embed "released/0.2.0/scale-out/overview.md"
 };
 
 static const unsigned char file_100[] = {
-#embed "released/0.2.0/scale-up/execute.md"
+#embed "released/0.2.0/scale-out/setup.md"
 };
 
 static const unsigned char file_101[] = {
-#embed "released/0.2.0/scale-up/overview.md"
+#embed "released/0.2.0/scale-up/execute.md"
 };
 
 static const unsigned char file_102[] = {
+#embed "released/0.2.0/scale-up/overview.md"
+};
+
+static const unsigned char file_103[] = {
 #embed "released/0.2.0/scale-up/setup.md"
 };
 
@@ -439,86 +443,87 @@ static const struct carried_file files[] = {
     {"labs/mongodb/images/hpa-loop.svg", file_20, sizeof file_20},
     {"labs/mongodb/regional-reads.md", file_21, sizeof file_21},
     {"labs/mongodb/removing-a-shard.md", file_22, sizeof file_22},
-    {"labs/mongodb/shard-keys.md", file_23, sizeof file_23},
-    {"labs/mongodb/sharded-cluster.md", file_24, sizeof file_24},
-    {"labs/patterns/architecture.md", file_25, sizeof file_25},
-    {"labs/patterns/cap.md", file_26, sizeof file_26},
-    {"labs/patterns/enhancements.md", file_27, sizeof file_27},
-    {"labs/patterns/load-balancing.md", file_28, sizeof file_28},
-    {"labs/patterns/partitioning.md", file_29, sizeof file_29},
-    {"labs/patterns/scaling.md", file_30, sizeof file_30},
-    {"labs/patterns/statelessness.md", file_31, sizeof file_31},
-    {"labs/platform/database-scaling.md", file_32, sizeof file_32},
-    {"labs/platform/enhancements.md", file_33, sizeof file_33},
-    {"labs/platform/images/synchronous.svg", file_34, sizeof file_34},
-    {"labs/platform/stress-test.md", file_35, sizeof file_35},
-    {"labs/scale-out/enhancements.md", file_36, sizeof file_36},
-    {"labs/scale-out/execute.md", file_37, sizeof file_37},
-    {"labs/scale-out/images/migration.svg", file_38, sizeof file_38},
-    {"labs/scale-out/overview.md", file_39, sizeof file_39},
-    {"labs/scale-out/setup.md", file_40, sizeof file_40},
-    {"labs/scale-up/enhancements.md", file_41, sizeof file_41},
-    {"labs/scale-up/execute.md", file_42, sizeof file_42},
-    {"labs/scale-up/images/duplicate-write.svg", file_43, sizeof file_43},
-    {"labs/scale-up/overview.md", file_44, sizeof file_44},
-    {"labs/scale-up/setup.md", file_45, sizeof file_45},
-    {"released/0.1.0+202612230745/elastic/consensus.md", file_46, sizeof file_46},
-    {"released/0.1.0+202612230745/elastic/manager.md", file_47, sizeof file_47},
-    {"released/0.1.0+202612230745/elastic/multi-region.md", file_48, sizeof file_48},
-    {"released/0.1.0+202612230745/elastic/nodes.md", file_49, sizeof file_49},
-    {"released/0.1.0+202612230745/elastic/rebalancing.md", file_50, sizeof file_50},
-    {"released/0.1.0+202612230745/elastic/resource-scaling.md", file_51, sizeof file_51},
-    {"released/0.1.0+202612230745/elastic/transactions.md", file_52, sizeof file_52},
-    {"released/0.1.0+202612230745/mongodb/auto-scaling.md", file_53, sizeof file_53},
-    {"released/0.1.0+202612230745/mongodb/connection-pools.md", file_54, sizeof file_54},
-    {"released/0.1.0+202612230745/mongodb/regional-reads.md", file_55, sizeof file_55},
-    {"released/0.1.0+202612230745/mongodb/shard-keys.md", file_56, sizeof file_56},
-    {"released/0.1.0+202612230745/mongodb/sharded-cluster.md", file_57, sizeof file_57},
-    {"released/0.1.0+202612230745/patterns/architecture.md", file_58, sizeof file_58},
-    {"released/0.1.0+202612230745/patterns/cap.md", file_59, sizeof file_59},
-    {"released/0.1.0+202612230745/patterns/load-balancing.md", file_60, sizeof file_60},
-    {"released/0.1.0+202612230745/patterns/partitioning.md", file_61, sizeof file_61},
-    {"released/0.1.0+202612230745/patterns/scaling.md", file_62, sizeof file_62},
-    {"released/0.1.0+202612230745/patterns/statelessness.md", file_63, sizeof file_63},
-    {"released/0.1.0+202612230745/platform/database-scaling.md", file_64, sizeof file_64},
-    {"released/0.1.0+202612230745/platform/stress-test.md", file_65, sizeof file_65},
-    {"released/0.1.0+202612230745/scale-out/execute.md", file_66, sizeof file_66},
-    {"released/0.1.0+202612230745/scale-out/overview.md", file_67, sizeof file_67},
-    {"released/0.1.0+202612230745/scale-out/setup.md", file_68, sizeof file_68},
-    {"released/0.1.0+202612230745/scale-up/execute.md", file_69, sizeof file_69},
-    {"released/0.1.0+202612230745/scale-up/overview.md", file_70, sizeof file_70},
-    {"released/0.1.0+202612230745/scale-up/setup.md", file_71, sizeof file_71},
-    {"released/0.1.0/elastic/resource-scaling.md", file_72, sizeof file_72},
-    {"released/0.1.0/patterns/architecture.md", file_73, sizeof file_73},
-    {"released/0.1.0/scale-up/execute.md", file_74, sizeof file_74},
-    {"released/0.1.0/scale-up/overview.md", file_75, sizeof file_75},
-    {"released/0.1.0/scale-up/setup.md", file_76, sizeof file_76},
-    {"released/0.2.0/elastic/consensus.md", file_77, sizeof file_77},
-    {"released/0.2.0/elastic/manager.md", file_78, sizeof file_78},
-    {"released/0.2.0/elastic/multi-region.md", file_79, sizeof file_79},
-    {"released/0.2.0/elastic/nodes.md", file_80, sizeof file_80},
-    {"released/0.2.0/elastic/rebalancing.md", file_81, sizeof file_81},
-    {"released/0.2.0/elastic/resource-scaling.md", file_82, sizeof file_82},
-    {"released/0.2.0/elastic/transactions.md", file_83, sizeof file_83},
-    {"released/0.2.0/mongodb/auto-scaling.md", file_84, sizeof file_84},
-    {"released/0.2.0/mongodb/connection-pools.md", file_85, sizeof file_85},
-    {"released/0.2.0/mongodb/regional-reads.md", file_86, sizeof file_86},
-    {"released/0.2.0/mongodb/shard-keys.md", file_87, sizeof file_87},
-    {"released/0.2.0/mongodb/sharded-cluster.md", file_88, sizeof file_88},
-    {"released/0.2.0/patterns/architecture.md", file_89, sizeof file_89},
-    {"released/0.2.0/patterns/cap.md", file_90, sizeof file_90},
-    {"released/0.2.0/patterns/load-balancing.md", file_91, sizeof file_91},
-    {"released/0.2.0/patterns/partitioning.md", file_92, sizeof file_92},
-    {"released/0.2.0/patterns/scaling.md", file_93, sizeof file_93},
-    {"released/0.2.0/patterns/statelessness.md", file_94, sizeof file_94},
-    {"released/0.2.0/platform/database-scaling.md", file_95, sizeof file_95},
-    {"released/0.2.0/platform/stress-test.md", file_96, sizeof file_96},
-    {"released/0.2.0/scale-out/execute.md", file_97, sizeof file_97},
-    {"released/0.2.0/scale-out/overview.md", file_98, sizeof file_98},
-    {"released/0.2.0/scale-out/setup.md", file_99, sizeof file_99},
-    {"released/0.2.0/scale-up/execute.md", file_100, sizeof file_100},
-    {"released/0.2.0/scale-up/overview.md", file_101, sizeof file_101},
-    {"released/0.2.0/scale-up/setup.md", file_102, sizeof file_102},
+    {"labs/mongodb/safe-writes.md", file_23, sizeof file_23},
+    {"labs/mongodb/shard-keys.md", file_24, sizeof file_24},
+    {"labs/mongodb/sharded-cluster.md", file_25, sizeof file_25},
+    {"labs/patterns/architecture.md", file_26, sizeof file_26},
+    {"labs/patterns/cap.md", file_27, sizeof file_27},
+    {"labs/patterns/enhancements.md", file_28, sizeof file_28},
+    {"labs/patterns/load-balancing.md", file_29, sizeof file_29},
+    {"labs/patterns/partitioning.md", file_30, sizeof file_30},
+    {"labs/patterns/scaling.md", file_31, sizeof file_31},
+    {"labs/patterns/statelessness.md", file_32, sizeof file_32},
+    {"labs/platform/database-scaling.md", file_33, sizeof file_33},
+    {"labs/platform/enhancements.md", file_34, sizeof file_34},
+    {"labs/platform/images/synchronous.svg", file_35, sizeof file_35},
+    {"labs/platform/stress-test.md", file_36, sizeof file_36},
+    {"labs/scale-out/enhancements.md", file_37, sizeof file_37},
+    {"labs/scale-out/execute.md", file_38, sizeof file_38},
+    {"labs/scale-out/images/migration.svg", file_39, sizeof file_39},
+    {"labs/scale-out/overview.md", file_40, sizeof file_40},
+    {"labs/scale-out/setup.md", file_41, sizeof file_41},
+    {"labs/scale-up/enhancements.md", file_42, sizeof file_42},
+    {"labs/scale-up/execute.md", file_43, sizeof file_43},
+    {"labs/scale-up/images/duplicate-write.svg", file_44, sizeof file_44},
+    {"labs/scale-up/overview.md", file_45, sizeof file_45},
+    {"labs/scale-up/setup.md", file_46, sizeof file_46},
+    {"released/0.1.0+202612230745/elastic/consensus.md", file_47, sizeof file_47},
+    {"released/0.1.0+202612230745/elastic/manager.md", file_48, sizeof file_48},
+    {"released/0.1.0+202612230745/elastic/multi-region.md", file_49, sizeof file_49},
+    {"released/0.1.0+202612230745/elastic/nodes.md", file_50, sizeof file_50},
+    {"released/0.1.0+202612230745/elastic/rebalancing.md", file_51, sizeof file_51},
+    {"released/0.1.0+202612230745/elastic/resource-scaling.md", file_52, sizeof file_52},
+    {"released/0.1.0+202612230745/elastic/transactions.md", file_53, sizeof file_53},
+    {"released/0.1.0+202612230745/mongodb/auto-scaling.md", file_54, sizeof file_54},
+    {"released/0.1.0+202612230745/mongodb/connection-pools.md", file_55, sizeof file_55},
+    {"released/0.1.0+202612230745/mongodb/regional-reads.md", file_56, sizeof file_56},
+    {"released/0.1.0+202612230745/mongodb/shard-keys.md", file_57, sizeof file_57},
+    {"released/0.1.0+202612230745/mongodb/sharded-cluster.md", file_58, sizeof file_58},
+    {"released/0.1.0+202612230745/patterns/architecture.md", file_59, sizeof file_59},
+    {"released/0.1.0+202612230745/patterns/cap.md", file_60, sizeof file_60},
+    {"released/0.1.0+202612230745/patterns/load-balancing.md", file_61, sizeof file_61},
+    {"released/0.1.0+202612230745/patterns/partitioning.md", file_62, sizeof file_62},
+    {"released/0.1.0+202612230745/patterns/scaling.md", file_63, sizeof file_63},
+    {"released/0.1.0+202612230745/patterns/statelessness.md", file_64, sizeof file_64},
+    {"released/0.1.0+202612230745/platform/database-scaling.md", file_65, sizeof file_65},
+    {"released/0.1.0+202612230745/platform/stress-test.md", file_66, sizeof file_66},
+    {"released/0.1.0+202612230745/scale-out/execute.md", file_67, sizeof file_67},
+    {"released/0.1.0+202612230745/scale-out/overview.md", file_68, sizeof file_68},
+    {"released/0.1.0+202612230745/scale-out/setup.md", file_69, sizeof file_69},
+    {"released/0.1.0+202612230745/scale-up/execute.md", file_70, sizeof file_70},
+    {"released/0.1.0+202612230745/scale-up/overview.md", file_71, sizeof file_71},
+    {"released/0.1.0+202612230745/scale-up/setup.md", file_72, sizeof file_72},
+    {"released/0.1.0/elastic/resource-scaling.md", file_73, sizeof file_73},
+    {"released/0.1.0/patterns/architecture.md", file_74, sizeof file_74},
+    {"released/0.1.0/scale-up/execute.md", file_75, sizeof file_75},
+    {"released/0.1.0/scale-up/overview.md", file_76, sizeof file_76},
+    {"released/0.1.0/scale-up/setup.md", file_77, sizeof file_77},
+    {"released/0.2.0/elastic/consensus.md", file_78, sizeof file_78},
+    {"released/0.2.0/elastic/manager.md", file_79, sizeof file_79},
+    {"released/0.2.0/elastic/multi-region.md", file_80, sizeof file_80},
+    {"released/0.2.0/elastic/nodes.md", file_81, sizeof file_81},
+    {"released/0.2.0/elastic/rebalancing.md", file_82, sizeof file_82},
+    {"released/0.2.0/elastic/resource-scaling.md", file_83, sizeof file_83},
+    {"released/0.2.0/elastic/transactions.md", file_84, sizeof file_84},
+    {"released/0.2.0/mongodb/auto-scaling.md", file_85, sizeof file_85},
+    {"released/0.2.0/mongodb/connection-pools.md", file_86, sizeof file_86},
+    {"released/0.2.0/mongodb/regional-reads.md", file_87, sizeof file_87},
+    {"released/0.2.0/mongodb/shard-keys.md", file_88, sizeof file_88},
+    {"released/0.2.0/mongodb/sharded-cluster.md", file_89, sizeof file_89},
+    {"released/0.2.0/patterns/architecture.md", file_90, sizeof file_90},
+    {"released/0.2.0/patterns/cap.md", file_91, sizeof file_91},
+    {"released/0.2.0/patterns/load-balancing.md", file_92, sizeof file_92},
+    {"released/0.2.0/patterns/partitioning.md", file_93, sizeof file_93},
+    {"released/0.2.0/patterns/scaling.md", file_94, sizeof file_94},
+    {"released/0.2.0/patterns/statelessness.md", file_95, sizeof file_95},
+    {"released/0.2.0/platform/database-scaling.md", file_96, sizeof file_96},
+    {"released/0.2.0/platform/stress-test.md", file_97, sizeof file_97},
+    {"released/0.2.0/scale-out/execute.md", file_98, sizeof file_98},
+    {"released/0.2.0/scale-out/overview.md", file_99, sizeof file_99},
+    {"released/0.2.0/scale-out/setup.md", file_100, sizeof file_100},
+    {"released/0.2.0/scale-up/execute.md", file_101, sizeof file_101},
+    {"released/0.2.0/scale-up/overview.md", file_102, sizeof file_102},
+    {"released/0.2.0/scale-up/setup.md", file_103, sizeof file_103},
 };
 
 size_t carried_file_count(void) { return sizeof files / sizeof files[0]; }

@@ -23,9 +23,9 @@ struct TeachingLabsTests {
         if case .options(let options) = quiz.response { options } else { nil }
     }
 
-    @Test("At most 10 steps pass for somebody who only runs the shown lines")
+    @Test("At most 11 steps pass for somebody who only runs the shown lines")
     func shownCommandsOnly() throws {
-        #expect(Self.labs.count >= 26)
+        #expect(Self.labs.count >= 27)
         var guided: [String] = []
         for lab in Self.labs {
             var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"))
@@ -34,7 +34,7 @@ struct TeachingLabsTests {
                 if StepProof(entry: session).shownCommandsSolveTasks { guided.append("\(lab.id) \(step.number)") }
             }
         }
-        #expect(guided.count <= 10, "\(guided)")
+        #expect(guided.count <= 11, "\(guided)")
     }
 
     @Test("Tasks that are judged again only after a change show what a check finds")
