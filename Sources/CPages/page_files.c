@@ -63,6 +63,9 @@ static const struct page_file files[] = {
     {"double-click.js", JS, (text){
         #embed "scripts/double-click.js" suffix(, 0)
     }},
+    {"driver-port.js", JS, (text){
+        #embed "scripts/driver-port.js" suffix(, 0)
+    }},
     {"forms.js", JS, (text){
         #embed "scripts/forms.js" suffix(, 0)
     }},

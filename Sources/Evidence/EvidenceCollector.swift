@@ -11,6 +11,7 @@ struct EvidenceCollector {
     private(set) var scenes = StepScenes()
     private(set) var inputs = 0
     private var current = 0
+    private var followsExternal = false
     private var missedByStep: [Int: [String]] = [:]
     /// The current step's predictions that are not graded yet: indices of the quiz and of its answer.
     private var waiting: [(quiz: Int, answer: Int)] = []
@@ -35,9 +36,11 @@ struct EvidenceCollector {
                 return shown
             }
         case .done(let line, let effects):
-            inputs += 1
+            let continuesRun: Bool = line.input.isExternal && followsExternal
+            followsExternal = line.input.isExternal
+            if !continuesRun { inputs += 1 }
             scenes.observe(session, effects)
-            note(line, effects, session)
+            if continuesRun { extendRun(with: line, effects) } else { note(line, effects, session) }
             for effect in effects { note(effect, line.input, session) }
             if session.stepNumber - 1 != current {
                 current = session.stepNumber - 1
@@ -55,11 +58,20 @@ struct EvidenceCollector {
             steps[current].furtherInputs += 1
             return
         }
-        let described = InputText(input: line.input, effects: effects)
-        steps[current].inputs.append(
-            .init(
-                number: line.n, time: line.at.inSeconds, text: described.text, outcome: described.outcome,
-                output: described.output(maxLength: Self.maxOutputLength), hasFailed: described.hasFailed))
+        steps[current].inputs.append(Self.input(line.input, effects, number: line.n, time: line.at.inSeconds))
+    }
+
+    /// External commands in a row are one input, and the last line describes them all.
+    private mutating func extendRun(with line: JournalLine, _ effects: [Effect]) {
+        guard steps[current].furtherInputs == 0, let first = steps[current].inputs.popLast() else { return }
+        steps[current].inputs.append(Self.input(line.input, effects, number: first.number, time: first.time))
+    }
+
+    private static func input(_ input: Input, _ effects: [Effect], number: Int, time: Double) -> EvidenceReport.Input {
+        let described = InputText(input: input, effects: effects)
+        return .init(
+            number: number, time: time, text: described.text, outcome: described.outcome,
+            output: described.output(maxLength: maxOutputLength), hasFailed: described.hasFailed)
     }
 
     private mutating func note(_ effect: Effect, _ input: Input, _ session: Session) {

@@ -17,6 +17,8 @@ package struct LabSite: Sendable {
     package let monitor: Monitor
     /// Without one, only administrators who are signed in can read the metrics.
     package var metricsToken: MetricsToken?
+    /// Only for a single user.
+    package var drivers: DriverGateway?
     let host: LabHost
     let authenticator: Authenticator
     /// Replays uploads, and the attempts of a class that is verified.
@@ -59,7 +61,9 @@ package struct LabSite: Sendable {
             PackRoutes(services: services, labs: labs, checker: packChecker).add(to: router)
             LTIRoutes(authenticator: authenticator, labs: labs, keys: platformKeys).add(to: router)
         }
+        DriverRoutes.addStatus(of: drivers, to: router)
         // Middleware applies only to the routes that are added after it.
+        if let drivers { router.add(middleware: DriverMiddleware(gateway: drivers)) }
         if let workers { router.add(middleware: WorkerMiddleware(workers: workers, forms: forms)) }
         SandboxRoutes(services: services, labs: labs).add(to: router)
         return router

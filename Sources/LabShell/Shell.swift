@@ -147,6 +147,12 @@ extension Shell {
 
     package var calls: CallCounts { state.client.calls }
 
+    /// Counts a write that reached the sandbox through a driver.
+    package mutating func countExternalWrite() {
+        state.client.calls.begin(.writes)
+        state.client.calls.finish(.writes)
+    }
+
     /// Whether a variable, the database or the connection was set since an earlier value of this shell.
     package func hasAssigned(since earlier: Shell) -> Bool {
         state.heap.assignments != earlier.state.heap.assignments || database != earlier.database

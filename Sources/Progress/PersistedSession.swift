@@ -26,7 +26,7 @@ package struct PersistedSession {
     package mutating func handle(_ input: Input) throws(ProgressError) -> [Effect] {
         var next = session
         let effects = next.handle(input, clock: Self.now())
-        let needsVerdicts = attempt != nil && !next.hasPassed(step: next.stepNumber)
+        let needsVerdicts = attempt != nil && !input.isExternal && !next.hasPassed(step: next.stepNumber)
         let found = needsVerdicts ? next.currentVerdicts(after: effects, from: session.state, known: verdicts) : []
         if StopRequest.current.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
         if let attempt, var pending = PendingLine(after: session, in: next, to: attempt.saved) {

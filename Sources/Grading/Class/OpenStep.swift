@@ -29,6 +29,7 @@ struct OpenStepFinder {
 
     private let firstEvaluated: Int
     private let lastStep: Int?
+    private let lineCount: Int
     private var status = AttemptStatus()
     private var verdicts: [Verdict] = []
     private var previous: SessionState?
@@ -42,6 +43,7 @@ struct OpenStepFinder {
             first -= 1
         }
         firstEvaluated = first
+        lineCount = lines.count
         lastStep = lines.last.flatMap { $0.record.passed < $0.record.step ? $0.record.step : nil }
     }
 
@@ -51,7 +53,7 @@ struct OpenStepFinder {
             (status, verdicts, previous) = (AttemptStatus(), [], nil)
             return
         }
-        if line.n >= firstEvaluated, line.record.step == lastStep {
+        if line.n >= firstEvaluated, line.record.step == lastStep, !line.input.isExternal || line.n == lineCount {
             verdicts =
                 previous.map { session.currentVerdicts(after: effects, from: $0, known: verdicts) }
                 ?? session.currentVerdicts

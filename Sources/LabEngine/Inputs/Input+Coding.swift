@@ -2,11 +2,11 @@
 extension Input: Codable {
     private enum Key: String, CodingKey {
         case word = "do"
-        case text, number, run
+        case text, number, run, events
     }
 
     private enum Word: String, Codable {
-        case command, runShown, check, next, hint, solution, fill, reveal, answer, undo, replay
+        case command, runShown, check, next, hint, solution, fill, reveal, answer, undo, replay, external
     }
 
     package init(from decoder: any Decoder) throws {
@@ -25,6 +25,7 @@ extension Input: Codable {
         case .answer: self = .answer(try number(), try text())
         case .undo: self = .undo(try number())
         case .replay: self = .replay(behaviour: try number())
+        case .external: self = .external(try fields.decode([ExternalEvent].self, forKey: .events))
         }
     }
 
@@ -48,6 +49,9 @@ extension Input: Codable {
         case .answer(let number, let text): try put(.answer, number: number, text: text)
         case .undo(let number): try put(.undo, number: number)
         case .replay(let behaviour): try put(.replay, number: behaviour)
+        case .external(let events):
+            try put(.external)
+            try fields.encode(events, forKey: .events)
         }
     }
 }

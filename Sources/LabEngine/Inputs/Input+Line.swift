@@ -17,6 +17,7 @@ extension Input {
         case .undo(1): ":undo"
         case .undo(let count): ":undo \(count)"
         case .replay(let behaviour): "(replayed with behaviour \(behaviour))"
+        case .external: "(external commands)"
         }
     }
 }

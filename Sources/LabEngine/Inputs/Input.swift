@@ -22,4 +22,8 @@ package enum Input: Sendable, Hashable {
     ///
     /// Learners do not type it: it is added when an attempt is resumed.
     case replay(behaviour: Int)
+    /// What arrived together on the driver port.
+    case external([ExternalEvent])
+
+    package var isExternal: Bool { if case .external = self { true } else { false } }
 }

@@ -11,7 +11,7 @@ extension Session {
     package var nextDemonstrated: Input? {
         guard plan.mode == .demo else { return nil }
         let entering = stepNumber > 1 ? 1 : 0
-        let played = journal.lines.count { $0.record.step == stepNumber } - entering
+        let played = journal.lines.count { $0.record.step == stepNumber && !$0.input.isExternal } - entering
         if let input = demonstration.dropFirst(played).lazy.compactMap(input).first { return input }
         if !hasPassed(step: stepNumber) { return .check }
         return stepNumber < plan.steps.count ? .next : nil

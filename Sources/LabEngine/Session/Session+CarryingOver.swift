@@ -17,6 +17,7 @@ extension Session {
         let expected = journal.lines.count + 1
         guard line.n == expected else { throw .differs(line: expected, what: "its number is \(line.n)") }
         if rules.behaviour != behaviour { rules = InputRules(behaviour: behaviour) }
+        if !line.input.isExternal { externalRun = ExternalRun() }
         let effects = line.effectsIfUndone ?? (isRepeated(line) ? perform(line.input) : [])
         guard current + 1 == line.record.step else {
             let reasons = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }
@@ -61,6 +62,7 @@ extension Session {
 
     /// Adds the line after which the present behaviour applies.
     mutating func noteReplay(clock: Int64?) {
+        externalRun = ExternalRun()
         journal.append(
             .replay(behaviour: Behaviour.current), at: state.now, clock: clock, record: record(of: []))
     }

@@ -33,6 +33,8 @@ extension Session {
 extension Journal {
     /// Space that a line may need in addition to its input's text.
     private static let lineReserveBytes = 1 << 20
+    /// Space that external commands leave free, so that a runaway program cannot keep a learner from finishing.
+    private static let externalReserveBytes = 4 << 20
 
     /// Why an input is rejected before it is handled; nil if it is not. Rejected inputs are not recorded.
     func refusal(of input: Input, limitBytes: Int = Journal.limitBytes) -> Refusal? {
@@ -43,6 +45,13 @@ extension Journal {
             }
         if text.utf8.count > Self.inputLimitBytes {
             return Refusal("This input is longer than \(Self.inputLimitBytes >> 10) KiB. Split it into smaller inputs.")
+        }
+        if case .external(let events) = input,
+            events.reduce(bytes, { $0 + $1.journalBytes }) + Self.externalReserveBytes > limitBytes
+        {
+            return Refusal(
+                "The journal of this attempt (\(limitBytes >> 20) MiB) has no space for this command. "
+                    + "You can continue in the lab's shell.")
         }
         if bytes + Self.lineReserveBytes > limitBytes {
             return Refusal(

@@ -10,6 +10,7 @@ extension Session {
             ]
         }
         state = earlier.state
+        state.closeConnections()
         applyRules()
         return [.undone(inputs: earlier.inputs)]
     }

@@ -8,6 +8,7 @@ extension Session {
     /// Appends the line of an undone command without running it; nil for any other line.
     mutating func skipIfUndone(_ line: JournalLine) -> [Effect]? {
         guard let effects = line.effectsIfUndone, journal.refusal(of: line.input) == nil else { return nil }
+        externalRun = ExternalRun()
         journal.append(line.input, at: state.now, clock: line.clock, record: record(of: effects))
         return effects
     }

@@ -29,6 +29,7 @@ package struct Session: Sendable {
     var current = 0
     /// States before each input of this step that changed something.
     var undoHistory = UndoHistory()
+    var externalRun = ExternalRun()
     /// The current rules, except while lines of an earlier behaviour are replayed.
     var rules = InputRules() {
         didSet { applyRules() }
@@ -102,7 +103,8 @@ package struct Session: Sendable {
 
     /// What each input does.
     mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
-        switch input {
+        if !input.isExternal { externalRun = ExternalRun() }
+        return switch input {
         case .command(let text): run(text, spectator: spectator)
         case .runShown(let number): runShown(number, spectator: spectator)
         case .check: check()
@@ -114,6 +116,7 @@ package struct Session: Sendable {
         case .answer(let number, let text): answer(number, text)
         case .undo(let count): undo(count)
         case .replay: [.refused("A replay can only start when an attempt is resumed.", nil)]
+        case .external(let events): run(events)
         }
     }
 }

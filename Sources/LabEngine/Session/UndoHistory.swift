@@ -30,6 +30,14 @@ struct UndoHistory: Sendable {
         while bytes > limitBytes, states.count > 2 { dropSecondOldest() }
     }
 
+    /// Adds a further change to the last input.
+    mutating func extendLast(from state: SessionState, to present: SessionState) {
+        guard let last = states.last, let size = sizes.last else { return }
+        // The kept state cannot hold more than all of its data.
+        let added: Int = present.replacedBytes(since: state)
+        sizes[sizes.count - 1] = max(size, min(size + added, Int(last.sandbox.storedBytes)))
+    }
+
     /// Frees what was written before that state and replaced after it.
     private mutating func dropSecondOldest() {
         states.remove(at: 1)

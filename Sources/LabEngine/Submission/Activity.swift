@@ -13,7 +13,7 @@ package struct Activity: Sendable, Hashable, Codable {
     package var hints: Int
     package var revealedBlanks: Int
     package var solutions: Int
-    /// Commands that differ from those that the lab shows or names as solutions.
+    /// Commands that differ from those that the lab shows or names as solutions. A run of external commands counts once.
     package var ownCommands: Int
     /// The parts that failed at a `:check` at least once, in the order of the lab.
     package var failures: [Failure]
@@ -59,8 +59,12 @@ package struct Activity: Sendable, Hashable, Codable {
         hints = counted.count { $0.input == .hint }
         revealedBlanks = Set(counted.compactMap(Self.revealed)).count
         solutions = Set(counted.compactMap(Self.solved)).count
-        ownCommands = lines.count { line in
-            if case .command(let text) = line.input { !shown.contains(LabPlan.compared(text)) } else { false }
+        ownCommands = lines.indices.count { index in
+            switch lines[index].input {
+            case .command(let text): !shown.contains(LabPlan.compared(text))
+            case .external: index == 0 || !lines[index - 1].input.isExternal
+            default: false
+            }
         }
         failures = Self.failures(lines)
         let inputs = lines.compactMap { try? JSONLine.encode($0.input) }

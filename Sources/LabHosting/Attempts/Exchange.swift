@@ -7,6 +7,8 @@ package struct Exchange: Sendable {
     /// As it was typed.
     package let text: String
     package let effects: [Effect]
+    /// Whether it stands for all external commands between two typed inputs.
+    package var isExternal = false
 
     /// The text of the step's line that this input ran.
     package var echo: String? { if case .echo(let command)? = effects.first { command } else { nil } }
@@ -29,6 +31,7 @@ extension [Exchange] {
         PlantedTrap.check(exchange.text)
         let entersStep = exchange.effects.contains { if case .entered = $0 { true } else { false } }
         if entersStep { removeAll() }
+        if exchange.isExternal, last?.isExternal == true { removeLast() }
         append(exchange)
         while count > Self.maxCount || count > 1 && reduce(0, { $0 + $1.heldBytes }) > Self.maxBytes { removeFirst() }
     }
@@ -44,7 +47,8 @@ extension Exchange {
     /// An input that was replayed, and led to `session`.
     init(_ line: JournalLine, _ effects: [Effect], in session: Session) {
         self.init(
-            number: line.n, text: line.input.line(isOnlyQuestion: session.step.quizzes.count == 1), effects: effects)
+            number: line.n, text: line.input.line(isOnlyQuestion: session.step.quizzes.count == 1), effects: effects,
+            isExternal: line.input.isExternal)
     }
 }
 

@@ -49,7 +49,7 @@ extension HostedAttempt {
     }
 
     /// The input is stored when this returns. Nil if the stored work has changed meanwhile, perhaps by the same input.
-    private func handle(
+    func handle(
         _ typed: TypedInput, of pending: PendingInput, after live: LiveAttempt
     ) async throws(HostingError) -> LiveAttempt? {
         let saved = live.trial == nil ? slot.state.withLock { $0.saved } : nil
@@ -73,8 +73,10 @@ extension HostedAttempt {
     private func save(_ next: LiveAttempt, after live: LiveAttempt, to saved: SavedAttempt) async -> ProgressError? {
         guard var line = PendingLine(after: live.session, in: next.session, to: saved) else { return nil }
         line.holdsLock = false
-        line.outcome = InputOutcome(
-            session: next.session, effects: next.exchanges.last?.effects ?? [], verdicts: next.currentVerdicts)
+        if let exchange = next.exchanges.last, !exchange.isExternal {
+            line.outcome = InputOutcome(
+                session: next.session, effects: exchange.effects, verdicts: next.currentVerdicts)
+        }
         return await host.lines.save(line)
     }
 }

@@ -9,7 +9,8 @@ package struct LiveAttempt: Sendable {
     /// A copy of the sandbox to try things on. Its inputs are not stored and earn no points.
     package internal(set) var trial: Workspace?
     /// What a `:check` would find now.
-    package private(set) var currentVerdicts: [Verdict]
+    package var currentVerdicts: [Verdict] { verdicts.value(in: session) }
+    private var verdicts: LazyVerdicts
     /// What the learner should know about how the attempt was resumed.
     package internal(set) var notices: [String] = []
     /// The learner's other attempts at this lab in this mode, oldest first.
@@ -36,7 +37,7 @@ package struct LiveAttempt: Sendable {
 
     init(_ own: Workspace) {
         self.own = own
-        currentVerdicts = own.session.currentVerdicts
+        verdicts = LazyVerdicts(own.session.currentVerdicts)
     }
 
     package var session: Session { own.session }
@@ -65,11 +66,15 @@ package struct LiveAttempt: Sendable {
         guard added > 0 else { return self }
         var next = self
         (next.own, next.trial, next.stored.trialToken, next.notices) = (workspace, nil, nil, [])
-        next.currentVerdicts =
-            added > 1
-            ? next.session.currentVerdicts
-            : next.session.currentVerdicts(
-                after: next.exchanges.last?.effects ?? [], from: session.state, known: currentVerdicts)
+        if added > 1 {
+            next.verdicts = LazyVerdicts(next.session.currentVerdicts)
+        } else if next.exchanges.last?.isExternal == true {
+            next.verdicts = LazyVerdicts(nil)
+        } else {
+            let effects: [Effect] = next.exchanges.last?.effects ?? []
+            next.verdicts = LazyVerdicts(
+                next.session.currentVerdicts(after: effects, from: session.state, known: verdicts.known ?? []))
+        }
         return next
     }
 

@@ -64,10 +64,11 @@ extension Session {
     /// The inputs that are not in the journal after its first `count` lines; nil if it has other inputs there.
     ///
     /// A browser may send a form twice, and the server may stop between a form's inputs. Nothing follows a refused input.
+    /// External commands do not outdate a page.
     fileprivate func remaining(of inputs: [TypedInput], after count: Int) -> [TypedInput]? {
         guard (0...journal.lines.count).contains(count) else { return nil }
         var rest = inputs[...]
-        for line in journal.lines.dropFirst(count) {
+        for line in journal.lines.dropFirst(count) where !line.input.isExternal {
             guard let place = rest.firstIndex(where: { $0.input == line.input }) else { return nil }
             rest = line.record.refused == true ? [] : rest[(place + 1)...]
         }

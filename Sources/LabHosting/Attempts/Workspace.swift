@@ -60,7 +60,9 @@ package final class Workspace: Sendable {
             throw .refused(texts.joined(separator: " "))
         }
         return followed(
-            by: Exchange(number: number, text: typed.text, effects: effects), in: next, playable: newPlayable)
+            by: Exchange(number: number, text: typed.text, effects: effects, isExternal: typed.input.isExternal),
+            in: next,
+            playable: newPlayable)
     }
 
     private func followed(by exchange: Exchange, in next: Session, playable newPlayable: Playable?) -> Workspace {

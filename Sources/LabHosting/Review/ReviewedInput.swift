@@ -14,6 +14,7 @@ package struct ReviewedInput: Sendable, Hashable {
     package let clock: Int64?
     /// The beginning of the input.
     package let text: String
+    package let isExternal: Bool
     /// Nil if nothing notable happened.
     package let outcome: Outcome?
 
@@ -22,6 +23,7 @@ package struct ReviewedInput: Sendable, Hashable {
     init(_ line: JournalLine, _ exchange: Exchange) {
         (number, step, clock) = (line.n, line.record.step, line.clock)
         text = String(String.UnicodeScalarView(exchange.command.unicodeScalars.prefix(Self.maxLength)))
+        isExternal = exchange.isExternal
         let outcomes = exchange.effects.compactMap(Self.outcome)
         // An input that was refused under an earlier behaviour is not run again, and has no effects.
         let refusal: Outcome? = line.record.refused == true ? .error : nil

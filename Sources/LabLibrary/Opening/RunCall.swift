@@ -12,6 +12,7 @@ package struct RunCall {
     /// Where practice begins.
     package var step: Int?
     package var isPlain = false
+    package var driverPort: Int?
     /// `--data-dir` and `--store` with their values.
     var dataOptions: [String]
     var labsPath: String?
@@ -41,6 +42,7 @@ package struct RunCall {
         if let seed { words += ["--seed", "\(seed)"] }
         if let step { words += ["--step", "\(step)"] }
         if isPlain { words.append("--plain") }
+        if let driverPort { words += ["--driver-port", "\(driverPort)"] }
         if let labsPath { words += ["--labs", labsPath] }
         return (words + dataOptions).map(Self.quoted).joined(separator: " ")
     }

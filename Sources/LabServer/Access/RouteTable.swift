@@ -64,6 +64,7 @@ enum RouteTable {
             GET /courses/:id
             GET /courses/:id/images/:image
             GET /courses/:id/submissions
+            GET /driver-port
             GET /labs/:topic/:name
             POST /labs/:topic/:name
             GET /labs/:topic/:name/complete

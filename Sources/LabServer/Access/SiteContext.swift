@@ -39,6 +39,8 @@ package struct SiteContext: RequestContext {
     var packs: [ClassPacks] = []
     /// Only a worker sees other values.
     var delivery = Delivery.first
+    /// For a lab's page, if the server has a driver port.
+    var driverPort: DriverPortStatus?
 
     package init(source: ApplicationRequestContextSource) {
         coreContext = CoreRequestContextStorage(source: source)

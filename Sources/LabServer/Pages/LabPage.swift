@@ -38,6 +38,7 @@ final class LabPage {
     /// Set if a member of staff looks at a learner's attempt. The page is then read-only.
     var review: Review?
     var images = PageImages()
+    var driverPort: DriverPortStatus?
 
     private let path: String
     private let version: Int

@@ -66,7 +66,7 @@ struct InputList {
         let dates = review.work.dates
         var rows: [Markup] = first > 0 ? [note("<a href=\"\(path(first))\">Earlier inputs</a>")] : []
         var previous: ReviewedInput?
-        for input in block {
+        for input in block where !isContinued(input, in: block) {
             let day = Self.day(of: input, dates)
             if input.step != previous?.step || day != previous.flatMap({ Self.day(of: $0, dates) }) {
                 rows.append("<li class=\"group\"><b>Step \(input.step)</b> <span>\(day ?? "")</span></li>")
@@ -83,6 +83,11 @@ struct InputList {
             rows.append(note("The lab was opened, but nothing has been entered."))
         }
         return rows
+    }
+
+    /// External commands in a row are listed by their last batch.
+    private func isContinued(_ input: ReviewedInput, in block: ArraySlice<ReviewedInput>) -> Bool {
+        input.isExternal && input.number != position && input.number < block.endIndex && block[input.number].isExternal
     }
 
     private static func day(of input: ReviewedInput, _ dates: ClassDate) -> String? {

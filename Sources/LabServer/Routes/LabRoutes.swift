@@ -19,6 +19,7 @@ struct LabRoutes: Sendable {
         let address: LabAddress
         let attempt: HostedAttempt
         let visitor: Visitor
+        let driverPort: DriverPortStatus?
     }
 
     private static let maxCompletions = 50
@@ -38,7 +39,9 @@ struct LabRoutes: Sendable {
     private func visit(_ request: Request, _ context: SiteContext) throws -> Visit {
         let visitor = try context.visitor
         let address = try LabAddress(request, context)
-        return Visit(address: address, attempt: host.attempt(try address.key(in: context)), visitor: visitor)
+        return Visit(
+            address: address, attempt: host.attempt(try address.key(in: context)), visitor: visitor,
+            driverPort: context.driverPort)
     }
 
     private func show(_ visit: Visit, query: FormFields) async throws -> Response {
@@ -136,6 +139,7 @@ struct LabRoutes: Sendable {
                 catalogue.course(address.course)
                 ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             page.course = course
+            page.driverPort = visit.driverPort
             page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
             page.links.loadOverview = { labs.flatMap { try? CatalogueOverview($0, visitor: visit.visitor) } }
             page.images = PageImages(ofLab: address.lab, from: images, packs: visit.attempt.key.packs)

@@ -24,12 +24,13 @@ package struct ServerAddress: Sendable {
     }
 
     /// What to print once the server is listening. For a class, this stores the address and adds the printed links.
-    package func greeting(port: Int, store: ProgressStore) -> [String] {
+    package func greeting(port: Int, store: ProgressStore, drivers: String? = nil) -> [String] {
         let own = ownURLs(port: port)
         var storage: [String] = []
         if case .postgres = store.location { storage = ["Work is stored in \(store.name)"] }
         guard access != .owner else {
-            return ["ShardLab is running at \(own[0])"] + storage + ["Press Ctrl-C to stop."]
+            let programs: [String] = drivers.map { ["Your programs can connect to the open lab at \($0)"] } ?? []
+            return ["ShardLab is running at \(own[0])"] + programs + storage + ["Press Ctrl-C to stop."]
         }
         let proxy = publicURL ?? assumedProxy
         let urls: [SiteURL] = proxy.map { [$0] } ?? namedURLs(port: port) + own

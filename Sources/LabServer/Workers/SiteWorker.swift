@@ -22,6 +22,7 @@ package struct SiteWorker: Sendable {
         let router = Router(context: SiteContext.self)
         router.add(middleware: ErrorPageMiddleware())
         SandboxRoutes(services: services, labs: labs).add(to: router)
+        DriverRoutes(host: host).add(to: router)
         responder = router.buildResponder()
     }
 
@@ -75,6 +76,7 @@ package struct SiteWorker: Sendable {
             context.knownMembership = try await membership(forwarded.facts)
             context.packs = forwarded.facts.packs
             context.delivery = forwarded.facts.delivery
+            context.driverPort = forwarded.facts.driverPort
             let request = Request(head: forwarded.head, body: RequestBody(buffer: forwarded.body))
             return try await responder.respond(to: request, context: context).encoded()
         } catch {

@@ -13,6 +13,7 @@ struct WorkerRequest: Sendable {
         var packs: [ClassPacks] = []
         var delivery = Delivery.first
         var requestID: String?
+        var driverPort: DriverPortStatus?
     }
 
     var head: HTTPRequest

@@ -21,6 +21,7 @@ struct WorkerMiddleware: RouterMiddleware {
             facts: WorkerRequest.Facts(
                 visitor: context.knownVisitor, classID: context.knownMembership?.labClass.id, packs: context.packs))
         forwarded.facts.requestID = context.requestID
+        forwarded.facts.driverPort = context.driverPort
         // The router drops the body of the response.
         if request.method == .head { forwarded.head.method = .get }
         var outcome = await workers.send(forwarded)

@@ -4,10 +4,13 @@ import Foundation
 final class InputBuffer {
     enum Reading: Equatable {
         case byte(UInt8)
-        /// A signal ended the read.
+        /// A signal or the timeout ended the read.
         case interrupted
         case end
     }
+
+    /// Nil to wait for as long as it takes.
+    var timeoutMs: Int32?
 
     private let descriptor: Int32
     private var bytes: [UInt8] = []
@@ -22,6 +25,7 @@ final class InputBuffer {
     /// Waits for a byte.
     func next() -> Reading {
         if position == bytes.count {
+            if let timeoutMs, !hasByte(withinMs: timeoutMs) { return .interrupted }
             let count = fill()
             if count == 0 { return .end }
             if count < 0 { return errno == EINTR ? .interrupted : .end }

@@ -19,7 +19,9 @@ final class LineEditor: LineSource {
     private var keys = KeyReader(InputBuffer(STDIN_FILENO))
     private var pendingEdit: LineEdit?
     private var prompt = strdup("")
+    private var plainPrompt = ""
     private var promptWidth = 0
+    private var interjection: Interjection?
     private var signals: SignalWatch?
     private let surface: () -> Surface
     private let complete: Completion
@@ -73,10 +75,19 @@ final class LineEditor: LineSource {
         _ = shardlab_el_bind(editor, "^R", "em-inc-search-prev")
     }
 
+    func allow(_ interjection: Interjection) {
+        self.interjection = interjection
+        keys.bytes.timeoutMs = Interjection.intervalMs
+    }
+
+    private func setPrompt(_ text: String) {
+        free(prompt)
+        prompt = strdup(coloured(text))
+        (plainPrompt, promptWidth) = (text, TextWidth.of(text))
+    }
+
     func next(prompt: String) throws -> InputLine {
-        free(self.prompt)
-        self.prompt = strdup(coloured(prompt))
-        promptWidth = TextWidth.of(prompt)
+        setPrompt(prompt)
         let signals = SignalWatch(size: true)
         self.signals = signals
         defer { signals.end() }
@@ -162,6 +173,10 @@ extension LineEditor {
                 redraw(above: 0)
             } else if signals.takeResized() {
                 redraw(above: rowsAboveCursor)
+            } else if let interjection, interjection.isDue() {
+                erase(above: rowsAboveCursor)
+                setPrompt((try? interjection.show(before: plainPrompt)) ?? plainPrompt)
+                redraw(above: 0)
             }
         }
     }
@@ -170,8 +185,12 @@ extension LineEditor {
     private func redraw(above rows: Int) {
         el_resize(editor)
         _ = shardlab_el_prepare(editor)
-        try? Console.write("\r" + (rows > 0 ? "\u{1B}[\(rows)A" : "") + "\u{1B}[J")
+        erase(above: rows)
         _ = shardlab_el_refresh(editor)
+    }
+
+    private func erase(above rows: Int) {
+        try? Console.write("\r" + (rows > 0 ? "\u{1B}[\(rows)A" : "") + "\u{1B}[J")
     }
 
     /// How far the terminal has moved the cursor below the prompt's row by breaking the line.

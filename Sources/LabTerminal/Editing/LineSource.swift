@@ -16,4 +16,10 @@ protocol LineSource: AnyObject {
     func upcoming() -> UpcomingLine
     /// Adds a complete input to the history.
     func addToHistory(_ input: String)
+    /// Shows this output while waiting for a line.
+    func allow(_ interjection: Interjection)
+}
+
+extension LineSource {
+    func allow(_ interjection: Interjection) {}
 }

@@ -4,16 +4,23 @@ import SystemIO
 /// Reads lines without editing or cursor movement, for screen readers and terminals that libedit does not support.
 final class PlainPrompt: LineSource {
     private let bytes = InputBuffer(STDIN_FILENO)
+    private var interjection: Interjection?
 
     var isTyped: Bool { true }
 
     func next(prompt: String) throws -> InputLine {
+        var prompt: String = prompt
         try Console.write(prompt)
         let signals = SignalWatch()
         defer { signals.end() }
         let line = try bytes.line {
             if signals.wasInterrupted { return false }
             if signals.takeResumed() { try Console.write(prompt) }
+            if let interjection, interjection.isDue() {
+                try Console.write("\n")
+                prompt = try interjection.show(before: prompt)
+                try Console.write(prompt)
+            }
             return true
         }
         guard let line else {
@@ -25,6 +32,11 @@ final class PlainPrompt: LineSource {
     }
 
     func upcoming() -> UpcomingLine { UpcomingLine(bytes.available(withinMs: UpcomingLine.pasteGapMs)) }
+
+    func allow(_ interjection: Interjection) {
+        self.interjection = interjection
+        bytes.timeoutMs = Interjection.intervalMs
+    }
 
     func addToHistory(_ input: String) {}
 }

@@ -1,3 +1,4 @@
+import LabDrivers
 import LabEngine
 import LabFormat
 import LabLibrary
@@ -9,7 +10,7 @@ import SystemIO
 
 /// The loop of a session at a terminal or in a script: reads a line, handles it, shows its effects.
 struct RunLoop {
-    private(set) var persisted: PersistedSession
+    let persisted: SharedSession
     let library: LabSearchPath
     let display: any Display
     let reader: InputReader
@@ -25,6 +26,8 @@ struct RunLoop {
     /// Shown before the first page.
     let notice: [String]
 
+    var driverPort: DriverPort?
+
     private var held: Set<String>
     private var outcome = ScriptOutcome()
 
@@ -34,7 +37,7 @@ struct RunLoop {
         isScript: Bool,
         showsProgress: Bool, candidates: CompletionSource, notice: [String] = []
     ) {
-        self.persisted = persisted
+        self.persisted = SharedSession(persisted)
         self.library = library
         self.display = display
         self.reader = reader
@@ -51,10 +54,14 @@ struct RunLoop {
         try display.welcome(persisted.session)
         if !notice.isEmpty { try display.tell(notice, word: "notice") }
         try display.page(persisted.session, held: held)
+        try openDriverPort()
+        defer { driverPort?.close() }
         while true {
             let prompt = Prompt.text(persisted.session)
             candidates.session = persisted.session
-            switch try next(from: reader, prompt: prompt) {
+            let input: CompleteInput = try next(from: reader, prompt: prompt)
+            try Self.showExternalCommands(of: persisted, on: display)
+            switch input {
             case .interrupted: continue
             case .end: return try finish(atEnd: true)
             case .text(let line, let isAsTyped):
@@ -65,6 +72,31 @@ struct RunLoop {
                 }
             }
         }
+    }
+
+    private func openDriverPort() throws {
+        guard let driverPort else { return }
+        let (persisted, display) = (persisted, display)
+        driverPort.start { persisted.handle($0) }
+        reader.allow(
+            Interjection(
+                isDue: { persisted.isReportDue },
+                show: {
+                    try Self.showExternalCommands(of: persisted, on: display)
+                    return Prompt.text(persisted.session)
+                }))
+        try showDriverPort()
+    }
+
+    private func showDriverPort() throws {
+        guard let driverPort else { return }
+        try display.tell(["Your programs can connect to \(driverPort.connectionString)"], word: "driverPort")
+    }
+
+    private static func showExternalCommands(of persisted: SharedSession, on display: any Display) throws {
+        guard let effects = persisted.takeReport() else { return }
+        try display.echo(Input.external([]).line(), prompt: "")
+        try display.show(effects, in: persisted.session, promptWidth: nil)
     }
 
     private func next(from reader: InputReader, prompt: String) throws -> CompleteInput {
@@ -150,6 +182,7 @@ struct RunLoop {
     private mutating func perform(_ input: Input, promptWidth: Int?) throws {
         let step = persisted.session.stepNumber
         let effects = try persisted.handle(input, showsProgress: showsProgress)
+        driverPort?.refresh()
         outcome.note(effects, step: step)
         try display.show(effects, in: persisted.session, promptWidth: promptWidth)
         if case .runShown = input {
@@ -163,6 +196,7 @@ struct RunLoop {
             held = []
             try display.tell([""], word: "blank")
             try display.page(persisted.session, held: held)
+            try showDriverPort()
         }
     }
 

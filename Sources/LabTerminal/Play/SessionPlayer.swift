@@ -1,4 +1,5 @@
 import Foundation
+package import LabDrivers
 package import LabLibrary
 package import LabViews
 package import Progress
@@ -11,6 +12,7 @@ package struct SessionPlayer {
     let isJSON: Bool
     let isPlain: Bool
     package let facts = TerminalFacts.now()
+    package var driverPort: DriverPort?
 
     package init(library: LabSearchPath, script: String?, isJSON: Bool, isPlain: Bool) {
         self.library = library
@@ -45,6 +47,7 @@ package struct SessionPlayer {
             session, library: library, display: display, reader: InputReader(source), surface: surface,
             isScript: !isTyped,
             showsProgress: showsProgress && isTyped, candidates: candidates, notice: notice)
+        loop.driverPort = driverPort
         return try loop.run()
     }
 

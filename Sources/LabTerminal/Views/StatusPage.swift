@@ -11,7 +11,7 @@ struct StatusPage {
 
     func lines() -> [String] {
         let time = Figure.clock(seconds: session.state.now / Micros.seconds(Int64(1)))
-        let inputs = session.journal.lines.count { if case .replay = $0.input { false } else { true } }
+        let inputs = session.journal.lines.count { if case .replay = $0.input { false } else { !$0.input.isExternal } }
         return (surface.isPlain ? spoken() : table()) + [
             "\(session.points) of \(counted(session.plan.points, "point")); virtual time \(time); "
                 + "\(counted(inputs, "input")) so far."

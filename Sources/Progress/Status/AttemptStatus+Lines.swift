@@ -3,6 +3,7 @@ package import LabEngine
 extension AttemptStatus {
     /// Bounds what a damaged line can allocate.
     private static let maxSteps = 1_000
+    private static let externalPauseSeconds: Int64 = 2
 
     private var current: Int { steps.count - 1 }
 
@@ -24,8 +25,11 @@ extension AttemptStatus {
 
     private mutating func countInput(_ line: JournalLine) {
         if case .replay = line.input { return }
-        inputs &+= 1
-        steps[current].inputs &+= 1
+        // A program sends hundreds of commands, so they only count after a pause.
+        if !line.input.isExternal || inputs == 0 || (line.clock ?? 0) &- (lastInput ?? 0) > Self.externalPauseSeconds {
+            inputs &+= 1
+            steps[current].inputs &+= 1
+        }
         if let clock = line.clock {
             let (pause, overflows) = clock.subtractingReportingOverflow(lastInput ?? clock)
             if !overflows, (0...Activity.maxPauseSeconds).contains(pause), !currentStep.isPassed {

@@ -111,7 +111,7 @@ extension Cluster {
     }
 
     /// The node that clients connect to: the first router, or the primary of the only replica set.
-    var defaultNode: NodeAddress {
+    package var defaultNode: NodeAddress {
         guard !servers.isInUse else { return routers.firstIndex { !$0.isDown }.map { .router($0) } ?? .nowhere }
         return topology.sharded ? .router(0) : .primary(ShardID(0))
     }

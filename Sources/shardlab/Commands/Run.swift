@@ -64,6 +64,8 @@ struct Run: ParsableCommand {
     @Option(help: "Return to the earlier attempt with this number.")
     var attempt: Int?
 
+    @OptionGroup var driverPort: DriverPortOption
+
     @OptionGroup var labs: LabsOptions
 
     @OptionGroup var data: DataFolder
@@ -90,8 +92,12 @@ struct Run: ParsableCommand {
         if mode == .demo, script != nil {
             throw Problem("--script cannot be used with --mode demo, which takes no input.")
         }
+        if mode == .demo, driverPort.number != nil {
+            throw Problem("--driver-port cannot be used with --mode demo, which takes no input.")
+        }
         let library = try labs.searchPath(data)
-        let player = SessionPlayer(library: library, script: script, isJSON: json, isPlain: plain)
+        var player = SessionPlayer(library: library, script: script, isJSON: json, isPlain: plain)
+        player.driverPort = try driverPort.listen()
         // What is not stored only reads the store, and works without it.
         let store = try isStored ? data.store() : (try? data.existingStore()) ?? ProgressStore()
         let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
@@ -109,9 +115,10 @@ struct Run: ParsableCommand {
             of: learner, lab: edition.lab.id, course: course, practiceSeed: seed)
         let identity = try openedIdentity(requested, store)
         let argument = try Problem.wrapping { () throws(ProgressError) in try store.argument(for: learner) }
-        let call = RunCall(
+        var call = RunCall(
             lab: lab, learner: argument, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
             dataOptions: data.arguments, labsPath: labs.path)
+        call.driverPort = driverPort.number
         guard isStored else { return try playUnstored(edition, identity, player, call).check() }
         let opening = AttemptOpening(
             edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)

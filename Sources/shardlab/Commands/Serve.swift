@@ -1,5 +1,6 @@
 import ArgumentParser
 import Classroom
+import LabDrivers
 import LabHosting
 import LabLibrary
 import LabServer
@@ -38,6 +39,8 @@ struct Serve: ParsableCommand {
             valueName: "address"))
     var trustedProxies: [String] = []
 
+    @OptionGroup var driverPort: DriverPortOption
+
     @OptionGroup var workers: WorkerOptions
 
     @OptionGroup var operation: OperationOptions
@@ -48,6 +51,10 @@ struct Serve: ParsableCommand {
 
     func validate() throws {
         if host == "" { throw ValidationError("--host needs an address.") }
+        if driverPort.number != nil, host != nil || !names.isEmpty || publicURL != nil {
+            throw ValidationError(
+                "--driver-port is for a single user. It cannot be used with --host, --name or --public-url.")
+        }
         if let name = names.first(where: { HostName($0) == nil }) {
             throw ValidationError(
                 "\"\(name)\" is not a host name such as labs.example.org. For a full address, use --public-url.")
@@ -82,18 +89,22 @@ struct Serve: ParsableCommand {
                 _ = try ClassStore(store).setUp(clock: PersistedSession.now())
             }
         }
+        let drivers: DriverPort? = try driverPort.listen()
+        defer { drivers?.close() }
         let pool = try workers.startWorkers(data: data, labs: labs, isSingleUser: address.access == .owner)
         var site = LabSite(
             labs: LabProvider(library, store: store), access: address.access, workers: pool,
             trustedProxies: trustedProxies.compactMap(AddressRange.init))
         site.metricsToken = metricsToken
+        site.drivers = drivers.map { DriverGateway(port: $0, workers: pool) }
         let server = SiteServer(
             router: site.router(), address: address.host, publicURL: address.publicURL, monitor: site.monitor,
             drainSeconds: operation.drainSeconds(store: store))
         let passback: PassbackService? = address.access == .owner ? nil : site.passback
         passback?.start()
         defer { passback?.stop() }
-        try port.run(server) { address.greeting(port: $0, store: store) }
+        let connectionString: String? = drivers?.connectionString
+        try port.run(server) { address.greeting(port: $0, store: store, drivers: connectionString) }
         Lease.releaseAll()
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.

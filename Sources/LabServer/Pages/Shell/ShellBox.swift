@@ -18,7 +18,7 @@ struct ShellBox {
               <div id="log" role="log" aria-label="Shell" tabindex="0">
                 <ol id="entries" role="list">\(entries)\(page.reply.map(reply))\(page.running.map(running))</ol>
               </div>
-              \(if: !page.isReadOnly, prompt)
+              \(if: !page.isReadOnly, prompt)\(page.driverPort.map(driverPort))
             </section>
             """
     }
@@ -41,7 +41,7 @@ struct ShellBox {
         let effects = exchange.effects.dropFirst(exchange.echo == nil ? 0 : 1)
         return """
             <li id="exchange-\(exchange.number)">
-              \(typed(exchange.command))
+              \(exchange.isExternal ? "<p class=\"external\">External commands</p>" : typed(exchange.command))
               \(effects.map(EffectMarkup(page: page, inputNumber: exchange.number).markup))
               \(chart)
             </li>
@@ -84,6 +84,15 @@ struct ShellBox {
             </div>
             \(note.map { "<p id=\"command-help\">\($0)</p>" })
             """)
+    }
+
+    private func driverPort(_ status: DriverPortStatus) -> Markup {
+        """
+        <p id="driver-port" data-page="\(page.address.driverTarget)" data-batches="\(status.batches)">
+          <span class="connected">Your programs can connect to <code translate="no">\(status.connectionString)</code></span>
+          <span class="disconnected">Your programs now reach another lab. Reload this page to switch back.</span>
+        </p>
+        """
     }
 
     private var note: String? {
