@@ -41,14 +41,15 @@ extension Cluster {
     /// The query by which a command finds its documents.
     private func explainedQuery(_ request: CommandRequest) throws(CommandError) -> FindQuery {
         let document = request.document
-        let name = try request.namespace()
+        let standard = (try? request.namespace()).map(defaultCollation) ?? .simple
         var constants = constants()
         let statement = (document["updates"] ?? document["deletes"])?.array?.first?.document
         let given = (statement ?? document)["collation"]?.document ?? [:]
-        constants.collation = given.isEmpty ? defaultCollation(of: name) : try Collation(given)
+        constants.collation = given.isEmpty ? standard : try Collation(given)
         constants = try constants.evaluating(document["let"]?.document ?? [:])
         switch request.definition?.target {
-        case .filter where request.name == "find": return try findQuery(try Self.findArguments(request), on: name)
+        case .filter where request.name == "find":
+            return try findQuery(try Self.findArguments(request), on: try request.namespace())
         case .filter(let field):
             var query = try FindQuery(
                 firstOf: try Matcher(document[field]?.document ?? [:], constants: constants),
