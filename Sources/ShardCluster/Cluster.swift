@@ -43,6 +43,9 @@ package struct Cluster: Sendable {
     var bulkRoutes = BulkRoutes()
     var shellRequests = ShellRequests()
     var cursors = CursorTable()
+    var awaitedBatches = AwaitedBatches()
+    /// For change streams: the changes of the catalog that are in no shard's oplog.
+    var catalogChanges = Oplog()
     package var electionLog = ElectionLog()
     /// Databases that change their primary shard.
     var movingPrimaries: [MovingPrimary] = []
@@ -125,8 +128,11 @@ package struct Cluster: Sendable {
             trace.combine(now)
             trace.combine(event.traceWord)
             handle(event)
+            if !awaitedBatches.isEmpty { answerAwaitedBatches() }
         }
         now = max(now, time)
+        // Loads write without commands.
+        if !awaitedBatches.isEmpty { answerAwaitedBatches() }
     }
 
     private mutating func handle(_ event: ClusterEvent) {

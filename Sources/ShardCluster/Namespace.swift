@@ -13,6 +13,8 @@ package struct Namespace: Sendable, Hashable, Comparable, CustomStringConvertibl
         text = database + "." + collection
     }
 
+    static let oplog = Namespace("local", "oplog.rs")
+
     /// Splits at the first dot and validates both parts.
     package init(parsing text: String) throws(CommandError) {
         guard let dot = text.utf8.firstIndex(of: UInt8(ascii: ".")) else {

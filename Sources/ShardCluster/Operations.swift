@@ -36,6 +36,8 @@ package struct OperationTable: Sendable {
         case waiting(ReplicationWait)
         case steppingDown(AwaitedStepDown)
         case steppingUp(SetRef, Int)
+        /// A getMore in `Cluster.awaitedBatches`.
+        case awaitingData
         case answered(BSONDocument, latency: Micros)
     }
 

@@ -41,6 +41,7 @@ struct ElectionSpans {
             lostAt = time
         case .memberAdded: member(time, "\(host) was added")
         case .memberRemoved: member(time, "\(host) was removed")
+        case .tooStale: member(time, "\(host) is too stale to catch up")
         case .synced: member(time, "\(host) completed its initial sync")
         case .reconfigured(let version): member(time, "configuration \(version)")
         case .electionStarted, .electionWon, .memberUp, .faultBegan, .faultEnded: break

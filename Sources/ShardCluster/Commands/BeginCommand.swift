@@ -17,6 +17,7 @@ extension Cluster {
             client: client)
         countOperations(of: request)
         let outcome = servers.isInUse ? beginOnProcess(request) : start(request)
+        if !awaitedBatches.isEmpty { answerAwaitedBatches() }
         guard case .reply(let reply, let latency) = outcome, ReplyTail.isMissing(from: reply) else { return outcome }
         return .reply(withClusterTime(reply), latency: latency)
     }

@@ -69,6 +69,7 @@ extension Cluster {
         }
         if catalog.views.contains(name) {
             catalog.views[name] = nil
+            recordCatalogChange(DefinitionChange(kind: .drop), of: name)
             return .reply(success(), latency: CommandCosts.metadata)
         }
         guard exists(name) else { return .reply(success(), latency: CommandCosts.catalogRead) }
@@ -79,18 +80,25 @@ extension Cluster {
     }
 
     /// Removes a collection from the catalog and all shards; a migration of it fails at its next step.
-    mutating func dropCollection(_ name: Namespace) {
+    ///
+    /// - Parameter isReplaced: A rename takes the collection's place, and change streams report only that.
+    mutating func dropCollection(_ name: Namespace, isReplaced: Bool = false) {
         let sharded = catalog.collections[name] != nil
         if sharded { logByConfig("dropCollection.start", name.text, details: [:]) }
         catalog.collections[name] = nil
         if !querySamplers.isEmpty { querySamplers[name] = nil }
         indexUses[name] = nil
         catalog.zones.removeAll { $0.namespace == name }
-        for shard in storingShards where self[shard].collections[name] != nil {
+        let holders = storingShards.filter { self[$0].collections.contains(name) }
+        for shard in holders {
+            let event = DefinitionChange(
+                kind: .drop, uuid: self[shard].collections[name]?.uuid, isRepeated: shard != holders.last)
             saveUndoCopy(of: name, on: shard)
             shards[shard.slot].collections[name] = nil
             shards[shard.slot].orphans.removeAll { $0.namespace == name }
-            record(.command, in: name, ["drop": .string(name.collection)], on: shard)
+            record(
+                .command, in: name, ["drop": .string(name.collection)], on: shard,
+                as: isReplaced ? nil : .definition(event))
             if sharded { replicateNow(on: shard) }
         }
         if sharded { logByConfig("dropCollection", name.text, details: [:]) }
@@ -150,19 +158,20 @@ extension Cluster {
 
     /// Statistics of a member's oplog.
     private func oplogStatistics(_ name: Namespace, _ node: NodeAddress, scale: Int64) -> BSONDocument? {
-        guard name == Namespace("local", "oplog.rs") else { return nil }
+        guard name == .oplog else { return nil }
         let shard: ShardID
         switch node {
         case .primary(let id), .member(let id, _): shard = id
         default: return nil
         }
         let entries = oplogEntries(on: shard, of: node)
-        let bytes = entries.reduce(0) { $0 + $1.bytes }
+        let oplog = self[shard].oplog
+        let bytes = oplog.usedBytes(of: entries)
         return [
             "ns": .string(name.text), "size": .int64(bytes / scale), "count": .integer(entries.count),
             "avgObjSize": .int64(entries.isEmpty ? 0 : bytes / Int64(entries.count)),
             "storageSize": .int64(bytes / scale), "capped": true,
-            "maxSize": .int64(ReplicationTimes.oplogBytes / scale), "nindexes": 0, "scaleFactor": .int64(scale),
+            "maxSize": .int64(oplog.maximumBytes / scale), "nindexes": 0, "scaleFactor": .int64(scale),
         ]
     }
 

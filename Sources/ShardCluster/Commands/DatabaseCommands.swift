@@ -117,6 +117,7 @@ extension Cluster {
         }
         guard catalog.database(name) != nil else { return .reply(success(), latency: CommandCosts.catalogRead) }
         for collection in namespaces(in: name) { dropCollection(collection) }
+        recordCatalogChange(DefinitionChange(kind: .dropDatabase), of: Namespace(name, ""))
         catalog.removeDatabase(name)
         logByConfig("dropDatabase", name, details: [:])
         return .reply(success(), latency: CommandCosts.drop)

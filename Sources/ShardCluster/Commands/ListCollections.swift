@@ -12,7 +12,7 @@ extension Cluster {
         let nameOnly = try arguments.bool("nameOnly") ?? false
         var found = try listed(in: request.database, at: request.node).map { name, stored in
             var entry: BSONDocument = ["name": .string(name.collection), "type": "collection"]
-            appendDetails(of: name, stored, to: &entry)
+            appendDetails(of: name, stored, at: request.node, to: &entry)
             return entry
         }
         if showsViews(of: request.database, at: request.node) {
@@ -64,15 +64,22 @@ extension Cluster {
         }
     }
 
-    private func appendDetails(of name: Namespace, _ stored: StoredCollection?, to entry: inout BSONDocument) {
+    private func appendDetails(
+        of name: Namespace, _ stored: StoredCollection?, at node: NodeAddress, to entry: inout BSONDocument
+    ) {
         var info: BSONDocument = ["readOnly": false]
         if let stored { info.append("uuid", .binary(BSONBinary(subtype: 4, bytes: stored.uuid))) }
         let isOplog = name.database == "local"
+        let oplogBytes: Int64 =
+            switch node {
+            case .primary(let shard), .member(let shard, _): self[shard].oplog.maximumBytes
+            default: Oplog.bytesLimit
+            }
         entry.append(
             "options",
             .document(
                 isOplog
-                    ? ["capped": true, "size": .int64(ReplicationTimes.oplogBytes)]
+                    ? ["capped": true, "size": .int64(oplogBytes)]
                     : stored?.options?.document ?? [:]))
         entry.append("info", .document(info))
         guard !isOplog else { return }

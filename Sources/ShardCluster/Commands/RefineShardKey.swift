@@ -58,6 +58,12 @@ extension Cluster {
         entry.noBalance = old.noBalance
         entry.enableAutoMerge = old.enableAutoMerge
         catalog.collections[name] = entry
+        let keys: BSONDocument = [
+            "shardKey": .document(pattern.document), "oldShardKey": .document(old.pattern.document),
+        ]
+        recordCatalogChange(
+            DefinitionChange(kind: .refineCollectionShardKey, description: keys, uuid: old.uuid.bytes), of: name,
+            at: entry.generation.timestamp)
         catalog.zones = catalog.zones.map { zone in
             zone.namespace == name ? ZoneRange(namespace: name, range: extended(zone.range), zone: zone.zone) : zone
         }

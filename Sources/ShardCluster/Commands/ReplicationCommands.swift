@@ -55,6 +55,12 @@ extension CommandTable {
             (cluster, request) throws(CommandError) in try cluster.freeze(request)
         },
         CommandDefinition(
+            "replSetResizeOplog", scope: .adminOnMember, requires: .onCluster(["replSetResizeOplog"]),
+            traits: .isAboutReplicaSet, help: "change the size of the oplog"
+        ) {
+            (cluster, request) throws(CommandError) in try cluster.resizeOplog(request)
+        },
+        CommandDefinition(
             "replSetSyncFrom", scope: .adminOnMember, requires: .onCluster(["replSetStateChange"]),
             traits: .isAboutReplicaSet, help: "set this member's sync source"
         ) {

@@ -48,6 +48,11 @@ extension Cluster {
             ? zonedChunks(pattern, zones: zones, presplit: presplit, since: since)
             : initialChunks(pattern, count: count, primary: primary, since: since)
         try distribute(name, pattern: pattern, unique: unique, ChunkMap(chunks), primary: primary, since: since)
+        let description: BSONDocument = [
+            "shardKey": .document(pattern.document), "unique": .bool(unique), "presplitHashedZones": .bool(presplit),
+            "capped": false,
+        ]
+        recordCatalogChange(DefinitionChange(kind: .shardCollection, description: description), of: name, at: since)
         return .reply(success(reply), latency: CommandCosts.shardCollection)
     }
 

@@ -56,6 +56,6 @@ enum UnavailableCommands {
             + "donorAbortMigration! donorForgetMigration! donorStartMigration! forgetShardSplit! getChangeStreamState! "
             + "internalRenameIfOptionsAndIndexesMatch! listDatabasesForAllTenants! reIndex recipientForgetMigration! "
             + "recipientSyncData! recipientVoteImportedFiles! replSetAbortPrimaryCatchUp! replSetGetRBID! "
-            + "replSetHeartbeat! replSetRequestVotes! replSetResizeOplog! replSetUpdatePosition! setChangeStreamState! "
+            + "replSetHeartbeat! replSetRequestVotes! replSetUpdatePosition! setChangeStreamState! "
             + "shardingState! splitChunk! top! transitionToShardedCluster! voteAbortIndexBuild! voteCommitIndexBuild!")
 }

@@ -18,6 +18,8 @@ package struct TimelineEntry: Sendable, Hashable {
         case faultEnded(Fault)
         case rollback(entries: Int)
         case synced
+        /// No oplog has the entries that the member needs next.
+        case tooStale
         /// By replSetInitiate; the set has no primary yet.
         case initiated
     }

@@ -29,7 +29,7 @@ extension Cluster {
                 "nodes": .array(fault.kind.nodes.map { .string(name(of: $0)) }),
             ]
         case .rollback(let entries): ["entries": .integer(entries)]
-        case .memberUp, .memberDown, .memberAdded, .memberRemoved, .synced, .initiated: [:]
+        case .memberUp, .memberDown, .memberAdded, .memberRemoved, .synced, .tooStale, .initiated: [:]
         }
     }
 }
@@ -52,6 +52,7 @@ extension TimelineEntry.Kind {
         case .faultEnded: "fault ended"
         case .rollback: "rollback"
         case .synced: "initial sync done"
+        case .tooStale: "too stale to catch up"
         case .initiated: "initiated"
         }
     }

@@ -36,6 +36,7 @@ extension Cluster {
             shards[shard.slot].replicaSet.members[member].applied
                 < shards[shard.slot].replicaSet.members[source].applied
         else { return sendCommitPoint(by: source, to: member, on: shard, delay) }
+        if stopIfTooStale(member, for: source, on: shard) { return }
         guard hasNotDiverged(member, from: source, on: shard) else {
             let isPrimary = shards[shard.slot].replicaSet.members[member].isPrimary
             return isPrimary ? () : startRollback(of: member, from: source, on: shard)

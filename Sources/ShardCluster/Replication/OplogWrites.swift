@@ -3,18 +3,20 @@ import SimKernel
 
 extension Cluster {
     /// Writes an operation to a shard's oplog. The secondaries of a calm set apply it at once, those of a disturbed one after
-    /// they have fetched it. `undo` reverts the operation in a rollback or an older view.
+    /// they have fetched it. `undo` reverts the operation in a rollback or an older view. Change streams report
+    /// `change`.
     package mutating func record(
         _ operation: OplogOperation, in name: Namespace, _ object: BSONDocument, target: BSONDocument? = nil,
-        on shard: ShardID, undo: StorageUndo? = nil
+        on shard: ShardID, undo: StorageUndo? = nil, as change: Change? = nil
     ) {
+        let changed = change.map { changeRecord($0, in: name, on: shard) }
         if active != nil {
             if shards[shard.slot].replicaSet.isDisturbed { requirePrimary(of: shard) }
-            return collect(operation, in: name, object, target: target, on: shard)
+            return collect(operation, in: name, object, target: target, changed, on: shard)
         }
         if transactions.hasLocks { noteObstacle(operation, in: name, object, target: target, on: shard) }
         if let undo, shards[shard.slot].replicaSet.isDisturbed { appendUndo(.storage(undo), of: name, on: shard) }
-        record(operation, namespace: name.text, object, target: target, on: shard)
+        record(operation, namespace: name.text, object, target: target, changed, on: shard)
         if runningStatement != nil {
             let point = shards[shard.slot].oplog.lastOptime
             runningStatement?.wrote(.init(shard: shard, namespace: name, point: point))
@@ -22,18 +24,21 @@ extension Cluster {
     }
 
     mutating func recordNoop(_ message: String, on shard: ShardID) {
-        record(.noop, namespace: "", ["msg": .string(message)], target: nil, on: shard)
+        record(.noop, namespace: "", ["msg": .string(message)], target: nil, nil, on: shard)
     }
 
     private mutating func record(
         _ operation: OplogOperation, namespace: String, _ object: BSONDocument, target: BSONDocument?,
-        on shard: ShardID
+        _ changed: ChangeRecord?, on shard: ShardID
     ) {
         WorkMeter.spend(8 + object.bytes.count / 256)
         writtenBytes += Int64(object.bytes.count) + 256
         let point = OpTime(timestamp: clock.tick(at: wallClock(on: shard)), term: shards[shard.slot].history.term)
         shards[shard.slot].oplog.append(
-            OplogEntry(optime: point, operation: operation, namespace: namespace, object: object, target: target))
+            OplogEntry(
+                optime: point, operation: operation, namespace: namespace, object: object, target: target,
+                record: changed),
+            limitsCount: !awaitedBatches.mayHaveReader(at: now))
         shards[shard.slot].history.writes.combine(point.timestamp.raw)
         shards[shard.slot].history.writes.combine(bytes: object.bytes)
         if let target { shards[shard.slot].history.writes.combine(bytes: target.bytes) }

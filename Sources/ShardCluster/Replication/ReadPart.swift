@@ -41,7 +41,7 @@ extension Cluster {
         context.addRoundTrip(2 * pathDelay(from: sender(of: node), to: .member(.shard(shard), member)))
     }
 
-    private mutating func reader(on shard: ShardID, for node: NodeAddress) throws(CommandError) -> Int? {
+    mutating func reader(on shard: ShardID, for node: NodeAddress) throws(CommandError) -> Int? {
         guard case .member(shard, let member) = node else { return select(context.preference, on: shard, for: node) }
         let me = self[shard].replicaSet.members[member]
         guard me.isReadable else {

@@ -11,8 +11,6 @@ enum ReplicationTimes {
     /// storage.journal.commitIntervalMs.
     static let journal: Micros = .milliseconds(100)
     static let maintenanceInterval: Micros = .seconds(1)
-    /// The server's default on a small disk. Only reported: the model's oplog is limited by its number of entries.
-    static let oplogBytes: Int64 = 990 * 1024 * 1024
     /// Between two checkpoints of the storage.
     static let checkpoint: Micros = .seconds(60)
     /// `maxSyncSourceLagSecs`: how far a sync source may be behind the best one.

@@ -40,7 +40,10 @@ extension Cluster {
             namespace: name.text, uuid: newUUID().bytes, options: options, hash: HashedKey.hash)
         var entry: BSONDocument = ["create": .string(name.collection)]
         if let options { entry.append(fieldsOf: options.document) }
-        record(.command, in: name, entry, on: primary)
+        var description = options?.document ?? [:]
+        description.append("idIndex", .document(IndexSpec.id.document))
+        let event = DefinitionChange(kind: .create, description: description, fields: ["nsType": "collection"])
+        record(.command, in: name, entry, on: primary, as: .definition(event))
     }
 
     /// Creates the collection of a write, and its database, if they don't exist.

@@ -41,7 +41,7 @@ extension Cluster {
                     stored.bulk.append(BulkRun(shape: shape, ranks: ranks, firstNumber: batch.firstNumber))
                 }
             }
-            recordBulk(batch, count: part.count, in: name, on: part.shard)
+            recordBulk(batch, part, in: name, on: part.shard)
         }
         return BulkResult(
             perShard: parts.map { ($0.shard, $0.count) }, refreshes: routers[router].refreshes - before)
@@ -59,11 +59,12 @@ extension Cluster {
     }
 
     /// One oplog entry for a shard's part of a batch.
-    private mutating func recordBulk(_ batch: BulkBatch, count: Int64, in name: Namespace, on shard: ShardID) {
+    private mutating func recordBulk(_ batch: BulkBatch, _ part: BulkRoutes.Part, in name: Namespace, on shard: ShardID)
+    {
         let object: BSONDocument = [
             "field": .string(batch.field), "low": .int64(batch.low), "width": .int64(batch.width),
-            "count": .int64(count), "first": .int64(batch.firstNumber),
+            "count": .int64(part.count), "first": .int64(batch.firstNumber),
         ]
-        record(.bulk, in: name, object, on: shard)
+        record(.bulk, in: name, object, on: shard, as: .generated(batch, ranks: part.ranks))
     }
 }

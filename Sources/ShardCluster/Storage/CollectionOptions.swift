@@ -30,16 +30,19 @@ package final class CollectionOptions: Sendable {
     package let validationAction: ValidationAction?
     /// The default of commands and indexes, and the collation of the `_id` index.
     package let collation: Collation
+    /// `changeStreamPreAndPostImages`.
+    package let recordsImages: Bool
 
     package init(
         capped: Capped? = nil, validator: Validator? = nil, validationLevel: ValidationLevel? = nil,
-        validationAction: ValidationAction? = nil, collation: Collation = .simple
+        validationAction: ValidationAction? = nil, collation: Collation = .simple, recordsImages: Bool = false
     ) {
         self.collation = collation
         self.capped = capped
         self.validator = validator
         self.validationLevel = validationLevel
         self.validationAction = validationAction
+        self.recordsImages = recordsImages
     }
 
     /// As in `listCollections`: `{ capped: true, size: 4096, max: 3 }`.
@@ -54,6 +57,7 @@ package final class CollectionOptions: Sendable {
         if let validationLevel { document.append("validationLevel", .string(validationLevel.rawValue)) }
         if let validationAction { document.append("validationAction", .string(validationAction.rawValue)) }
         if let collation = collation.document { document.append("collation", .document(collation)) }
+        if recordsImages { document.append("changeStreamPreAndPostImages", ["enabled": true]) }
         return document
     }
 
@@ -76,11 +80,6 @@ extension StoredCollection {
         guard let capped = options?.capped, realCount > 1,
             realBytes > capped.sizeBytes || Int64(realCount) > capped.maxDocuments ?? .max
         else { return nil }
-        var oldest: RecordID?
-        _ = try? records.visit { (id, _) throws(CommandError) in
-            oldest = id
-            return false
-        }
-        return oldest
+        return records.firstID
     }
 }

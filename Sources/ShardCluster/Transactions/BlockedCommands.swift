@@ -73,6 +73,7 @@ extension Cluster {
         let error = CommandError.maxTimeMSExpired("operation exceeded time limit")
         switch operations[operation] {
         case .blocked: answer(operation, error.reply, latency: 0)
+        case .awaitingData: endAwaitedBatch(operation)
         case .committing(let serial, _):
             _ = transactions.update(serial) { $0.waiting.removeAll { $0 == operation } }
             log(.timedOut, of: serial)

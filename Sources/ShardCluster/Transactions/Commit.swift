@@ -125,7 +125,10 @@ extension Cluster {
         } else {
             object = ["applyOps": .array(participant.operations.map { .document($0.document) })]
         }
-        record(.command, in: Namespace("admin", "$cmd"), object, on: shard)
+        let changes = participant.operations.filter { $0.record != nil }
+        record(
+            .command, in: Namespace("admin", "$cmd"), object, on: shard,
+            as: .transaction(transaction.session, number: transaction.number, changes))
         let point = self[shard].oplog.lastOptime
         _ = transactions.update(serial) {
             $0.participants[place].committed = point

@@ -9,12 +9,12 @@ extension Cluster {
     /// the first writer wins.
     mutating func collect(
         _ operation: OplogOperation, in name: Namespace, _ object: BSONDocument, target: BSONDocument?,
-        on shard: ShardID
+        _ record: ChangeRecord?, on shard: ShardID
     ) {
         guard let serial = active?.serial, operation != .noop, active?.failure == nil,
             let base = transactions[serial]?.participants.first(where: { $0.shard == shard })?.base[name],
             let id = (target ?? object)["_id"]
-        else { return collectCreation(operation, in: name, object, on: shard) }
+        else { return collectCreation(operation, in: name, object, record, on: shard) }
         let real = active?.displaced.first { $0.shard == shard }?.collections[name]
         let before = base.document(withID: id)
         var keys = base.uniqueKeys(of: before, on: shard)
@@ -24,7 +24,7 @@ extension Cluster {
             keys = [base.idKey(id, on: shard)]
         }
         let change = TransactionOperation(
-            operation: operation, namespace: name, object: object, target: target, before: before)
+            operation: operation, namespace: name, object: object, target: target, before: before, record: record)
         for key in keys {
             if let holder = transactions.holder(of: key) {
                 if holder == serial { continue }
@@ -37,7 +37,8 @@ extension Cluster {
 
     /// Adds the creation of a collection to the running transaction.
     private mutating func collectCreation(
-        _ operation: OplogOperation, in name: Namespace, _ object: BSONDocument, on shard: ShardID
+        _ operation: OplogOperation, in name: Namespace, _ object: BSONDocument, _ record: ChangeRecord?,
+        on shard: ShardID
     ) {
         guard let serial = active?.serial, operation != .noop, active?.failure == nil else { return }
         var keys: [LockKey] = []
@@ -48,7 +49,7 @@ extension Cluster {
             keys = self[shard].collections[name]?.uniqueKeys(of: object, on: shard) ?? []
         }
         let change = TransactionOperation(
-            operation: operation, namespace: name, object: object, target: nil, before: nil)
+            operation: operation, namespace: name, object: object, target: nil, before: nil, record: record)
         for key in keys {
             if let holder = transactions.holder(of: key), holder != serial { return fail(change, on: shard) }
         }

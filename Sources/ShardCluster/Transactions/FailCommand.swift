@@ -85,6 +85,22 @@ extension Cluster {
         return .reply(reply, latency: latency + failure.delay)
     }
 
+    /// The error of the fail point `failGetMoreAfterCursorCheckout`, if it is set on this process.
+    mutating func failureAfterCheckout(_ request: CommandRequest) -> CommandError? {
+        guard !failPoints.isEmpty else { return nil }
+        let host = host(of: request.node)
+        guard let place = failPoints.firstIndex(where: { $0.name == FailPoint.failGetMore && $0.host == host }) else {
+            return nil
+        }
+        let code = failPoints[place].data["errorCode"]?.int64.flatMap(Int32.init(exactly:)) ?? 1
+        let (takesEffect, isOver) = failPoints[place].strike()
+        if isOver { failPoints.remove(at: place) }
+        guard takesEffect else { return nil }
+        return CommandError(
+            code: code, codeName: FailPoint.codeNames[code] ?? "Location\(code)",
+            message: "Hit the '\(FailPoint.failGetMore)' failpoint")
+    }
+
     /// A day.
     private static let maxBlockMs: Int64 = 86_400_000
 }

@@ -17,6 +17,8 @@ struct FailPoint: Sendable, Hashable {
 
     /// Fails commands; see `failure(of:)`.
     static let failCommand = "failCommand"
+    /// Fails a getMore and closes its cursor.
+    static let failGetMore = "failGetMoreAfterCursorCheckout"
     /// Those that hang a coordinator, which only members of shards have.
     static let ofCoordinators = [
         "hangBeforeWaitingForParticipantListWriteConcern", "hangBeforeSendingPrepare",
@@ -44,7 +46,10 @@ extension Cluster {
         // The server ignores unknown fields.
         let name = request.target.string ?? ""
         let isRouter = if case .router = request.node { topology.sharded } else { false }
-        guard name == FailPoint.failCommand || !isRouter && FailPoint.ofCoordinators.contains(name) else {
+        guard
+            name == FailPoint.failCommand || name == FailPoint.failGetMore
+                || !isRouter && FailPoint.ofCoordinators.contains(name)
+        else {
             throw CommandError(code: 266, codeName: "FailPointSetFailed", message: "\(name) not found")
         }
         guard let mode = request.document["mode"] else {

@@ -75,6 +75,8 @@ package struct TransactionOperation: Sendable {
     let target: BSONDocument?
     /// The document in the transaction's snapshot.
     let before: BSONDocument?
+    /// What change streams report after the commit.
+    let record: ChangeRecord?
 
     var logged: TransactionLog.Change { TransactionLog.Change(operation, in: namespace, before: before, after: object) }
 

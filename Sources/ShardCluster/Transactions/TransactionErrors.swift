@@ -42,6 +42,8 @@ extension CommandError {
         case transient = "TransientTransactionError"
         case unknownCommit = "UnknownTransactionCommitResult"
         case retryableWrite = "RetryableWriteError"
+        case resumableStream = "ResumableChangeStreamError"
+        case nonResumableStream = "NonResumableChangeStreamError"
     }
 
     /// Adds an error label, from which drivers derive whether to retry.

@@ -58,6 +58,7 @@ extension Cluster {
         switch privilege {
         case .anybody, .login: return []
         case .onCollection(let actions):
+            if let watched = Self.watchedResource(request) { return [("find", watched), ("changeStream", watched)] }
             let own = Resource.collection(database: database, name: request.target.string ?? "")
             return (actions + Self.furtherActions(request)).map { ($0, own) } + outputs(request)
         case .onDatabase(let actions): return actions.map { ($0, .collection(database: database, name: "")) }
@@ -69,6 +70,15 @@ extension Cluster {
         case .onConfig(let name, let actions):
             return actions.map { ($0, .collection(database: "config", name: name)) }
         }
+    }
+
+    /// What a change stream reads; nil for other commands.
+    private static func watchedResource(_ request: CommandRequest) -> Resource? {
+        guard request.name == "aggregate",
+            let options = request.document["pipeline"]?.array?.first?.document?[ChangeStreamOptions.stage]
+        else { return nil }
+        let isForCluster = options.document?["allChangesForCluster"]?.truthy == true
+        return .collection(database: isForCluster ? "" : request.database, name: request.target.string ?? "")
     }
 
     /// Actions that depend on a command's options, such as upsert.

@@ -33,7 +33,9 @@ enum StageParser {
         case "$sample": return [.sample(try sample(operand))]
         case "$out": return [.out(try OutStage(operand))]
         case "$merge": return [.merge(try MergeStage(operand))]
-        case _ where SourceStage(rawValue: name) != nil:
+        case "$changeStreamSplitLargeEvent":
+            throw .illegalOperation("\(name) can only be used in a $changeStream pipeline")
+        case _ where name == "$changeStream" || SourceStage(rawValue: name) != nil:
             throw .location(40602, "\(name) is only valid as the first stage in a pipeline.")
         case _ where unsupported.contains(name):
             throw .unavailable(name)
@@ -46,7 +48,7 @@ enum StageParser {
 
     /// Stages of the server that the sandbox does not support.
     private static let unsupported = [
-        "$changeStream", "$changeStreamSplitLargeEvent", "$densify", "$documents", "$fill", "$geoNear",
+        "$densify", "$documents", "$fill", "$geoNear",
         "$listCachedAndActiveUsers", "$listCatalog", "$listClusterCatalog", "$listSampledQueries", "$listSearchIndexes",
         "$listSessions", "$operationMetrics", "$planCacheStats", "$querySettings", "$queryStats", "$rankFusion",
         "$redact", "$setWindowFields",

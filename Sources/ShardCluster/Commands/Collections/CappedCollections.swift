@@ -9,7 +9,8 @@ extension Cluster {
             let old = try change(name, on: shard) { stored throws(CommandError) in stored.remove(record) }
             guard let old else { return }
             self.record(
-                .delete, in: name, ["_id": old["_id"] ?? .null], on: shard, undo: .restore(old, at: record))
+                .delete, in: name, ["_id": old["_id"] ?? .null], on: shard, undo: .restore(old, at: record),
+                as: .delete(old))
         }
     }
 
@@ -35,7 +36,7 @@ extension Cluster {
             let old = stored.options
             stored.options = CollectionOptions(
                 capped: .init(sizeBytes: size), validator: old?.validator, validationLevel: old?.validationLevel,
-                validationAction: old?.validationAction, collation: old?.collation ?? .simple)
+                validationAction: old?.validationAction, collation: old?.collation ?? .simple, recordsImages: old?.recordsImages ?? false)
         }
         record(.command, in: name, ["convertToCapped": .string(name.collection), "size": .int64(size)], on: home.id)
         try trim(name, on: home.id)

@@ -24,11 +24,12 @@ extension CollectionOptions {
         }
         let level: ValidationLevel? = try arguments.choice("validationLevel")
         let action: ValidationAction? = try arguments.choice("validationAction")
-        guard capped != nil || validator != nil || level != nil || action != nil || !collation.isSimple else {
+        let images = try arguments.recordsImages() ?? false
+        guard capped != nil || validator != nil || level != nil || action != nil || !collation.isSimple || images else {
             return nil
         }
         self.init(
-            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation
+            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation, recordsImages: images
         )
     }
 
@@ -57,11 +58,12 @@ extension CollectionOptions {
         }
         let level: ValidationLevel? = try arguments.choice("validationLevel") ?? old?.validationLevel
         let action: ValidationAction? = try arguments.choice("validationAction") ?? old?.validationAction
-        guard capped != nil || validator != nil || level != nil || action != nil || !collation.isSimple else {
+        let images = try arguments.recordsImages() ?? old?.recordsImages ?? false
+        guard capped != nil || validator != nil || level != nil || action != nil || !collation.isSimple || images else {
             return nil
         }
         self.init(
-            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation
+            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation, recordsImages: images
         )
     }
 
@@ -72,6 +74,13 @@ extension CollectionOptions {
 }
 
 extension CommandArguments {
+    fileprivate func recordsImages() throws(CommandError) -> Bool? {
+        let field = "changeStreamPreAndPostImages"
+        guard let option = try document(field) else { return nil }
+        let fields = try CommandArguments(statement: option, at: "\(command).\(field)", fields: ["enabled"])
+        return try fields.require(try fields.strictBool("enabled"), "enabled")
+    }
+
     /// - Throws: BadValue (2) for a number below 1.
     fileprivate func limit(_ field: String) throws(CommandError) -> Int64? {
         guard let value = try integer(field) else { return nil }
@@ -82,7 +91,7 @@ extension CommandArguments {
     }
 
     /// - Throws: BadValue (2) for an unknown name.
-    fileprivate func choice<Choice: RawRepresentable<String>>(_ field: String) throws(CommandError) -> Choice? {
+    func choice<Choice: RawRepresentable<String>>(_ field: String) throws(CommandError) -> Choice? {
         guard let name = try string(field) else { return nil }
         guard let choice = Choice(rawValue: name) else {
             throw .badValue("Enumeration value '\(name)' for field '\(command).\(field)' is not a valid value.")

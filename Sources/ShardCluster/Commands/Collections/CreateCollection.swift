@@ -36,7 +36,7 @@ extension Cluster {
 
     /// Kinds of collections that the sandbox does not have.
     private static let unavailableOptions = [
-        "timeseries", "clusteredIndex", "changeStreamPreAndPostImages", "encryptedFields",
+        "timeseries", "clusteredIndex", "encryptedFields",
     ]
 
     /// - Throws: NamespaceExists (48) if a collection has other options, is a view, or is created in a transaction.

@@ -13,13 +13,14 @@ extension Cluster {
         if catalog.views.contains(new) {
             throw .namespaceExists("a view already exists with that name: \(new)")
         }
+        let replaced = firstShare(of: new)?.uuid
         if exists(new) {
             guard dropsTarget else {
                 throw .namespaceExists("Target collection \(new) exists but dropTarget is not set")
             }
-            dropCollection(new)
+            dropCollection(new, isReplaced: true)
         }
-        rename(old, to: new)
+        rename(old, to: new, replacing: replaced)
         return .reply(success(), latency: CommandCosts.metadata)
     }
 
@@ -69,7 +70,10 @@ extension Cluster {
         }
     }
 
-    private mutating func rename(_ old: Namespace, to new: Namespace) {
+    private mutating func rename(_ old: Namespace, to new: Namespace, replacing replaced: [UInt8]?) {
+        var description: BSONDocument = ["to": ChangeEvent.value(of: new.text)]
+        if let replaced { description.append("dropTarget", .binary(BSONBinary(subtype: 4, bytes: replaced))) }
+        let last = shards.lastIndex { $0.collections.contains(old) }
         for slot in shards.indices {
             guard var stored = shards[slot].collections[old] else { continue }
             let shard = ShardID(slot)
@@ -78,7 +82,11 @@ extension Cluster {
             stored.namespace = new.text
             shards[slot].collections[old] = nil
             shards[slot].collections[new] = stored
-            record(.command, in: old, ["renameCollection": .string(old.text), "to": .string(new.text)], on: shard)
+            let event = DefinitionChange(
+                kind: .rename, description: description, uuid: stored.uuid, newName: new, isRepeated: slot != last)
+            record(
+                .command, in: old, ["renameCollection": .string(old.text), "to": .string(new.text)], on: shard,
+                as: .definition(event))
         }
         guard let entry = catalog.collections[old] else { return }
         catalog.collections[old] = nil

@@ -19,6 +19,9 @@ extension Cluster {
         let constants = try constants(arguments, on: try? request.namespace())
         let stages = try arguments.require(try arguments.array("pipeline"), "pipeline")
         let size = options["batchSize"]?.int64.map { Int(clamping: max(0, $0)) }
+        if stages.first?.document?.firstKey == ChangeStreamOptions.stage {
+            return try openChangeStream(request, stages, constants, batchSize: size)
+        }
         if isCollectionless { return try aggregateWithoutCollection(request, stages, constants, batchSize: size) }
         let name = try request.namespace()
         if let first = stages.first?.document?.first?.key, let source = SourceStage(rawValue: first),

@@ -16,6 +16,8 @@ package enum CrudLimits {
     static let openCursorBytes = 128 << 20
     /// What a cursor counts besides its results: its query, and the parts of the collection that later writes copy.
     static let cursorOverheadBytes = 8 << 10
+    /// Events or documents that one batch of a change stream or a tailable cursor examines.
+    static let examinedByTail = 100_000
     /// cursorTimeoutMillis.
     static let cursorIdle: Int64 = 600_000_000
     /// Bytes of results that an aggregation may buffer for a cursor.

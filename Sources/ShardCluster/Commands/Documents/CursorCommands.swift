@@ -21,6 +21,8 @@ extension Cluster {
                 "Requested getMore on namespace '\(request.database).\(collection)', but cursor belongs to a different "
                     + "namespace \(cursor.namespace)")
         }
+        if case .tail(let tail) = cursor.origin { return try getMore(tail, of: cursor, count: size, request) }
+        if let error = failureAfterCheckout(request) { throw error }
         let (batch, read) = try cursor.next(size ?? .max, StepBudget())
         cursor.lastUsed = now
         if cursor.hasMore { cursors.insert(cursor) }
@@ -42,6 +44,7 @@ extension Cluster {
         }
         for value in given {
             if cursors.take(value.int64 ?? 0, at: now) != nil { killed.append(value) } else { unknown.append(value) }
+            interruptAwaitedBatch(of: value.int64 ?? 0)
         }
         let reply: BSONDocument = [
             "cursorsKilled": .array(killed), "cursorsNotFound": .array(unknown), "cursorsAlive": [],

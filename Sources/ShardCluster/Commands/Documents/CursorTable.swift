@@ -9,6 +9,8 @@ struct OpenCursor: Sendable {
         case query(FindQuery, ReadSource)
         /// All results are pending.
         case results
+        /// A change stream or a tailable cursor.
+        indirect case tail(Tail)
     }
 
     let id: Int64

@@ -7,10 +7,10 @@ extension Cluster {
         if let reply = try findByKey(request) { return reply }
         let arguments = try Self.findArguments(request)
         let name = try request.namespace()
-        if try arguments.bool("tailable") ?? false, firstShare(of: name)?.options?.capped != nil {
-            throw .commandNotSupported("find with tailable is not available in this cluster")
-        }
         let query = try findQuery(arguments, on: name)
+        if try arguments.bool("tailable") ?? false {
+            return try openTailableCursor(on: name, query, arguments, request)
+        }
         let size = try Self.batchSize(arguments)
         let isSingle = try arguments.bool("singleBatch") ?? false
         let source = try source(of: name, for: query.matcher, request)
@@ -51,11 +51,6 @@ extension Cluster {
         let isTailable = try arguments.bool("tailable") ?? false
         if try arguments.bool("awaitData") ?? false, !isTailable {
             throw .failedToParse("Cannot set 'awaitData' without also setting 'tailable'")
-        }
-        if isTailable {
-            throw .badValue(
-                "error processing query: planner returned error :: caused by :: tailable cursor requested on non "
-                    + "capped collection")
         }
         for field in ["filter", "projection", "sort"] where arguments[field]?.isNull == true {
             throw .typeMismatch("Expected field \(field)to be of type object")

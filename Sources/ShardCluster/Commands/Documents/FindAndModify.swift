@@ -91,7 +91,7 @@ extension Cluster {
         if let found = try findOne(name, query, request, &batch) {
             let changed = try statement.changed(found.document, by: "findAndModify")
             let value = try shown.document(moment == .after ? changed : found.document)
-            _ = try store(changed, for: found, in: name, isMulti: false, request, &batch)
+            _ = try store(changed, for: found, by: statement.style, in: name, isMulti: false, request, &batch)
             return ["lastErrorObject": ["n": 1, "updatedExisting": true], "value": value]
         }
         guard statement.isUpsert else {

@@ -81,7 +81,7 @@ extension Cluster {
             }
             return try stored.insert(document)
         }
-        record(.insert, in: name, document, on: shard, undo: .remove(id))
+        record(.insert, in: name, document, on: shard, undo: .remove(id), as: .insert)
         if isCapped { try trim(name, on: shard) }
         return shard
     }

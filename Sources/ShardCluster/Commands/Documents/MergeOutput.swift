@@ -28,7 +28,8 @@ extension Cluster {
             if let found = try findOne(name, FindQuery(matcher), request, &batch) {
                 guard let changed = try Self.merged(document, into: found.document, stage, constants) else { continue }
                 try requireSameShardKey(changed, as: found.document, in: name)
-                _ = try store(changed, for: found, in: name, isMulti: false, request, &batch)
+                _ = try store(
+                    changed, for: found, by: Self.style(of: stage, document), in: name, isMulti: false, request, &batch)
                 continue
             }
             switch stage.whenNotMatched {
@@ -92,6 +93,15 @@ extension Cluster {
         else { return }
         throw .illegalOperation(
             "Must run update to shard key field in a multi-statement transaction or with retryWrites: true.")
+    }
+
+    /// How the server writes a result into an existing document.
+    private static func style(of stage: MergeStage, _ result: BSONDocument) -> UpdateStyle {
+        switch stage.whenMatched {
+        case .merge: (try? UpdateExpression(["$set": .document(result)]).style) ?? .pipeline
+        case .pipeline: .pipeline
+        default: .replacement
+        }
     }
 
     /// The new version of an existing document; nil keeps it.

@@ -69,7 +69,9 @@ extension Cluster {
         }
         for document in found {
             let changed = try statement.changed(document.document, by: request.name)
-            if try store(changed, for: document, in: name, isMulti: statement.isMulti, request, &batch) {
+            if try store(
+                changed, for: document, by: statement.style, in: name, isMulti: statement.isMulti, request, &batch)
+            {
                 batch.modified += 1
             }
             batch.matched += 1
@@ -122,7 +124,8 @@ extension Cluster {
     ///
     /// - Throws: InvalidOptions (72) when a multi-update changes a shard key.
     mutating func store(
-        _ changed: BSONDocument, for found: FoundDocument, in name: Namespace, isMulti: Bool, _ request: CommandRequest,
+        _ changed: BSONDocument, for found: FoundDocument, by style: UpdateStyle, in name: Namespace, isMulti: Bool,
+        _ request: CommandRequest,
         _ batch: inout WriteBatch
     ) throws(CommandError) -> Bool {
         if changed == found.document { return false }
@@ -163,7 +166,7 @@ extension Cluster {
         }
         record(
             .update, in: name, changed, target: ["_id": found.document["_id"] ?? .null], on: found.shard,
-            undo: old.map { .restore($0, at: found.record) })
+            undo: old.map { .restore($0, at: found.record) }, as: .update(style, before: found.document))
         batch.wrote(on: found.shard)
         return true
     }
@@ -185,8 +188,9 @@ extension Cluster {
         } catch {
             throw error.code == 11_000 ? Self.refusedMove(error) : error
         }
-        record(.insert, in: name, changed, on: owner, undo: .remove(id))
-        try remove(found, from: name)
+        if rules.deletesMovedDocumentFirst { try remove(found, from: name) }
+        record(.insert, in: name, changed, on: owner, undo: .remove(id), as: .insert)
+        if !rules.deletesMovedDocumentFirst { try remove(found, from: name) }
         if rules.changesKeysOnlyWithTransactionNumber { runningStatement?.becameTransaction = true }
     }
 
@@ -209,8 +213,13 @@ extension Cluster {
         let old = try change(name, on: found.shard) { stored throws(CommandError) in stored.remove(found.record) }
         record(
             .delete, in: name, ["_id": found.document["_id"] ?? .null], on: found.shard,
-            undo: old.map { .restore($0, at: found.record) })
+            undo: old.map { .restore($0, at: found.record) }, as: .delete(found.document))
     }
+}
+
+extension ClusterRules {
+    /// Whether a document that moves to another shard has its delete before its insert, the order that change streams need.
+    fileprivate var deletesMovedDocumentFirst: Bool { behaviour >= 12 }
 }
 
 extension BSONDocument {

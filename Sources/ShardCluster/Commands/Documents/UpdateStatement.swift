@@ -5,6 +5,8 @@ import QueryLanguage
 struct UpdateStatement: Sendable {
     let matcher: Matcher
     let update: UpdateExpression
+    /// Shared by the oplog entries of all its writes.
+    let style: UpdateStyle
     let isMulti: Bool
     let isUpsert: Bool
     /// Decides which match a single update changes: the first in this order.
@@ -28,6 +30,7 @@ struct UpdateStatement: Sendable {
         matcher = try Matcher(filter, constants: constants)
         update = try UpdateExpression(
             change, arrayFilters: try arguments.documents("arrayFilters"), constants: constants)
+        style = update.style
         isMulti = try arguments.bool("multi") ?? false
         isUpsert = try arguments.bool("upsert") ?? false
         if isUpsert { try matcher.checkUpsert() }
@@ -46,6 +49,7 @@ struct UpdateStatement: Sendable {
     init(matcher: Matcher, update: UpdateExpression, isUpsert: Bool, constants: ExpressionConstants) {
         self.matcher = matcher
         self.update = update
+        style = update.style
         isMulti = false
         self.isUpsert = isUpsert
         sort = nil

@@ -84,7 +84,7 @@ extension Cluster {
                 resetUse(ofIndex: spec.name, of: name, on: id)
                 record(
                     .command, in: name, ["createIndexes": .string(name.collection), "spec": .document(spec.document)],
-                    on: id)
+                    on: id, as: .definition(.createIndexes, ["indexes": [.document(spec.document)]]))
             }
         }
     }

@@ -29,7 +29,8 @@ extension Cluster {
                     try stored.dropIndex(victim)
                 }
                 let entry: BSONDocument = ["dropIndexes": .string(name.collection), "index": .string(victim)]
-                record(.command, in: name, entry, on: shard)
+                let specs = stored.indexes.filter { $0.name == victim }.map { BSONValue.document($0.document) }
+                record(.command, in: name, entry, on: shard, as: .definition(.dropIndexes, ["indexes": .array(specs)]))
             }
         }
         var reply: BSONDocument = ["nIndexesWas": .integer(stored.indexes.count)]

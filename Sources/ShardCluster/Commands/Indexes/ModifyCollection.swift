@@ -18,7 +18,7 @@ extension Cluster {
         for option in ["viewOn", "pipeline"] where arguments[option] != nil {
             throw .invalidOptions("option only supported on a view: \(option)")
         }
-        for option in ["expireAfterSeconds", "changeStreamPreAndPostImages", "timeseries"]
+        for option in ["expireAfterSeconds", "timeseries"]
         where arguments[option] != nil {
             throw .commandNotSupported("collMod with \(option) is not available in this cluster")
         }
@@ -72,6 +72,12 @@ extension Cluster {
         var raw = BSONDocument()
         for slot in shards.indices where shards[slot].collections.contains(name) {
             saveUndoCopy(of: name, on: ShardID(slot))
+            var event = DefinitionChange(kind: .modify, description: entry.setting("collMod", nil))
+            if let old = shards[slot].collections[name] {
+                var before: BSONDocument = ["uuid": .binary(BSONBinary(subtype: 4, bytes: old.uuid))]
+                before.append(fieldsOf: old.options?.document ?? [:])
+                event.fields = ["stateBeforeChange": ["collectionOptions": .document(before)]]
+            }
             _ = try shards[slot].collections.update(name) { stored throws(CommandError) in
                 stored.options = options
                 guard let change else { return }
@@ -80,7 +86,7 @@ extension Cluster {
                 }
                 try stored.changeIndex(change.spec.name) { change.apply(to: &$0) }
             }
-            record(.command, in: name, entry, on: ShardID(slot))
+            record(.command, in: name, entry, on: ShardID(slot), as: .definition(event))
             if options?.capped != nil { try trim(name, on: ShardID(slot)) }
             var result = change?.replyFields ?? [:]
             result.append("ok", .double(1))

@@ -102,7 +102,7 @@ extension Cluster {
     private mutating func directSource(
         of name: Namespace, on shard: ShardID, _ node: NodeAddress
     ) throws(CommandError) -> ReadSource {
-        if name.database == "local", name.collection == "oplog.rs" {
+        if name == .oplog {
             return ReadSource(documents: oplogEntries(on: shard, of: node).map(\.document))
         }
         let time = readTime(of: [shard])

@@ -64,7 +64,7 @@ extension Cluster {
         if !own.isArbiter { appendPoints(own.applied, own.durable, isSelf: true, to: &document) }
         document.append("syncSourceHost", .string(syncSourceHost(of: entry.member, in: set)))
         document.append("syncSourceId", .integer(syncSourceID(of: entry.member, in: set)))
-        document.append("infoMessage", "")
+        document.append("infoMessage", own.isTooStale ? "Could not find member to sync from" : "")
         appendElection(of: own.role, to: &document)
         appendConfig(own.installed, to: &document)
         document.append("self", true)

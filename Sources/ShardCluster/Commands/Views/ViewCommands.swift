@@ -45,6 +45,8 @@ extension Cluster {
         _ = try databasePrimary(name.database)
         catalog.views[checked] = view
         if !view.collation.isSimple { hasDefaultCollations = true }
+        recordCatalogChange(
+            DefinitionChange(kind: .create, description: view.options, fields: ["nsType": "view"]), of: checked)
         return .reply(success(), latency: CommandCosts.metadata)
     }
 
@@ -64,6 +66,7 @@ extension Cluster {
         if let pipeline = try arguments.array("pipeline") { view.pipeline = pipeline }
         try check(view, as: name)
         catalog.views[name] = view
+        recordCatalogChange(DefinitionChange(kind: .modify, description: view.options), of: name)
         return .reply(success(), latency: CommandCosts.metadata)
     }
 

@@ -132,6 +132,14 @@ extension Cluster {
     private mutating func updateCatalog(_ resharding: Resharding) {
         let name = resharding.namespace
         let since = clock.tick(at: now)
+        if let old = catalog.collections[name], resharding.provenance == .reshardCollection {
+            let description: BSONDocument = [
+                "reshardUUID": .binary(resharding.uuid), "shardKey": .document(resharding.pattern.document),
+                "oldShardKey": .document(old.pattern.document), "unique": false,
+            ]
+            let event = DefinitionChange(kind: .reshardCollection, description: description, uuid: old.uuid.bytes)
+            recordCatalogChange(event, of: name, at: since)
+        }
         let owner = resharding.chunks.chunks.first?.shard
         guard !resharding.endsUnsharded || owner != catalog.database(name.database)?.primary else {
             catalog.collections[name] = nil

@@ -4,8 +4,10 @@ import SimKernel
 /// The newest operations of a replica set, up to limits of number and size. Copies share blocks of 64 entries.
 package struct Oplog: Sendable {
     private static let blockCount = 64
-    /// Beyond this size the oldest entries are dropped.
+    /// The default size.
     package static let bytesLimit: Int64 = 32 << 20
+    /// The size divided by this is the limit on the number of entries.
+    private static let minEntryBytes: Int64 = 512
 
     /// Full blocks and the one being filled, the oldest first.
     private var blocks: [[OplogEntry]] = []
@@ -14,7 +16,10 @@ package struct Oplog: Sendable {
     package private(set) var count = 0
     package private(set) var bytes: Int64 = 0
     /// The limit. Whole blocks are dropped, so that there may be up to 64 entries more.
-    package let maximumCount: Int
+    package private(set) var maximumCount: Int
+    /// Beyond this size the oldest entries are dropped.
+    package private(set) var maximumBytes = Oplog.bytesLimit
+    private(set) var newestDropped = BSONTimestamp(raw: 0)
     /// How many of the oldest entries were dropped.
     private(set) var dropped = 0
     package var hasDropped: Bool { dropped > 0 }
@@ -29,18 +34,47 @@ package struct Oplog: Sendable {
     }
 
     /// Adds an entry, which must be newer than all others. Drops the oldest ones if they are too many or too large.
-    package mutating func append(_ entry: consuming OplogEntry) {
+    ///
+    /// - Parameter limitsCount: False while a cursor may follow the oplog, so that one large batch does not overtake it.
+    package mutating func append(_ entry: consuming OplogEntry, limitsCount: Bool = true) {
         if isLastBlockFull { blocks.append([]) }
         count += 1
         bytes += entry.bytes
         blocks[blocks.count - 1].append(entry)
-        while bytes > Self.bytesLimit, count > 1 { dropOldest() }
-        guard count > maximumCount + Self.blockCount else { return }
+        while bytes > maximumBytes, count > 1 { dropOldest() }
+        guard limitsCount, count > maximumCount + Self.blockCount else { return }
         let oldest = blocks.removeFirst()
         missing = 0
         dropped += oldest.count
+        newestDropped = oldest.last?.optime.timestamp ?? newestDropped
         count -= oldest.count
         bytes -= oldest.reduce(0) { $0 + $1.bytes }
+    }
+
+    /// Changes the limits; later writes drop what exceeds them.
+    mutating func resize(to size: Int64) {
+        maximumBytes = size
+        maximumCount = Int(size / Self.minEntryBytes)
+    }
+
+    /// The part of `maximumBytes` that entries use, by whichever of the two limits is nearer.
+    func usedBytes(of entries: [OplogEntry]) -> Int64 {
+        min(maximumBytes, max(entries.reduce(0) { $0 + $1.bytes }, Int64(entries.count) * Self.minEntryBytes))
+    }
+
+    /// The entry at an index in `0..<count`.
+    subscript(index: Int) -> OplogEntry {
+        let (block, offset) = (missing + index).quotientAndRemainder(dividingBy: Self.blockCount)
+        return blocks[block][offset - (block == 0 ? missing : 0)]
+    }
+
+    /// Nil at `count`.
+    func time(at index: Int) -> BSONTimestamp? { index < count ? self[index].optime.timestamp : nil }
+
+    /// The index of the first entry at or after a cluster time; O(log n).
+    func index(notBefore time: BSONTimestamp) -> Int {
+        guard time <= lastOptime.timestamp else { return count }
+        return (0..<count).partitioningIndex { self[$0].optime.timestamp >= time }
     }
 
     private var isLastBlockFull: Bool {
@@ -49,6 +83,7 @@ package struct Oplog: Sendable {
     }
 
     private mutating func dropOldest() {
+        newestDropped = blocks[0][0].optime.timestamp
         bytes -= blocks[0].removeFirst().bytes
         count -= 1
         missing += 1
@@ -114,9 +149,7 @@ package struct Oplog: Sendable {
         let start = rank(behind: point)
         let count = min(rank(behind: end) - start, maximum)
         guard count > 0 else { return nil }
-        let last = missing + start + count - 1
-        let block = last / Self.blockCount
-        return (blocks[block][last % Self.blockCount - (block == 0 ? missing : 0)].optime, count)
+        return (self[start + count - 1].optime, count)
     }
 
     /// The number of entries at or before a point.

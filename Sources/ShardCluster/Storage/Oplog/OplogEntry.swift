@@ -20,6 +20,8 @@ package struct OplogEntry: Sendable, Hashable {
     package let object: BSONDocument
     /// Which document an update changes.
     package let target: BSONDocument?
+    /// What change streams report; entries are compared without it.
+    private(set) var record: ChangeRecord?
 
     package init(
         optime: OpTime, operation: OplogOperation, namespace: String, object: BSONDocument,
@@ -31,6 +33,21 @@ package struct OplogEntry: Sendable, Hashable {
         self.object = object
         self.target = target
     }
+
+    init(
+        optime: OpTime, operation: OplogOperation, namespace: String, object: BSONDocument,
+        target: BSONDocument? = nil, record: ChangeRecord?
+    ) {
+        self.init(optime: optime, operation: operation, namespace: namespace, object: object, target: target)
+        self.record = record
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        left.optime == right.optime && left.operation == right.operation && left.namespace == right.namespace
+            && left.object == right.object && left.target == right.target
+    }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(optime) }
 
     /// As a document of `local.oplog.rs`, for example
     /// `{op: "i", ns: "shop.orders", o: {_id: 1}, o2: {_id: 1}, ts: Timestamp(1767225600, 5), t: 1, v: 2, wall: …}`.

@@ -45,6 +45,16 @@ package struct RecordTree: Sendable {
         }
     }
 
+    /// The ID of the oldest document.
+    var firstID: RecordID? {
+        var first: RecordID?
+        visit { id, _ in
+            first = id
+            return false
+        }
+        return first
+    }
+
     /// Visits documents by ID until `body` returns false; returns whether all were visited.
     @discardableResult
     package func visit<Failure: Error>(

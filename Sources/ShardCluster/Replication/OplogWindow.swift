@@ -1,0 +1,59 @@
+import BSON
+import QueryLanguage
+import SimKernel
+
+extension ClusterRules {
+    /// Whether a member that fell off the oplog stays in RECOVERING. Otherwise it copies the data again by itself.
+    fileprivate var keepsStaleMembersRecovering: Bool { behaviour >= 12 }
+}
+
+extension Member {
+    /// It needs an initial sync, because no oplog reaches back to its last entry.
+    var isTooStale: Bool { role == .recovering && !election.isInMaintenance }
+}
+
+extension Cluster {
+    /// Puts a member into RECOVERING if a source has dropped the entries that it needs next; returns whether it has.
+    ///
+    /// The operator of a rolling update resyncs such a member instead.
+    mutating func stopIfTooStale(_ member: Int, for source: Int, on shard: ShardID) -> Bool {
+        let (applied, history) = read(.shard(shard)) { ($0.members[member].applied, $0.members[source].history) }
+        guard !shards[shard.slot].read(history, { $0.oplog.covers(from: applied) }), rules.keepsStaleMembersRecovering,
+            tierUpdate?.isUnderWay != true
+        else { return false }
+        if case .secondary = self[shard].replicaSet.members[member].role {
+            shards[shard.slot].replicaSet.members[member].role = .recovering
+            addToTimeline(.tooStale, .shard(shard), member)
+        }
+        return true
+    }
+
+    /// replSetResizeOplog. The members of a set share one oplog, so the size applies to all of them.
+    ///
+    /// - Throws: BadValue (2), InvalidOptions (72), TypeMismatch (14), CommandNotSupported (115).
+    mutating func resizeOplog(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
+        let arguments = try CommandArguments(request, fields: ["size", "minRetentionHours"])
+        guard case (.shard(let shard), _) = try processAddressed(request) else {
+            throw .unavailable("replSetResizeOplog on a config server")
+        }
+        if arguments["minRetentionHours"]?.truthy == true { throw .unavailable("minRetentionHours") }
+        if let megabytes = try arguments.integer("size") {
+            guard Self.oplogMegabytes.contains(megabytes) else {
+                let bound =
+                    megabytes < Self.oplogMegabytes.lowerBound
+                    ? ">= \(Self.oplogMegabytes.lowerBound)" : "<= \(Self.oplogMegabytes.upperBound)"
+                throw .badValue("BSON field 'size' value must be \(bound), actual value '\(megabytes)'")
+            }
+            shards[shard.slot].oplog.resize(to: megabytes << 20)
+            for index in self[shard].branches.indices {
+                shards[shard.slot].branches[index].oplog.resize(to: megabytes << 20)
+            }
+        } else if arguments["minRetentionHours"] == nil {
+            throw .invalidOptions("Provide at least one of size and minRetentionHours")
+        }
+        return .reply(success(), latency: CommandCosts.local)
+    }
+
+    /// The server's limits.
+    private static let oplogMegabytes: ClosedRange<Int64> = 990...(1 << 30)
+}
