@@ -52,7 +52,6 @@ import Testing
             ("sh.shardAndDistributeCollection('test.many', { _id: 1 }, false, { numInitialChunks: 20 }).ok", "1"),
         ]
         for (source, expected) in cases { #expect(bench.run(source) == expected, "\(source)") }
-        #expect(bench.run("db.u.watch()").contains("$changeStream is not available in this cluster"))
         #expect(
             bench.run("db.u.createSearchIndex('a', { mappings: { dynamic: true } })")
                 .hasPrefix("MongoServerError[SearchNotEnabled]: Using Atlas Search Database Commands"))

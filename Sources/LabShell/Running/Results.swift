@@ -15,7 +15,9 @@ extension Machine {
         guard case .object(let reference) = value else { return Inspector.result(value, in: &self) }
         if let caption = captions[reference] { return caption }
         switch state.heap[reference] {
-        case .cursor: return try page(of: reference)
+        case .cursor(let cursor):
+            if let caption = cursor.changeStreamCaption { return caption }
+            return try page(of: reference)
         case .method(let method, .undefined) where method.name == "help": return HelpText.overview
         case .namespace(let name): return HelpText.topic(name)
         default: return Inspector.result(value, in: &self)

@@ -14,6 +14,23 @@ struct CursorState: Sendable {
     var connection = Connection()
     /// The functions given to `map`.
     var transforms: [Value] = []
+    /// `maxAwaitTimeMS`: how long a getMore waits for new results.
+    var maxAwaitMs: Int64?
+    /// A change stream's resume tokens before and after `buffer`.
+    var tokenBeforeBatch: BSONValue?
+    var batchToken: BSONValue?
 
     var isFind: Bool { command.first?.key == "find" }
+
+    /// Takes the batch of a reply.
+    mutating func receive(_ reply: BSONDocument) {
+        let body = reply["cursor"]?.document
+        if let token = body?["postBatchResumeToken"] {
+            tokenBeforeBatch = resumeToken ?? changeStream.flatMap { $0["startAfter"] ?? $0["resumeAfter"] }
+            batchToken = token
+        }
+        buffer = ((body?["firstBatch"] ?? body?["nextBatch"])?.array ?? []).compactMap(\.document)
+        position = 0
+        id = body?["id"]?.int64 ?? 0
+    }
 }

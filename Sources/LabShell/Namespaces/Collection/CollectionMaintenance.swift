@@ -79,22 +79,15 @@ let collectionMaintenance: [Method] = [
         return .bool(infos.first?["options"]?.document?["capped"]?.truthy ?? false)
     },
     Method(
-        "watch", [.array("pipeline").optional, .document("options").optional], .reads,
-        "Change streams are not supported in the sandbox.", example: "db.orders.watch()"
+        "watch", [.array("pipeline").optional, .options(CollectionOptions.watch).optional], .reads,
+        "Opens a change stream on the collection.",
+        example: "db.orders.watch([{ $match: { operationType: \"insert\" } }])", result: "cursor"
     ) {
         (machine, call) throws(Interruption) in
         let collection = machine.receiverCollection(call)
         return try machine.watch(.string(collection.name), on: collection.database, call)
     },
 ]
-
-extension Machine {
-    /// Asks for a change stream. The server answers that there are none.
-    mutating func watch(_ target: BSONValue, on database: String, _ call: Call) throws(Interruption) -> Value {
-        try reply(
-            [("aggregate", target), ("pipeline", [["$changeStream": [:]]]), ("cursor", [:])], on: database, call)
-    }
-}
 
 /// Search indexes, which need Atlas.
 let collectionSearchIndexes: [Method] = [

@@ -26,10 +26,13 @@ enum CollectionOptions {
     private static let writeConcern = MethodOption(
         "writeConcern", .other("a document with w, j and wtimeout"), "Which members must acknowledge the write.")
 
+    private static let readPreference = MethodOption(
+        "readPreference", .other("a mode, or a document with one"), "Which member to read from.")
+
     private static let reading: [MethodOption] = [
         time, comment,
         MethodOption("readConcern", .other("a document with a level"), "Which data is read."),
-        MethodOption("readPreference", .other("a mode, or a document with one"), "Which member to read from."),
+        readPreference,
     ]
     private static let writing = [time, comment, writeConcern]
 
@@ -54,6 +57,27 @@ enum CollectionOptions {
             batchSize, diskUse, variables, bypass, writeConcern,
             MethodOption("cursor", .other("a document with a batchSize"), "The same as `batchSize`."),
             MethodOption("explain", .flag, "Whether to explain the pipeline instead of running it."),
+        ]
+
+    /// Those of `watch` that belong to `$changeStream`.
+    static let changeStreamStage = [
+        MethodOption("resumeAfter", .other("a resume token"), "Continues after the event with this `_id`."),
+        MethodOption("startAfter", .other("a resume token"), "The same, but also after an `invalidate`."),
+        MethodOption("startAtOperationTime", .other("a Timestamp"), "Starts at a cluster time."),
+        MethodOption(
+            "fullDocument", .choice(["default", "updateLookup", "whenAvailable", "required"]),
+            "Whether an update event has the whole document.", default: "default"),
+        MethodOption(
+            "fullDocumentBeforeChange", .choice(["off", "whenAvailable", "required"]),
+            "Whether an event has the document's previous version.", default: "off"),
+        MethodOption("showExpandedEvents", .flag, "Whether to report changes of collections and indexes too."),
+    ]
+    static let watch =
+        changeStreamStage + [
+            batchSize, collation, comment, readPreference,
+            MethodOption(
+                "maxAwaitTimeMS", .integer(0...2_147_483_647), "How long `tryNext` waits for an event.", default: "1000"
+            ),
         ]
 
     static let insertOne = writing + [bypass]

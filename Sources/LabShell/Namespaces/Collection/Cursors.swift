@@ -2,7 +2,7 @@ import BSON
 import ShellSyntax
 
 extension Machine {
-    private func cursor(_ reference: Reference) -> CursorState? {
+    fileprivate func cursor(_ reference: Reference) -> CursorState? {
         if case .cursor(let cursor) = state.heap[reference] { cursor } else { nil }
     }
 
@@ -13,32 +13,39 @@ extension Machine {
             try machine.command(cursor.command, on: cursor.database, at: span)
         }
         try checkWriteConcern(reply, at: span)
-        let body = reply["cursor"]?.document
-        cursor.buffer = (body?["firstBatch"]?.array ?? []).compactMap(\.document)
-        cursor.position = 0
-        cursor.id = body?["id"]?.int64 ?? 0
-        if let name = body?["ns"]?.string, let dot = name.firstIndex(of: ".") {
+        cursor.receive(reply)
+        if let name = reply["cursor"]?.document?["ns"]?.string, let dot = name.firstIndex(of: ".") {
             cursor.collection = String(name[name.index(after: dot)...])
         }
         state.heap[reference] = .cursor(cursor)
     }
 
-    /// The next document from the server; nil at the end.
+    /// Reads the next batch. A change stream is resumed once after an error, as drivers do.
+    private mutating func getMore(_ cursor: inout CursorState, id: Int64, at span: SourceSpan?) throws(Interruption) {
+        var command: BSONDocument = ["getMore": .int64(id), "collection": .string(cursor.collection)]
+        if let size = cursor.command["batchSize"] { command.append("batchSize", size) }
+        if let time = cursor.maxAwaitMs, cursor.awaitsData { command.append("maxTimeMS", .int64(time)) }
+        let sent = cursor
+        let reply = try using(sent.connection) { (machine) throws(Interruption) -> BSONDocument in
+            do throws(Interruption) { return try machine.command(command, on: sent.database, at: span) } catch {
+                guard case .error(let failure) = error, let again = sent.command(resumingAfter: failure) else {
+                    throw error
+                }
+                return try machine.command(again, on: sent.database, at: span)
+            }
+        }
+        cursor.receive(reply)
+    }
+
+    /// The next document from the server; nil at the end, or if a tailing cursor has nothing new.
     mutating func nextDocument(of reference: Reference, at span: SourceSpan?) throws(Interruption) -> BSONDocument? {
         try open(reference, at: span)
         guard var cursor = cursor(reference) else { return nil }
         while cursor.position >= cursor.buffer.count {
             guard let id = cursor.id, id != 0 else { return nil }
-            var command: BSONDocument = ["getMore": .int64(id), "collection": .string(cursor.collection)]
-            if let size = cursor.command["batchSize"] { command.append("batchSize", size) }
-            let reply = try using(cursor.connection) { (machine) throws(Interruption) in
-                try machine.command(command, on: cursor.database, at: span)
-            }
-            let body = reply["cursor"]?.document
-            cursor.buffer = (body?["nextBatch"]?.array ?? []).compactMap(\.document)
-            cursor.position = 0
-            cursor.id = body?["id"]?.int64 ?? 0
+            try getMore(&cursor, id: id, at: span)
             state.heap[reference] = .cursor(cursor)
+            if cursor.buffer.isEmpty, cursor.isTailing { return nil }
         }
         let document = cursor.buffer[cursor.position]
         cursor.position += 1
@@ -100,6 +107,25 @@ extension Machine {
         guard try nextDocument(of: reference, at: span) != nil, var after = cursor(reference) else { return false }
         after.position -= 1
         state.heap[reference] = .cursor(after)
+        return true
+    }
+
+    /// How long `next` and `hasNext` wait. In mongosh they wait forever, but here nobody else could type a write.
+    private static let maxWaitMs: Int64 = 60_000
+
+    /// Like `hasNext`, but waits for a document while a change stream or an `awaitData` cursor is open.
+    fileprivate mutating func awaitNext(_ reference: Reference, at span: SourceSpan) throws(Interruption) -> Bool {
+        var waitedMs: Int64 = 0
+        while try !hasNext(reference, at: span) {
+            guard let cursor = cursor(reference), cursor.id != 0, cursor.awaitsData else { return false }
+            waitedMs += cursor.maxAwaitMs.flatMap { $0 > 0 ? $0 : nil } ?? 1_000
+            guard waitedMs < Self.maxWaitMs else {
+                throw .error(
+                    .limit(
+                        "The cursor has received nothing for \(Self.maxWaitMs / 1_000) seconds.", at: span,
+                        remedy: "Use tryNext(), which returns null if there is nothing new."))
+            }
+        }
         return true
     }
 
@@ -179,7 +205,27 @@ private let cursorSettings: [Method] = [
     flag("allowPartialResults", "Leaves out shards that do not answer."),
     flag("noCursorTimeout", "Keeps an idle cursor open."),
     flag("showRecordId", "Adds `$recordId` to each document."),
-    flag("tailable", "Keeps the cursor of a capped collection open at its end."),
+    Method(
+        "tailable", [.any("options").optional], .reads,
+        "Keeps the cursor of a capped collection open at its end. With `{ awaitData: true }` reads wait for new documents.",
+        example: "db.log.find().tailable({ awaitData: true })", result: "cursor"
+    ) {
+        (machine, call) throws(Interruption) in
+        let given = call[0].isNullish ? true : try machine.bson(of: call[0], at: call.span)
+        return try machine.change(call) {
+            $0.command["tailable"] = .bool(given.truthy)
+            if let awaits = given.document?["awaitData"] { $0.command["awaitData"] = .bool(awaits.truthy) }
+        }
+    },
+    Method(
+        "maxAwaitTimeMS", [.number("milliseconds")], .reads,
+        "How long a read of an `awaitData` cursor waits; 1000 by default.",
+        example: "db.log.find().tailable({ awaitData: true }).maxAwaitTimeMS(200)", result: "cursor"
+    ) {
+        (machine, call) throws(Interruption) in
+        let time = try machine.bson(of: call[0], at: call.span).int64
+        return try machine.change(call) { $0.maxAwaitMs = time }
+    },
     Method("pretty", [], .reads, "Has no effect: documents are always pretty-printed.", result: "cursor") {
         (_, call) throws(Interruption) in
         call.receiver
@@ -201,14 +247,18 @@ private let cursorReads: [Method] = [
         (machine, call) throws(Interruption) in
         try machine.array(try machine.remainingDocuments(of: machine.receiver(call), at: call.span))
     },
-    Method("next", [], .reads, "The next document, or null.") { (machine, call) throws(Interruption) in
+    Method("next", [], .reads, "The next document, or null. A change stream waits for one.") {
+        (machine, call) throws(Interruption) in
+        guard try machine.awaitNext(machine.receiver(call), at: call.span) else { return .null }
+        return try machine.nextValue(of: machine.receiver(call), at: call.span) ?? .null
+    },
+    Method("tryNext", [], .reads, "The next document, or null if there is none yet.") {
+        (machine, call) throws(Interruption) in
         try machine.nextValue(of: machine.receiver(call), at: call.span) ?? .null
     },
-    Method("tryNext", [], .reads, "The next document, or null.") { (machine, call) throws(Interruption) in
-        try machine.nextValue(of: machine.receiver(call), at: call.span) ?? .null
-    },
-    Method("hasNext", [], .reads, "Whether there is another document.") { (machine, call) throws(Interruption) in
-        .bool(try machine.hasNext(machine.receiver(call), at: call.span))
+    Method("hasNext", [], .reads, "Whether there is another document. A change stream waits for one.") {
+        (machine, call) throws(Interruption) in
+        .bool(try machine.awaitNext(machine.receiver(call), at: call.span))
     },
     Method(
         "forEach", [.function("f")], .reads, "Calls a function for each document.",
@@ -244,6 +294,21 @@ private let cursorReads: [Method] = [
         return try machine.explained(
             cursor.command, verbosity, CollectionName(database: cursor.database, name: cursor.collection), call)
     },
+    Method(
+        "getResumeToken", [], .reads,
+        "The token with which another change stream continues after the events that were read."
+    ) {
+        (machine, call) throws(Interruption) in
+        machine.value(of: machine.cursor(machine.receiver(call))?.resumeToken ?? .null)
+    },
+    Method("isClosed", [], .reads, "Whether the server has closed the cursor.") {
+        (machine, call) throws(Interruption) in
+        .bool(machine.cursor(machine.receiver(call))?.id == 0)
+    },
+    Method("isExhausted", [], .reads, "Whether the cursor is closed and all documents were read.") {
+        (machine, call) throws(Interruption) in
+        .bool(machine.cursor(machine.receiver(call)).map { $0.id == 0 && $0.position >= $0.buffer.count } ?? false)
+    },
     Method("close", [], .reads, "Closes the cursor.") { (machine, call) throws(Interruption) in
         let reference = machine.receiver(call)
         guard case .cursor(var cursor) = machine.state.heap[reference] else { return .undefined }
@@ -253,6 +318,7 @@ private let cursorReads: [Method] = [
                 at: call.span)
         }
         cursor.id = 0
+        cursor.batchToken = cursor.resumeToken
         cursor.buffer = []
         cursor.position = 0
         machine.state.heap[reference] = .cursor(cursor)
@@ -261,4 +327,4 @@ private let cursorReads: [Method] = [
 ]
 
 let cursorTable = MemberTable(
-    "cursor", "The result of find and aggregate", cursorSettings + cursorConcerns + cursorReads)
+    "cursor", "The result of find, aggregate and watch", cursorSettings + cursorConcerns + cursorReads)

@@ -199,8 +199,8 @@ private let databaseCommands: [Method] = [
         (machine, call) throws(Interruption) in try machine.shardingStatus(verbose: isTruthy(call[0]), call)
     },
     Method(
-        "watch", [.array("pipeline").optional, .document("options").optional], .reads,
-        "Change streams are not supported in the sandbox.", example: "db.watch()"
+        "watch", [.array("pipeline").optional, .options(CollectionOptions.watch).optional], .reads,
+        "Opens a change stream on all collections of the database.", example: "db.watch()", result: "cursor"
     ) {
         (machine, call) throws(Interruption) in try machine.watch(1, on: machine.receiverDatabase(call), call)
     },
