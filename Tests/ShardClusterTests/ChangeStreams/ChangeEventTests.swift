@@ -8,6 +8,7 @@ import Testing
 @Suite struct ChangeEventTests {
     private var harness = ReplicationHarness.sharded(by: "k")
 
+    private static let lsid: BSONValue = ["id": .binary(BSONBinary(subtype: 4, bytes: Array(repeating: 7, count: 16)))]
     private static let descriptions: [(update: BSONValue, updated: BSONValue, removed: BSONValue)] = [
         (["$set": ["o": ["b": 1, "c": 3], "n.m": 1, "b": 1]], ["o": ["b": 1, "c": 3], "b": 1, "n": ["m": 1]], []),
         (["$push": ["r": 4, "z": 1]], ["z": [1], "r.3": 4], []),
@@ -40,7 +41,10 @@ import Testing
         harness.run(["insert": "items", "documents": [["_id": 1, "k": 1]]])
         var watcher = Watcher(&harness, ["fullDocument": "updateLookup"])
         harness.update(["k": 1], ["$set": ["a": 1]])
-        harness.update(["k": 1], ["$set": ["k": 200]])
+        harness.run([
+            "update": "items", "updates": [["q": ["k": 1], "u": ["$set": ["k": 200]]]], "lsid": Self.lsid,
+            "txnNumber": .int64(1),
+        ])
         harness.update(["k": 200], ["$set": ["a": 2]])
         harness.update(["k": 200], ["k": 200, "a": 3])
         let events = watcher.next(&harness)
@@ -56,7 +60,7 @@ import Testing
     @Test mutating func aTransactionAppearsAtItsCommitAndCanBeResumedInTheMiddle() {
         var watcher = Watcher(&harness)
         let session: BSONDocument = [
-            "lsid": ["id": .binary(BSONBinary(subtype: 4, bytes: Array(repeating: 7, count: 16)))],
+            "lsid": Self.lsid,
             "txnNumber": .int64(4), "autocommit": false,
         ]
         var insert: BSONDocument = [

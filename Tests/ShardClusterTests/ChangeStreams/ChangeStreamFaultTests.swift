@@ -90,7 +90,8 @@ import Testing
             if watcher.token == start { #expect(watcher.ids(&harness) == [101]) } else { _ = watcher.next(&harness) }
         }
         harness.wait(.minutes(5))
-        #expect(harness.run(["removeShard": "shard-02"], in: "admin")["state"] == "completed")
+        harness.run(["removeShard": "shard-02"], in: "admin")
+        #expect(harness.cluster[ShardID(1)].state == .removed)
         harness.run(harness.insertion(102))
         #expect(watcher.ids(&harness) == [102])
         var resumed = Watcher(&harness, ["resumeAfter": start])

@@ -37,7 +37,7 @@ struct Watcher {
     mutating func next(_ harness: inout ReplicationHarness, batchSize: Int = 0) -> [BSONDocument] {
         if received.isEmpty, id != 0 {
             let reply = harness.run(getMore(["maxTimeMS": 10, "batchSize": .integer(batchSize)]), on: node)
-            if reply["errorLabels"] == ["ResumableChangeStreamError"] {
+            if reply["errorLabels"] == ["ResumableChangeStreamError"] || reply["codeName"] == "CursorNotFound" {
                 resumes += 1
                 open(&harness, options.setting("startAfter", token))
             } else {
