@@ -15,13 +15,13 @@ private let connectionMethods: [Method] =
             return try machine.object(
                 machine.connection == Connection() ? .database(name) : .linkedDatabase(name, machine.connection))
         },
-    Method(
-        "watch", [.array("pipeline").optional, .options(CollectionOptions.watch).optional], .reads,
-        "Opens a change stream on all databases except admin, config and local.", example: "db.getMongo().watch()",
-        result: "cursor"
-    ) {
-        (machine, call) throws(Interruption) in try machine.watch(1, on: "admin", isForCluster: true, call)
-    },
+        Method(
+            "watch", [.array("pipeline").optional, .options(CollectionOptions.watch).optional], .reads,
+            "Opens a change stream on all databases except admin, config and local.", example: "db.getMongo().watch()",
+            result: "cursor"
+        ) {
+            (machine, call) throws(Interruption) in try machine.watch(1, on: "admin", isForCluster: true, call)
+        },
         Method("getDBNames", [], .reads, "The names of the databases.") { (machine, call) throws(Interruption) in
             let reply = try machine.command(["listDatabases": 1, "nameOnly": true], on: "admin", at: call.span)
             let names = (reply["databases"]?.array ?? []).compactMap { $0.document?["name"]?.string }
