@@ -36,7 +36,8 @@ extension Cluster {
             let old = stored.options
             stored.options = CollectionOptions(
                 capped: .init(sizeBytes: size), validator: old?.validator, validationLevel: old?.validationLevel,
-                validationAction: old?.validationAction, collation: old?.collation ?? .simple, recordsImages: old?.recordsImages ?? false)
+                validationAction: old?.validationAction, collation: old?.collation ?? .simple,
+                recordsImages: old?.recordsImages ?? false)
         }
         record(.command, in: name, ["convertToCapped": .string(name.collection), "size": .int64(size)], on: home.id)
         try trim(name, on: home.id)

@@ -29,7 +29,8 @@ extension CollectionOptions {
             return nil
         }
         self.init(
-            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation, recordsImages: images
+            capped: capped, validator: validator, validationLevel: level, validationAction: action,
+            collation: collation, recordsImages: images
         )
     }
 
@@ -63,7 +64,8 @@ extension CollectionOptions {
             return nil
         }
         self.init(
-            capped: capped, validator: validator, validationLevel: level, validationAction: action, collation: collation, recordsImages: images
+            capped: capped, validator: validator, validationLevel: level, validationAction: action,
+            collation: collation, recordsImages: images
         )
     }
 

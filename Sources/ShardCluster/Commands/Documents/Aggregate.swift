@@ -20,7 +20,8 @@ extension Cluster {
         let stages = try arguments.require(try arguments.array("pipeline"), "pipeline")
         let size = options["batchSize"]?.int64.map { Int(clamping: max(0, $0)) }
         if stages.first?.document?.firstKey == ChangeStreamOptions.stage {
-            return try openChangeStream(request, stages, constants, batchSize: size)
+            // A change stream does not inherit the collection's collation.
+            return try openChangeStream(request, stages, try self.constants(arguments, on: nil), batchSize: size)
         }
         if isCollectionless { return try aggregateWithoutCollection(request, stages, constants, batchSize: size) }
         let name = try request.namespace()
