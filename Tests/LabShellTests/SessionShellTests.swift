@@ -24,6 +24,8 @@ import Testing
         let plain = "bank.runCommand({ update: 'b', updates: [{ q: { n: 1 }, u: { $set: { n: 2 } } }] })"
         #expect(bench.run(plain + ".writeErrors[0].code") == "20")
         #expect(bench.run("bank.b.updateOne({ n: 1 }, { $set: { n: 2 } }).modifiedCount") == "1")
+        let named = "Mongo('router-1').getDB('bank').b.updateOne({ n: 2 }, { $set: { n: 3 } })"
+        #expect(bench.run(named + ".modifiedCount") == "1")
         #expect(bench.run("db.serverStatus().connections.current") == "1")
     }
 

@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import ShardCluster
 import ShellSyntax
 import SimKernel
@@ -95,7 +96,7 @@ extension Machine {
     private mutating func retryable(_ command: BSONDocument, _ traits: CommandTraits, on database: String)
         -> BSONDocument
     {
-        guard isRetryableWrite(command, traits), database != "config", connection.node == nil else { return command }
+        guard isRetryableWrite(command, traits), database != "config", hasImplicitSession else { return command }
         // A real server does not replicate this database, so it cannot recognise a retry there.
         if database == "local", world.remote != nil { return command }
         var session = state.client.implicitSession ?? newSession(.independent)
@@ -105,6 +106,15 @@ extension Machine {
         command.append("lsid", .document(session.lsid))
         command.append("txnNumber", .int64(session.number))
         return command
+    }
+
+    /// On the default connection and on any router, which changes shard keys only in retryable writes.
+    private var hasImplicitSession: Bool {
+        guard let node = connection.node else { return true }
+        guard world.rules.cluster.changesKeysOnlyWithTransactionNumber,
+            case .router? = world.simulation?.cluster.address(of: node)
+        else { return false }
+        return true
     }
 
     private mutating func note(_ reply: BSONDocument) {
