@@ -27,7 +27,10 @@ struct ChangeStream: Sendable {
 
     func shows(_ event: ChangeEvent) -> Bool {
         guard let change = event.record.definition else { return scope.contains(event.namespace) }
-        if change.isRepeated && isRouted || change.kind.needsExpandedEvents && !options.showsExpandedEvents {
+        let isViewDrop = change.kind == .drop && change.uuid == nil
+        if change.isRepeated && isRouted
+            || (change.kind.needsExpandedEvents || isViewDrop) && !options.showsExpandedEvents
+        {
             return false
         }
         if let shard = change.shard, !sources.contains(where: { $0.shard == shard }) { return false }

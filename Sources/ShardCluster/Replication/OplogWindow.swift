@@ -13,6 +13,20 @@ extension Member {
 }
 
 extension Cluster {
+    /// What the oplog of a disturbed set keeps beyond its size: the commit point, as on a server, and the entries of members
+    /// that are fetching, since here one large command could overtake them.
+    func oldestNeededPoint(on shard: ShardID) -> OpTime? {
+        guard rules.keepsStaleMembersRecovering else { return nil }
+        let acting = shards[shard.slot].acting
+        return read(.shard(shard)) { set in
+            var oldest = set.members[acting].replication.committed
+            for index in set.members.indices where set.members[index].replication.fetching != nil {
+                oldest = min(oldest, set.members[index].applied)
+            }
+            return oldest
+        }
+    }
+
     /// Puts a member into RECOVERING if a source has dropped the entries that it needs next; returns whether it has.
     ///
     /// The operator of a rolling update resyncs such a member instead.

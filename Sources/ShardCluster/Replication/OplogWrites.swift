@@ -34,11 +34,12 @@ extension Cluster {
         WorkMeter.spend(8 + object.bytes.count / 256)
         writtenBytes += Int64(object.bytes.count) + 256
         let point = OpTime(timestamp: clock.tick(at: wallClock(on: shard)), term: shards[shard.slot].history.term)
+        let needed = shards[shard.slot].replicaSet.isDisturbed ? oldestNeededPoint(on: shard) : nil
         shards[shard.slot].oplog.append(
             OplogEntry(
                 optime: point, operation: operation, namespace: namespace, object: object, target: target,
                 record: changed),
-            limitsCount: !awaitedBatches.mayHaveReader(at: now))
+            limitsCount: !awaitedBatches.mayHaveReader(at: now), keeping: needed)
         shards[shard.slot].history.writes.combine(point.timestamp.raw)
         shards[shard.slot].history.writes.combine(bytes: object.bytes)
         if let target { shards[shard.slot].history.writes.combine(bytes: target.bytes) }

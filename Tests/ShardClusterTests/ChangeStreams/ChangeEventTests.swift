@@ -90,6 +90,8 @@ import Testing
         #expect(Watcher(&harness, ["resumeAfter": collection.token]).error?["code"] == 260)
         var later = Watcher(&harness, ["startAfter": collection.token])
         #expect(later.ids(&harness) == [1])
+        harness.run(["create": "view", "viewOn": "items"])
+        harness.run(["drop": "view"])
         harness.run(["dropDatabase": 1])
         #expect(database.types(&harness) == ["rename", "insert", "drop", "drop", "dropDatabase", "invalidate"])
     }

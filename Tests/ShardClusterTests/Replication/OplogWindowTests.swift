@@ -41,16 +41,23 @@ import Testing
         #expect(stateAfterOutage() == "SECONDARY")
     }
 
-    @Test mutating func olderRecordingsKeepTheAutomaticResync() {
-        harness.cluster.rules = ClusterRules(behaviour: 11)
-        #expect(stateAfterOutage() == "SECONDARY")
+    @Test mutating func theOplogGrowsToKeepTheCommitPoint() {
+        for member in [1, 2] { harness.halt(member) }
+        harness.overflowOplog(writeConcern: ["w": 1])
+        for member in [1, 2] { harness.halt(member, false) }
+        harness.wait(.seconds(5))
+        #expect(harness.stored(1).count == 9 && harness.stored(2).count == 9)
+        harness.run(harness.insertion(10))
+        #expect(harness.cluster[harness.shard].oplog.bytes <= Oplog.bytesLimit)
     }
 }
 
 extension ReplicationHarness {
     /// Writes 36 MB.
-    mutating func overflowOplog() {
+    mutating func overflowOplog(writeConcern: BSONValue = ["w": "majority"]) {
         let text = BSONValue.string(String(repeating: "x", count: 4 << 20))
-        for id in 1...9 { run(["insert": "items", "documents": [["_id": .integer(id), "text": text]]]) }
+        for id in 1...9 {
+            run(["insert": "items", "documents": [["_id": .integer(id), "text": text]], "writeConcern": writeConcern])
+        }
     }
 }

@@ -124,8 +124,9 @@ import Testing
         #expect(harness.stored(0).count == 2)
     }
 
-    @Test func aMemberThatIsTooFarBehindCopiesEverything() throws {
+    @Test func underEarlierRulesAMemberThatIsTooFarBehindCopiesEverything() throws {
         var harness = ReplicationHarness()
+        harness.cluster.rules = ClusterRules(behaviour: 11)
         harness.run(harness.insertion(0))
         harness.cluster.disturb(.shard(harness.shard))
         harness.halt(2)

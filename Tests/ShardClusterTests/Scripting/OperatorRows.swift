@@ -94,7 +94,8 @@ enum OperatorRows {
 
     /// Stages that are about where data lies, or about the processes.
     static let stagesAboutTheCluster: Set<String> = [
-        "$collStats", "$currentOp", "$indexStats", "$listLocalSessions", "$shardedDataDistribution",
+        "$changeStream", "$changeStreamSplitLargeEvent", "$collStats", "$currentOp", "$indexStats",
+        "$listLocalSessions", "$shardedDataDistribution",
     ]
 
     /// The operators of MongoDB 8.0, from `serverStatus().metrics`, without internal ones. Each has a row or is refused by

@@ -36,19 +36,27 @@ package struct Oplog: Sendable {
     /// Adds an entry, which must be newer than all others. Drops the oldest ones if they are too many or too large.
     ///
     /// - Parameter limitsCount: False while a cursor may follow the oplog, so that one large batch does not overtake it.
-    package mutating func append(_ entry: consuming OplogEntry, limitsCount: Bool = true) {
+    /// - Parameter needed: Entries from this point on are kept even beyond the limits.
+    package mutating func append(_ entry: consuming OplogEntry, limitsCount: Bool = true, keeping needed: OpTime? = nil)
+    {
         if isLastBlockFull { blocks.append([]) }
         count += 1
         bytes += entry.bytes
         blocks[blocks.count - 1].append(entry)
-        while bytes > maximumBytes, count > 1 { dropOldest() }
-        guard limitsCount, count > maximumCount + Self.blockCount else { return }
+        while bytes > maximumBytes, count > 1, mayDrop(1, keeping: needed) { dropOldest() }
+        guard limitsCount, count > maximumCount + Self.blockCount, mayDrop(blocks[0].count, keeping: needed) else {
+            return
+        }
         let oldest = blocks.removeFirst()
         missing = 0
         dropped += oldest.count
         newestDropped = oldest.last?.optime.timestamp ?? newestDropped
         count -= oldest.count
         bytes -= oldest.reduce(0) { $0 + $1.bytes }
+    }
+
+    private func mayDrop(_ oldest: Int, keeping needed: OpTime?) -> Bool {
+        needed.map { self[oldest].optime <= $0 } ?? true
     }
 
     /// Changes the limits; later writes drop what exceeds them.
