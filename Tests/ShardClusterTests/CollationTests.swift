@@ -59,6 +59,16 @@ import Testing
         #expect(harness.faults.isEmpty)
     }
 
+    @Test mutating func aCollectionWithADefaultCollationMoves() {
+        harness.run(["enableSharding": "t", "primaryShard": "shard-01"])
+        harness.run(["create": "c", "collation": Self.caseBlind], in: "t")
+        harness.run(["insert": "c", "documents": [["_id": "a", "s": "a"], ["_id": "B", "s": "B"]]], in: "t")
+        #expect(harness.run(["moveCollection": "t.c", "toShard": "shard-02"])["ok"]?.int64 == 1)
+        #expect(find(["filter": ["_id": "b"]]) == ["B"])
+        #expect(find(["sort": ["_id": 1]]) == ["a", "B"])
+        #expect(harness.faults.isEmpty)
+    }
+
     @Test(
         arguments: [
             (["locale": "sv"], "locale 'sv'"), (["locale": "en_US_POSIX"], "locale 'en_US_POSIX'"),
