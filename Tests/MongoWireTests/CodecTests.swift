@@ -89,7 +89,7 @@ import Testing
 
     /// Nothing traps, and whatever is accepted is valid BSON, which the cluster reads without checks.
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func damagedMessages(seed: UInt64) {
+    func damagedMessages(seed: UInt64) throws {
         var generator = Generator(seed: seed)
         var accepted = 0
         for round in 0..<5_000 {
@@ -107,7 +107,7 @@ import Testing
             if round % 16 == 1 { bytes = Self.compressed(bytes) }
             guard let command = try? decode(bytes).command.get() else { continue }
             accepted += 1
-            #expect((try? BSONDocument(bytes: command.document.bytes)) != nil, "round \(round)")
+            try #require((try? BSONDocument(bytes: command.document.bytes)) != nil, "round \(round)")
         }
         #expect((100..<4_000).contains(accepted))
     }

@@ -1,5 +1,6 @@
 """The base of the tests, each of which has a sandbox of its own."""
 
+import signal
 import time
 import unittest
 
@@ -8,6 +9,15 @@ from sandbox import Sandbox
 
 
 class SandboxCase(unittest.TestCase):
+    def run(self, result=None):
+        """A driver would wait forever for a reply that never comes."""
+        signal.signal(signal.SIGALRM, lambda *_: self.fail("the test hangs"))
+        signal.setitimer(signal.ITIMER_REAL, 2 * raw.TIMEOUT, 5)
+        try:
+            return super().run(result)
+        finally:
+            signal.setitimer(signal.ITIMER_REAL, 0)
+
     def start(self, *arguments):
         """The test fails if the sandbox does not exit with status 0 afterwards."""
         self.sandbox = Sandbox(*arguments)
