@@ -68,7 +68,7 @@ class SafetyTests(ShellCase):
     def test_control_c(self):
         with Proxy(self.port, hold="insert") as proxy, self.terminal(self.uri(proxy.port)) as terminal:
             terminal.prompt()
-            terminal.type("const kept = 7; db.c.insertOne({}); db.d.insertOne({})\n")
+            terminal.type("const kept = 7; db.c.insertOne({}); db.d.insertOne({})\ndb.e.insertOne({})\n")
             self.assertTrue(proxy.holding.wait(TIMEOUT_SECONDS))
             terminal.type("\x03")
             terminal.expect("Stopped")

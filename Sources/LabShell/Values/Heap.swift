@@ -257,7 +257,7 @@ extension HeapObject {
             for binding in scope.bindings { visit(binding.value) }
             if let parent = scope.parent { body(parent) }
         case .cursor(let cursor): cursor.transforms.forEach(visit)
-        case .bulk(let bulk): [bulk.collection, bulk.operations].forEach { visit(.object($0)) }
+        case .bulk(let bulk): for part in [bulk.collection, bulk.operations] { visit(.object(part)) }
         case .bulkSelection(let selection): visit(.object(selection.bulk))
         case .date, .bson, .regularExpression, .database, .collection, .namespace, .explainable, .free: break
         case .linkedDatabase, .linkedCollection, .session, .connection: break

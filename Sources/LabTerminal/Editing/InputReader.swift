@@ -51,6 +51,8 @@ struct InputReader {
         if case .input(.runShown) = TypedLine(line) { true } else { false }
     }
 
+    func discardTypeahead() { source.discardTypeahead() }
+
     /// Adds an input to the history.
     func addToHistory(_ input: String) { source.addToHistory(input) }
 

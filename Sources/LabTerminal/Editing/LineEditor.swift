@@ -107,6 +107,8 @@ final class LineEditor: LineSource {
 
     func upcoming() -> UpcomingLine { UpcomingLine(keys.bytes.available(withinMs: UpcomingLine.pasteGapMs)) }
 
+    func discardTypeahead() { keys.reset() }
+
     /// An input of several lines is one entry with its line ends, so that it can be recalled as a whole.
     func addToHistory(_ input: String) {
         _ = shardlab_history_add(recallList, input)

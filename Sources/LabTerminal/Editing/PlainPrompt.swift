@@ -38,5 +38,7 @@ final class PlainPrompt: LineSource {
         bytes.timeoutMs = Interjection.intervalMs
     }
 
+    func discardTypeahead() { bytes.drop() }
+
     func addToHistory(_ input: String) {}
 }

@@ -27,6 +27,8 @@ struct RemoteLoop {
             case .text(let line, let isAsTyped):
                 if isScript { try echo(line) }
                 isRunning = try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil, depth: 0)
+                // The rest of a paste may depend on the input that was stopped.
+                if StopRequest.process.isMade { reader.discardTypeahead() }
                 StopRequest.process.reset()
             }
         }
@@ -100,6 +102,8 @@ struct RemoteLoop {
         }
         let result: ShellResult = shell.run(source, show: isJSON ? nil : show)
         if let failure { throw failure }
+        // Ends the line with the terminal's ^C.
+        if StopRequest.process.isMade, !isScript { try Console.print("") }
         let secrets = Secrets(in: source)
         let error: ShellError? = result.error.map { Self.shown($0, without: secrets) }
         if error != nil { outcome.noteProblem() }
@@ -120,7 +124,10 @@ struct RemoteLoop {
 
     private static func shown(_ error: ShellError, without secrets: Secrets) -> ShellError {
         var error: ShellError = error
-        if StopRequest.process.isMade { error.remedy = "What was already sent to the cluster is not undone." }
+        if StopRequest.process.isMade {
+            error.span = nil
+            error.remedy = "What was already sent to the cluster is not undone."
+        }
         guard !secrets.isEmpty else { return error }
         error.span = nil
         error.message = secrets.removed(from: error.message)

@@ -49,5 +49,6 @@ final class SecretFilter: LineSource {
     var isTyped: Bool { base.isTyped }
     func next(prompt: String) throws -> InputLine { try base.next(prompt: prompt) }
     func upcoming() -> UpcomingLine { base.upcoming() }
+    func discardTypeahead() { base.discardTypeahead() }
     func addToHistory(_ input: String) { if Secrets(in: input).isEmpty { base.addToHistory(input) } }
 }
