@@ -32,7 +32,7 @@ enum Sections {
         from reader: inout ByteReader, after earlier: [Sequence]
     ) throws(RequestError) -> Sequence {
         guard earlier.count < WireLimits.sequences else {
-            throw RequestError(code: 269, codeName: "TooManyDocumentSequences", "Too many document sequences in OP_MSG")
+            throw RequestError(code: 233, codeName: "TooManyDocumentSequences", "Too many document sequences in OP_MSG")
         }
         guard let section = reader.sized() else { throw .invalidBSON("a document sequence has a wrong length") }
         var documents = ByteReader(section, from: 4)

@@ -28,6 +28,12 @@ package struct RequestError: Error, Sendable, Hashable {
         ["ok": .double(0), "errmsg": .string(message), "code": .int32(code), "codeName": .string(codeName)]
     }
 
+    package static func unsupportedQuery(_ command: String) -> RequestError {
+        RequestError(
+            code: 352, codeName: "UnsupportedOpQueryCommand",
+            "Unsupported OP_QUERY command: \(command.prefix(100)). The client driver may require an upgrade.")
+    }
+
     static func invalidBSON(_ reason: String) -> RequestError {
         RequestError(code: 22, codeName: "InvalidBSON", "Invalid BSON: \(reason)")
     }

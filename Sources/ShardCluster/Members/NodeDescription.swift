@@ -35,6 +35,13 @@ package struct NodeDescription: Sendable {
     }
 }
 
+extension CommandDefinition {
+    package var isHello: Bool { name == "hello" || name == "isMaster" }
+
+    /// Whether a driver may send it in OP_QUERY, before it knows what kind of server it has reached.
+    package var isAllowedInHandshake: Bool { traits.contains(.needsNoReplicaSet) }
+}
+
 extension Cluster {
     /// The routers, and then the members of all sets. A plain replica set always lists its members.
     package func describeNodes(includingMembers: Bool) -> [NodeDescription] {
@@ -64,7 +71,7 @@ extension Cluster {
         failPoints.contains { point in
             point.host == host
                 && (point.data["failCommands"]?.array ?? []).contains {
-                    ["hello", "ismaster"].contains($0.string?.lowercased())
+                    $0.string.flatMap { CommandTable.definition(of: $0) }?.isHello == true
                 }
         }
     }

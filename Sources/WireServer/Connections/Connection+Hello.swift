@@ -4,11 +4,9 @@ import NIOCore
 import ShardCluster
 
 extension WireCommand {
-    var isHello: Bool {
-        document.withCursor { cursor in
-            cursor.next() && (cursor.keyEquals("hello") || cursor.keyEquals("isMaster") || cursor.keyEquals("ismaster"))
-        }
-    }
+    var definition: CommandDefinition? { CommandTable.definition(of: document) }
+
+    var isHello: Bool { definition?.isHello == true }
 
     /// How long a monitor's hello waits for a change; at least 10 ms, so that a stream cannot keep the thread busy.
     fileprivate var maxAwaitTime: TimeAmount? {
@@ -25,7 +23,7 @@ extension Connection {
             guard name.utf8.count <= 128 else {
                 let error = RequestError(
                     code: 184, codeName: "ClientMetadataAppNameTooLarge",
-                    "The 'application.name' field must be less then or equal to 128 bytes in the client metadata document"
+                    "The application name may have at most 128 bytes"
                 )
                 send(error.reply, to: envelope)
                 return

@@ -107,6 +107,8 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
         switch request.command {
         case .failure(let error): send(error.reply, to: request.envelope)
         case .success(let command) where command.isHello: startHello(command, request.envelope)
+        case .success(let command) where request.envelope.isLegacy && command.definition?.isAllowedInHandshake != true:
+            send(RequestError.unsupportedQuery(command.document.firstKey ?? "").reply, to: request.envelope)
         case .success(let command): run(command, request.envelope)
         }
     }

@@ -148,12 +148,9 @@ extension ClientEvent {
     /// Whether it is usually quick, and never changes what hello says.
     fileprivate var isRoutine: Bool {
         guard case .command(let command) = self else { return true }
-        return command.document.bytes.count <= 1 << 20
-            && command.document.withCursor { $0.next() && $0.key(isOneOf: Self.routineCommands) }
+        guard command.document.bytes.count <= 1 << 20, let definition = CommandTable.definition(of: command.document)
+        else { return false }
+        return !definition.traits.isDisjoint(with: [.changesDocuments, .continuesCursor, .controlsTransaction])
+            || definition.name == "find" || definition.name == "ping"
     }
-
-    private static let routineCommands: [StaticString] = [
-        "find", "insert", "update", "delete", "findAndModify", "getMore", "killCursors", "commitTransaction",
-        "abortTransaction", "ping",
-    ]
 }
