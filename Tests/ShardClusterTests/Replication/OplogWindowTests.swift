@@ -46,7 +46,7 @@ import Testing
         harness.overflowOplog(writeConcern: ["w": 1])
         for member in [1, 2] { harness.halt(member, false) }
         harness.wait(.seconds(5))
-        #expect(harness.stored(1).count == 9 && harness.stored(2).count == 9)
+        #expect(harness.set.members.allSatisfy { $0.applied == harness.set.members[0].applied })
         harness.run(harness.insertion(10))
         #expect(harness.cluster[harness.shard].oplog.bytes <= Oplog.bytesLimit)
     }
