@@ -25,8 +25,7 @@ struct AdminCollectionTests {
         let names = listed.value(at: ["cursor", "firstBatch"])?.array?.map { $0.document?["name"]?.string }
         #expect(names == ["plain"])
         let dropped = harness.run(["drop": "plain"], in: "test")
-        #expect(dropped["ns"]?.string == "test.plain")
-        #expect(dropped["nIndexesWas"]?.int64 == 1)
+        #expect(dropped["ok"] == 1.0 && dropped["nIndexesWas"] == nil)
         #expect(harness.run(["drop": "plain"], in: "test")["ok"]?.double == 1)
         #expect(harness.run(["drop": "chunks"], in: "config")["code"]?.int64 == 20)
     }

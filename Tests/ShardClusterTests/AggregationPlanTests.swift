@@ -96,8 +96,8 @@ import Testing
             ([sort, last], "\(covered)- 4 0"), ([backward, first], "\(covered)- 4 0"),
             ([backward, last], "\(covered) 4 0"), ([sort, whole], "FETCH DISTINCT_SCAN 4 4"),
             ([["$match": ["a": ["$gte": 1]]], ["$group": ["_id": "$a"]]], "\(covered) 2 0"),
-            ([["$match": ["a": 1]], ["$group": ["_id": "$b"]]], "\(covered) 10 0"),
-            ([["$group": ["_id": "$f.g"]]], "\(covered) 3 0"),
+            ([["$match": ["a": 1]], ["$group": ["_id": "$b"]]], "\(covered) 11 0"),
+            ([["$group": ["_id": "$f.g"]]], "PROJECTION_DEFAULT DISTINCT_SCAN 3 0"),
             // Not rewritten; the third distinguishes null from missing, which keys cannot.
             ([["$sort": ["b": 1]], first], "SORT COLLSCAN 0 50"), ([["$group": ["_id": "$b"]]], "COLLSCAN 0 50"),
             ([["$group": ["_id": ["v": "$a"]]]], "COLLSCAN 0 50"),

@@ -52,7 +52,7 @@ import Testing
             ))
         #expect(failure(update("a.$[e]", [["$or": [["e": 1], ["f.x": 1]]]])).0 == 9)
         #expect(failure(update("a.$[e]", [["$or": [["e": 1], ["e": 2]]]])).0 == nil)
-        let none = "Plan executor error during update :: caused by :: Cannot apply array updates to non-array element "
+        let none = "Cannot apply array updates to non-array element "
         #expect(failure(update("s.x.$[]", [])) == (2, none + "x: \"y\""))
         #expect(failure(update("d.e.$[f]", [["f": 1]])) == (2, none + "e: 3"))
         #expect(failure(update("s.$[]", [])) == (2, none + "s: { x: \"y\" }"))

@@ -33,8 +33,8 @@ import Testing
     @Test mutating func boundsOfTypesAndRemainders() {
         fill(["key": ["a": 1], "name": "a_1"])
         let cases: [(BSONValue, [String], keys: Int64, documents: Int64)] = [
-            (["$mod": [2, 0]], ["[nan, inf]"], 4, 2),
-            (["$type": "number"], ["[nan, inf]"], 4, 4), (["$type": "double"], ["[nan, inf]"], 4, 4),
+            (["$mod": [2, 0]], ["[nan, inf.0]"], 4, 2),
+            (["$type": "number"], ["[nan, inf.0]"], 4, 4), (["$type": "double"], ["[nan, inf.0]"], 4, 4),
             (["$type": "string"], ["[\"\", {})"], 2, 2),
             (["$type": ["bool", "null"]], ["[null, null]", "[false, true]"], 4, 3),
             (["$type": "object"], ["[{}, [])"], 1, 1), (["$type": "array"], ["[MinKey, MaxKey]"], 10, 10),

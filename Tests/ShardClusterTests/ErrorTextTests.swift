@@ -160,7 +160,6 @@ import Testing
     }
 
     @Test mutating func writes() {
-        let plan = "Plan executor error during update :: caused by :: "
         let changes: [(BSONDocument, Int64, String)] = [
             (
                 ["$foo": ["a": 1]], 9,
@@ -174,25 +173,24 @@ import Testing
             (["$inc": ["n": "x"]], 14, "Cannot increment with non-numeric argument: {n: \"x\"}"),
             (
                 ["$set": ["_id": 7]], 66,
-                plan + "Performing an update on the path '_id' would modify the immutable field '_id'"
+                "Performing an update on the path '_id' would modify the immutable field '_id'"
             ),
             (
                 ["_id": 7], 66,
-                plan + "After applying the update, the (immutable) field '_id' was found to have been altered to _id: 7"
+                "After applying the update, the (immutable) field '_id' was found to have been altered to _id: 7"
             ),
             (
                 ["$inc": ["a": 1]], 14,
-                plan
-                    + "Cannot apply $inc to a value of non-numeric type. {_id: 1} has the field 'a' of non-numeric type string"
+                "Cannot apply $inc to a value of non-numeric type. {_id: 1} has the field 'a' of non-numeric type string"
             ),
             (
                 ["$push": ["a": 1]], 2,
-                plan + "The field 'a' must be an array but is of type string in document {_id: 1}"
+                "The field 'a' must be an array but is of type string in document {_id: 1}"
             ),
-            (["$set": ["a.b": 1]], 28, plan + "Cannot create field 'b' in element {a: \"x\"}"),
+            (["$set": ["a.b": 1]], 28, "Cannot create field 'b' in element {a: \"x\"}"),
             (["$rename": ["a": 1]], 2, "The 'to' field for $rename must be a string: a: 1"),
             (["$pop": ["l": 2]], 9, "$pop expects 1 or -1, found: 2"),
-            (["$set": ["l.$": 1]], 2, plan + "The positional operator did not find the match needed from the query."),
+            (["$set": ["l.$": 1]], 2, "The positional operator did not find the match needed from the query."),
             (["$set": ["l.$[e]": 1]], 2, "No array filter found for identifier 'e' in path 'l.$[e]'"),
         ]
         for (change, code, text) in changes {
@@ -206,7 +204,7 @@ import Testing
             ),
             (
                 ["update": "c", "updates": [["q": ["_id": 2], "u": ["$set": ["u": 1]]]]], 11_000,
-                plan + "E11000 duplicate key error collection: t.c index: u_1 dup key: { u: 1 }"
+                "E11000 duplicate key error collection: t.c index: u_1 dup key: { u: 1 }"
             ),
             (
                 ["findAndModify": "c", "query": ["_id": 1], "update": ["$set": ["_id": 9]]], 66,

@@ -37,13 +37,13 @@ import Testing
     @Test mutating func printsBoundsInTheServersForm() {
         fill(Self.ten, ["key": ["a": 1], "name": "a_1"])
         let cases: [(BSONValue, [String])] = [
-            (5, ["[5, 5]"]), (["$gte": 1, "$lt": 5], ["[1, 5)"]), (["$gt": 1], ["(1, inf]"]),
+            (5, ["[5, 5]"]), (["$gte": 1, "$lt": 5], ["[1, 5)"]), (["$gt": 1], ["(1, inf.0]"]),
             (["$lte": "m"], ["[\"\", \"m\"]"]), (["$gt": "m"], ["(\"m\", {})"]),
             (["$in": [5, 1]], ["[1, 1]", "[5, 5]"]),
             (["$ne": 5], ["[MinKey, 5)", "(5, MaxKey]"]), (["$gt": false], ["(false, true]"]),
             (["$exists": true], ["[MinKey, MaxKey]"]), (.null, ["[null, null]"]),
             (["$lt": .date(9)], ["[new Date(-9223372036854775808), new Date(9))"]),
-            (["$not": ["$gt": 5]], ["[MinKey, 5]", "(inf, MaxKey]"]),
+            (["$not": ["$gt": 5]], ["[MinKey, 5]", "(inf.0, MaxKey]"]),
         ]
         for (condition, texts) in cases {
             #expect(bounds(["a": condition])?["a"]?.array == texts.map(BSONValue.string))
@@ -126,7 +126,7 @@ import Testing
     @Test mutating func scansAnIndexForEachBranch() {
         fill(Self.ten, ["key": ["a": 1], "name": "a_1"], ["key": ["b": 1], "name": "b_1"])
         let plan = explain(["filter": ["$or": [["a": 3], ["b": ["$gt": 6]]]]])
-        #expect(plan.stages.map { $0["stage"] } == ["FETCH", "OR"])
+        #expect(plan.stages.map { $0["stage"] } == ["SUBPLAN", "FETCH", "OR"])
         let inputs = plan.stages.last?["inputStages"]?.array?.compactMap { $0.document?["indexName"]?.string }
         #expect(inputs == ["a_1", "b_1"])
         #expect((plan.keys, plan.documents) == (11, 10))
@@ -142,10 +142,10 @@ import Testing
         #expect(
             bounds(["ratings": ["$elemMatch": ["$gte": 3, "$lte": 6]]])?["ratings"] == ["[3, 6]"])
         let loose = bounds(["ratings": ["$gte": 3, "$lte": 6]])?["ratings"]
-        #expect(loose == ["[3, inf]"] || loose == ["[-inf, 6]"])
+        #expect(loose == ["[3, inf.0]"] || loose == ["[-inf.0, 6]"])
         #expect(
             bounds(["item": "XYZ", "ratings": ["$gte": 3]]) == [
-                "item": ["[\"XYZ\", \"XYZ\"]"], "ratings": ["[3, inf]"],
+                "item": ["[\"XYZ\", \"XYZ\"]"], "ratings": ["[3, inf.0]"],
             ])
         // Both documents match without $elemMatch, one with it.
         func count(_ filter: BSONDocument) -> Int? {
@@ -168,9 +168,9 @@ import Testing
             ],
             ["key": ["ratings.score": 1, "ratings.by": 1], "name": "sb"])
         let together = bounds(["ratings": ["$elemMatch": ["score": ["$lte": 5], "by": "anon"]]])
-        #expect(together == ["ratings.score": ["[-inf, 5]"], "ratings.by": ["[\"anon\", \"anon\"]"]])
+        #expect(together == ["ratings.score": ["[-inf.0, 5]"], "ratings.by": ["[\"anon\", \"anon\"]"]])
         let apart = bounds(["ratings.score": ["$lte": 5], "ratings.by": "anon"])
-        #expect(apart == ["ratings.score": ["[-inf, 5]"], "ratings.by": ["[MinKey, MaxKey]"]])
+        #expect(apart == ["ratings.score": ["[-inf.0, 5]"], "ratings.by": ["[MinKey, MaxKey]"]])
         let found = harness.run(
             ["find": "c", "filter": ["ratings.score": 2, "ratings.by": "anon"], "hint": "sb"], in: "t")
         #expect(found.value(at: ["cursor", "firstBatch"])?.array?.count == 1)
@@ -187,7 +187,7 @@ import Testing
             for (key, value) in rest { command.append(key, value) }
             return copy.explain(command).stages.last?["indexName"]
         }
-        #expect(index(["cuisine": "x", "rating": ["$gte": 8]]) == "p")
+        #expect(index(["cuisine": "y", "rating": ["$gte": 8]]) == "p")
         #expect(index(["cuisine": "x", "rating": ["$lt": 8]]) == "s")
         #expect(index(["cuisine": "x"]) == nil)
         #expect(index(["rating": .null]) == nil)

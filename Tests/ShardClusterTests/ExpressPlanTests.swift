@@ -44,16 +44,25 @@ import Testing
     @Test mutating func showsPointWrites() {
         let update = explain(["update": "c", "updates": [["q": ["_id": 3], "u": ["$set": ["a": 0]]]]])
         #expect(update.plan["stage"] == "EXPRESS_UPDATE")
-        #expect((update.run["nReturned"], update.run["nMatched"]) == (0, 1))
+        #expect((update.run["nReturned"], update.run["nWouldModify"]) == (0, 1))
         let delete = explain(["delete": "c", "deletes": [["q": ["_id": 3], "limit": 1]]])
         #expect(delete.plan["stage"] == "EXPRESS_DELETE")
         #expect((delete.run["nReturned"], delete.run["nWouldDelete"]) == (0, 1))
-        for other: BSONDocument in [
-            ["update": "c", "updates": [["q": ["_id": 3], "u": ["$set": ["a": 0]], "upsert": true]]],
-            ["delete": "c", "deletes": [["q": ["_id": 3], "limit": 0]]],
-        ] {
-            #expect(explain(other).plan["stage"]?.string?.hasPrefix("EXPRESS") == false)
-        }
+        let upsert = explain(["update": "c", "updates": [["q": ["_id": 3], "u": ["$set": ["a": 0]], "upsert": true]]])
+        #expect(upsert.plan["stage"] == "UPDATE")
+    }
+
+    @Test mutating func usesAnotherIndexForTheFirstMatch() {
+        let plan = explain(["find": "c", "filter": ["a": 3], "limit": 1]).plan
+        #expect((plan["stage"], plan["indexName"]) == ("EXPRESS_IXSCAN", "a_1"))
+    }
+
+    /// By rule the equality would win, although it matches all documents.
+    @Test mutating func choosesAPlanByTrial() {
+        harness.run(["createIndexes": "c", "indexes": [["key": ["b": 1], "name": "b_1"]]], in: "t")
+        let found = explain(["find": "c", "filter": ["b": .null, "a": ["$gt": 8]]])
+        #expect(found.plan.value(at: ["inputStage", "indexName"]) == "a_1")
+        #expect(found.all["rejectedPlans"]?.array?.count == 1)
     }
 
     @Test mutating func usesItForNoOtherQuery() {

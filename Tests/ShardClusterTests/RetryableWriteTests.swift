@@ -119,7 +119,8 @@ import Testing
         send(["update": "c", "updates": [.document(increment), .document(increment)]], number: 5)
         let first = try #require(harness.cluster[shard].oplog.suffix(2).first?.optime)
         #expect(harness.cluster.rollBackOplogForTest(shard, to: first) == 1)
-        #expect(send(["update": "c", "updates": [.document(increment)]], number: 4)["code"]?.int64 == 225)
+        let old = send(["update": "c", "updates": [.document(increment)]], number: 4)
+        #expect(old["writeErrors"]?.array?.first?.document?["code"] == 225)
         #expect(value(1) == 2)
     }
 
@@ -150,10 +151,11 @@ import Testing
     @Test mutating func refusesOldNumbersAndManyDocuments() {
         send(insert, number: 5)
         let old = send(["insert": "c", "documents": [["key": 3]]], number: 4)
-        #expect(old["code"]?.int64 == 225)
-        #expect(old["codeName"]?.string == "TransactionTooOld")
+        #expect(old["writeErrors"]?.array?.first?.document?["code"] == 225)
+        let modify = send(["findAndModify": "c", "query": ["key": 3], "remove": true], number: 4)
+        #expect(modify["codeName"] == "TransactionTooOld")
         let many = send(["update": "c", "updates": [["q": [:], "u": ["$set": ["v": 1]], "multi": true]]], number: 6)
-        #expect(many["code"]?.int64 == 72)
+        #expect(many["writeErrors"]?.array?.first?.document?["code"] == 72)
         #expect(send(["find": "c"], number: 7)["code"]?.int64 == 50768)
         let bare = harness.run(["insert": "c", "documents": [["key": 1]], "txnNumber": .int64(1)], in: "t")
         #expect(bare["code"]?.int64 == 72)

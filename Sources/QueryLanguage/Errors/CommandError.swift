@@ -33,9 +33,6 @@ package struct CommandError: Error, Sendable, Hashable {
         CommandError(code: code, codeName: codeName, message: "\(context) :: caused by :: \(message)", extra: extra)
     }
 
-    /// The same error as it appears when a plan fails on a document.
-    package func duringPlan(of command: String) -> CommandError { inside("Plan executor error during \(command)") }
-
     /// The command's reply: `ok: 0`, then `errmsg`, `code`, `codeName` and the extra fields.
     package var reply: BSONDocument {
         var document: BSONDocument = ["ok": .double(0), "errmsg": .string(message)]

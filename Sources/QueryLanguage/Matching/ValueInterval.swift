@@ -30,7 +30,12 @@ package struct ValueInterval: Sendable, Hashable {
 
     /// `[1, 5)`.
     package var text: String {
-        "\(includesLow ? "[" : "(")\(low.serverText), \(high.serverText)\(includesHigh ? "]" : ")")"
+        "\(includesLow ? "[" : "(")\(Self.text(low)), \(Self.text(high))\(includesHigh ? "]" : ")")"
+    }
+
+    /// The server appends ".0" to every double without a point or an exponent, even to "inf".
+    private static func text(_ end: BSONValue) -> String {
+        if case .double(let number) = end, number.isInfinite { end.serverText + ".0" } else { end.serverText }
     }
 
     /// The same for an index with a collation, whose strings are sort keys.
@@ -58,7 +63,7 @@ package struct ValueInterval: Sendable, Hashable {
     }
 
     /// The index keys of the values.
-    func keyRange(descending: Bool) -> KeyRange {
+    package func keyRange(descending: Bool) -> KeyRange {
         let (first, last) = descending ? (reversed.low, reversed.high) : (low, high)
         let (isFirstIn, isLastIn) = descending ? (includesHigh, includesLow) : (includesLow, includesHigh)
         let start = KeyString(first, descending: descending)

@@ -148,7 +148,7 @@ extension UpdateModifier {
 }
 
 extension UpdateRun {
-    var idText: String { "_id: \(original["_id"]?.serverText ?? "none")" }
+    var idText: String { original["_id"].map { "_id: \($0.serverText)" } ?? "no id" }
 }
 
 extension PullCondition {

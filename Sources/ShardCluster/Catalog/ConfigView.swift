@@ -98,7 +98,7 @@ extension Cluster {
 
     private func databaseDocument(of entry: DatabaseEntry) -> BSONDocument {
         [
-            "_id": .string(entry.name), "primary": .string(self[entry.primary].name), "partitioned": false,
+            "_id": .string(entry.name), "primary": .string(self[entry.primary].name),
             "version": [
                 "uuid": .binary(entry.uuid), "timestamp": .timestamp(entry.timestamp), "lastMod": .int32(entry.lastMod),
             ],
@@ -119,8 +119,11 @@ extension Cluster {
     private func zoneDocument(of zone: ZoneRange) -> BSONDocument {
         let name = BSONValue.string(zone.namespace.text)
         let min = BSONValue.document(zone.range.min.document)
+        // Derived from the range, so that adding a zone draws no ID from the cluster's clock.
+        let identity: BSONValue = [name, min]
+        let id = ObjectID(high: UInt64(bitPattern: HashedKey.hash(identity)), low: 0)
         return [
-            "_id": ["ns": name, "min": min], "ns": name, "min": min, "max": .document(zone.range.max.document),
+            "_id": .objectID(id), "ns": name, "min": min, "max": .document(zone.range.max.document),
             "tag": .string(zone.zone),
         ]
     }

@@ -4,7 +4,7 @@ package import SimKernel
 /// A document of config.databases; `primary` holds the database's unsharded collections.
 ///
 /// ```js
-/// { _id: "shop", primary: "shard-01", partitioned: false,
+/// { _id: "shop", primary: "shard-01",
 ///   version: { uuid: UUID("…"), timestamp: Timestamp(1767225600, 3), lastMod: 1 } }
 /// ```
 package struct DatabaseEntry: Sendable, Hashable {
@@ -19,7 +19,7 @@ package struct DatabaseEntry: Sendable, Hashable {
 /// A document of config.tags: a range of a collection's shard keys that belongs to a zone.
 ///
 /// ```js
-/// { _id: { ns: "shop.orders", min: { region: "EU" } }, ns: "shop.orders",
+/// { _id: ObjectId("…"), ns: "shop.orders",
 ///   min: { region: "EU" }, max: { region: "US" }, tag: "europe" }
 /// ```
 package struct ZoneRange: Sendable, Hashable {

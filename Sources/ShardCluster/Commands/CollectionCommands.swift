@@ -75,7 +75,8 @@ extension Cluster {
         guard exists(name) else { return .reply(success(), latency: CommandCosts.catalogRead) }
         let indexes = firstShare(of: name)?.indexes.count ?? 1
         dropCollection(name)
-        let reply: BSONDocument = ["nIndexesWas": .integer(indexes), "ns": .string(name.text)]
+        let isRouted = request.isOnRouter && topology.sharded
+        let reply: BSONDocument = isRouted ? [:] : ["nIndexesWas": .integer(indexes), "ns": .string(name.text)]
         return .reply(success(reply), latency: CommandCosts.drop)
     }
 

@@ -54,8 +54,21 @@ extension Cluster {
     /// unshardCollection: moves all documents to one shard, by default the one with the least data.
     mutating func unshardCollection(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(request, fields: ["toShard"])
-        let entry = try trackedCollection(arguments.namespace())
         let given = try arguments.string("toShard")
+        if let entry = catalog.collections[try arguments.namespace()], entry.unsplittable {
+            guard
+                try given.map({ text throws(CommandError) in try findShard(text) }).map(entry.chunks.shards.contains)
+                    ?? true
+            else {
+                throw CommandError(
+                    code: 118, codeName: "NamespaceNotSharded",
+                    message:
+                        "Collection is already unsharded. Call moveCollection to move this collection to a different shard."
+                )
+            }
+            return .reply(success(), latency: CommandCosts.metadata)
+        }
+        let entry = try trackedCollection(arguments.namespace())
         let least = activeShards.filter { !self[$0].isDraining }.min { self[$0].dataBytes < self[$1].dataBytes }
         let to = try given.map { text throws(CommandError) in try findShard(text) } ?? least ?? entry.chunks.shards[0]
         try requireNotDraining(to)

@@ -1,6 +1,18 @@
 import BSON
 import QueryLanguage
 
+extension ClusterRules {
+    /// Whether a statement that cannot be retried is a write error. Otherwise the whole command fails.
+    var failsRetriesByStatement: Bool { behaviour >= 12 }
+}
+
+extension CommandError {
+    /// Statements that write many documents are not retryable: how many were written would be unknown.
+    static func notRetryable(_ option: String) -> CommandError {
+        .invalidOptions("Cannot use (or request) retryable writes with \(option)")
+    }
+}
+
 extension Cluster {
     mutating func perform(
         _ definition: CommandDefinition, _ request: CommandRequest
@@ -20,7 +32,7 @@ extension Cluster {
         if let session = request.session {
             if session.isTransaction { return try performInTransaction(definition, request, session) }
             if session.isRetryable {
-                try requireRetryable(request)
+                if !rules.failsRetriesByStatement { try requireRetryable(request) }
                 try endTransaction(before: session)
             }
         }
@@ -42,15 +54,18 @@ extension Cluster {
         if open.state == .inProgress { abort(open.serial, reason: "a newer retryable write") }
     }
 
-    /// Statements that write many documents are not retryable: how many were written would be unknown.
-    ///
+    /// Whether the error of a statement fails its whole command. A router reports each statement's own.
+    func endsCommand(_ error: CommandError, _ request: CommandRequest) -> Bool {
+        error.isSessionError && !(rules.failsRetriesByStatement && request.isOnRouter && topology.sharded)
+    }
+
     /// - Throws: InvalidOptions (72).
     private func requireRetryable(_ request: CommandRequest) throws(CommandError) {
         if request.document.hasStatement(in: "updates", { $0.find("multi") && $0.value.truthy }) {
-            throw .invalidOptions("Cannot use (or request) retryable writes with multi=true")
+            throw .notRetryable("multi=true")
         }
         if request.document.hasStatement(in: "deletes", { $0.find("limit") && $0.value.int64 == 0 }) {
-            throw .invalidOptions("Cannot use (or request) retryable writes with limit=0")
+            throw .notRetryable("limit=0")
         }
     }
 }

@@ -52,7 +52,7 @@ extension Fact {
             "\(config).shards.findOne({ _id: 'shard-02' }).tags", "[ 'EU' ]"),
         Fact(
             "config.databases: fields", after: ["db.c.insertOne({})"],
-            "Object.keys(\(config).databases.findOne({ _id: 'test' })).join()", "_id,primary,partitioned,version"),
+            "Object.keys(\(config).databases.findOne({ _id: 'test' })).join()", "_id,primary,version"),
         Fact(
             "config.tags: a row",
             after: [

@@ -24,7 +24,8 @@ extension Expression {
             }
             return .array(values)
         case .call(let function, let operands):
-            return try Self.call(function, try Self.values(of: operands, scope, held), scope, held)
+            let values = try Self.values(of: operands, scope, held, endsAtNull: function.endsAtNull)
+            return try Self.call(function, values, scope, held)
         case .and(let operands):
             for operand in operands where try !operand.isTrue(scope, held) { return .bool(false) }
             return .bool(true)
@@ -126,7 +127,7 @@ extension Expression {
 
     @inline(__always)
     private static func values(
-        of operands: [Expression], _ scope: ExpressionScope, _ outer: Int
+        of operands: [Expression], _ scope: ExpressionScope, _ outer: Int, endsAtNull: @autoclosure () -> Bool = false
     ) throws(CommandError) -> [BSONValue?] {
         var values: [BSONValue?] = []
         values.reserveCapacity(operands.count)
@@ -135,6 +136,7 @@ extension Expression {
             let value = try operand.evaluate(scope, held: held)
             held += try ValueLimits.admit(value, level: nil, held: held)
             values.append(value)
+            if value?.isNullish ?? true, endsAtNull() { break }
         }
         return values
     }

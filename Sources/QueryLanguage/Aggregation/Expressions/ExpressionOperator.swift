@@ -50,6 +50,9 @@ package struct ExpressionOperator: Sendable {
     /// Whether the server computes calls with constant operands before a pipeline runs.
     var isFolded: Bool { !Self.computedPerDocument.contains(name) }
 
+    /// Whether the operands behind a null or missing one are not evaluated, so that they cannot fail.
+    var endsAtNull: Bool { name == "$concat" || name == "$concatArrays" }
+
     private static let computedPerDocument: Set<String> = [
         "$firstN", "$getField", "$lastN", "$maxN", "$minN", "$regexFind", "$regexFindAll", "$regexMatch", "$replaceAll",
         "$replaceOne", "$setField", "$sortArray", "$unsetField", "$zip",

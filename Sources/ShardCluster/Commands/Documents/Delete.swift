@@ -15,7 +15,7 @@ extension Cluster {
             do throws(CommandError) {
                 try runOnce(delete: statement, from: name, constants, request, &batch, index: index)
             } catch {
-                if error.isSessionError || error.isBlocked { throw error }
+                if endsCommand(error, request) || error.isBlocked { throw error }
                 batch.fail(index, error)
                 if isOrdered { break }
             }
@@ -33,6 +33,7 @@ extension Cluster {
         guard let id = request.statement(index) else {
             return try run(delete: statement, from: name, constants, request, &batch)
         }
+        if statement["limit"]?.int64 == 0 { throw .notRetryable("limit=0") }
         if !isNew(id) {
             let matcher = try Self.deletion(statement).matcher(constants)
             let targets = try targets(of: matcher, in: name, request)
@@ -43,6 +44,8 @@ extension Cluster {
         let before = batch.matched
         runningStatement = RunningStatement(id: id)
         try run(delete: statement, from: name, constants, request, &batch)
+        // The router reports one document, even if several shards had the `_id`.
+        batch.matched = min(batch.matched, before + 1)
         let count = batch.matched - before
         remember(StatementResult(matched: Int32(clamping: count)))
     }
@@ -76,7 +79,7 @@ extension Cluster {
         } else {
             var query = FindQuery(matcher)
             query.hint = statement["hint"]
-            if let one = try findOne(name, query, request, &batch) { found = [one] }
+            found = try findForSingleWrite(name, query, isUpsert: false, request, &batch)
         }
         for document in found {
             try remove(document, from: name)

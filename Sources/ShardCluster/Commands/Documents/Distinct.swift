@@ -12,10 +12,11 @@ extension Cluster {
         guard !key.isEmpty else { throw .location(40352, "FieldPath cannot be constructed with empty string") }
         let path = FieldPath(key)
         let matcher = try Matcher(try arguments.document("query") ?? [:], constants: constants(arguments, on: name))
-        let source = try source(of: name, for: matcher, request)
+        var source = try source(of: name, for: matcher, request)
         var query = FindQuery(matcher)
         query.hint = Self.hint(arguments)
         noteIndexUse(of: name, source, query)
+        if rules.distinctSeesOrphans { source = try source.showingOrphans(toDistinct: path, query) }
         var seen: Set<KeyString> = []
         var values: [BSONValue] = []
         var bytes = 0
@@ -36,7 +37,21 @@ extension Cluster {
     }
 }
 
+extension ClusterRules {
+    /// Whether a `distinct` that reads only an index returns the values of orphans, too.
+    var distinctSeesOrphans: Bool { behaviour >= 12 }
+}
+
 extension ReadSource {
+    fileprivate func showingOrphans(toDistinct path: FieldPath, _ query: FindQuery) throws(CommandError) -> ReadSource {
+        guard parts.contains(where: { $0.hidden != nil }) else { return self }
+        let parts = try parts.map { (part) throws(CommandError) in
+            try part.stored.distinctScan(of: path, query) == nil
+                ? part : Part(shard: part.shard, stored: part.stored, hidden: nil)
+        }
+        return ReadSource(parts: parts, pattern: pattern)
+    }
+
     /// The values of a field, possibly with duplicates.
     func distinct(
         _ query: FindQuery, _ path: FieldPath, _ body: (BSONValue) -> Void

@@ -46,7 +46,8 @@ extension Cluster {
             do throws(CommandError) {
                 reply = try modify(query, statement, in: name, showsNew ? .after : .before, shown, request, &batch)
             } catch {
-                throw error.code == 121 ? error.duringPlan(of: request.name) : error
+                let cause = error.code == 121 ? error.duringPlan(of: request) : error
+                throw reported(cause, ofWriteTo: name, matching: matcher, request)
             }
         }
         remember(StatementResult(reply: reply))
@@ -89,7 +90,10 @@ extension Cluster {
         _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) -> BSONDocument {
         if let found = try findOne(name, query, request, &batch) {
-            let changed = try statement.changed(found.document, by: "findAndModify")
+            let changed: BSONDocument
+            do throws(CommandError) { changed = try statement.changed(found.document) } catch {
+                throw error.duringPlan(of: request)
+            }
             let value = try shown.document(moment == .after ? changed : found.document)
             _ = try store(changed, for: found, by: statement.style, in: name, isMulti: false, request, &batch)
             return ["lastErrorObject": ["n": 1, "updatedExisting": true], "value": value]

@@ -13,7 +13,12 @@ extension Cluster {
     mutating func findOne(
         _ name: Namespace, _ query: FindQuery, _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) -> FoundDocument? {
-        let source = try source(of: name, for: query.matcher, request)
+        try findOne(name, query, in: try source(of: name, for: query.matcher, request), &batch)
+    }
+
+    mutating func findOne(
+        _ name: Namespace, _ query: FindQuery, in source: ReadSource, _ batch: inout WriteBatch
+    ) throws(CommandError) -> FoundDocument? {
         if query.sort == nil, query.hint == nil, let id = query.matcher.equalities?["_id"],
             source.parts.allSatisfy({ $0.stored.bulkCount == 0 })
         {

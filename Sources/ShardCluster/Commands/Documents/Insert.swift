@@ -36,7 +36,7 @@ extension Cluster {
                     batch.matched += 1
                     remember(StatementResult(matched: 1))
                 } catch {
-                    if error.isSessionError { throw error }
+                    if endsCommand(error, request) { throw error }
                     batch.fail(index, error)
                     if isOrdered { break }
                 }

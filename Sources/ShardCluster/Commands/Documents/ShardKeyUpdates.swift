@@ -8,7 +8,7 @@ extension Cluster {
         guard lacksTransactionNumber(request) else { return }
         let error = CommandError.illegalOperation(
             "Must run update to shard key field in a multi-statement transaction or with retryWrites: true.")
-        throw request.name == "update" ? error : error.duringPlan(of: request.name)
+        throw error.duringPlan(of: request)
     }
 
     /// Refuses an upsert whose document belongs on another shard than the one that its filter targets.

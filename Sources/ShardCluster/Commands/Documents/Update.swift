@@ -19,7 +19,7 @@ extension Cluster {
                     try runOnce(statement, on: name, request, &batch, index: index)
                 }
             } catch {
-                if error.isSessionError || error.isBlocked { throw error }
+                if endsCommand(error, request) || error.isBlocked { throw error }
                 batch.fail(index, error)
                 if isOrdered { break }
             }
@@ -39,6 +39,7 @@ extension Cluster {
         guard let id = request.statement(index) else {
             return try run(statement, on: name, request, &batch, index: index)
         }
+        if statement.isMulti { throw .notRetryable("multi=true") }
         if !isNew(id) {
             let targets = try targets(of: statement.matcher, in: name, request)
             if let result = try earlierResult(of: id, on: targets) {
@@ -48,6 +49,8 @@ extension Cluster {
         let (matched, modified, upserted) = (batch.matched, batch.modified, batch.upserted.count)
         runningStatement = RunningStatement(id: id)
         try run(statement, on: name, request, &batch, index: index)
+        // The router reports one document, even if several shards had the `_id`.
+        (batch.matched, batch.modified) = (min(batch.matched, matched + 1), min(batch.modified, modified + 1))
         let result = StatementResult(
             matched: Int32(clamping: batch.matched - matched), modified: Int32(clamping: batch.modified - modified),
             upserted: batch.upserted.count > upserted ? batch.upserted.last?.document?["_id"] : nil)
@@ -65,14 +68,19 @@ extension Cluster {
             found = try findAll(name, statement.matcher, hint: statement.hint, request, &batch)
         } else {
             let query = try FindQuery(firstOf: statement.matcher, sort: statement.sort, hint: statement.hint)
-            if let one = try findOne(name, query, request, &batch) { found = [one] }
+            found = try findForSingleWrite(name, query, isUpsert: statement.isUpsert, request, &batch)
         }
         for document in found {
-            let changed = try statement.changed(document.document, by: request.name)
-            if try store(
-                changed, for: document, by: statement.style, in: name, isMulti: statement.isMulti, request, &batch)
-            {
-                batch.modified += 1
+            do throws(CommandError) {
+                let changed = try statement.changed(document.document)
+                if try store(
+                    changed, for: document, by: statement.style, in: name, isMulti: statement.isMulti, request, &batch)
+                {
+                    batch.modified += 1
+                }
+            } catch {
+                guard !statement.isMulti, statement.isUpsert || !statement.matcher.fixesID else { throw error }
+                throw reported(error, ofWriteTo: name, matching: statement.matcher, request)
             }
             batch.matched += 1
         }
@@ -88,7 +96,7 @@ extension Cluster {
     ) throws(CommandError) -> BSONValue {
         var document: BSONDocument
         do throws(CommandError) { document = try statement.newDocument() } catch {
-            throw error.duringPlan(of: request.name)
+            throw error.duringPlan(of: request)
         }
         if document["_id"] == nil {
             let id = BSONValue.objectID(clock.objectID(at: now))
@@ -97,7 +105,7 @@ extension Cluster {
         let route = try writeRoute(name, request)
         try requireTransactionNumber(toUpsert: document, matching: statement.matcher, into: name, route, request)
         do throws(CommandError) { batch.wrote(on: try insert(document, into: name, route, request)) } catch {
-            throw error.code == 11_000 ? error.duringPlan(of: request.name) : error
+            throw error.code == 11_000 ? error.duringPlan(of: request) : error
         }
         return document["_id"] ?? .null
     }
@@ -114,9 +122,7 @@ extension Cluster {
         if rules.targetsLikeMongos, pattern.key(fixedBy: statement.matcher) != nil { return }
         let fixed = statement.matcher.fixedPaths().map(\.path.text)
         guard pattern.fields.allSatisfy({ fixed.contains($0.name) }) else {
-            throw .shardKeyNotFound(
-                "Failed to target upsert by query :: could not extract exact shard key from query "
-                    + statement.matcher.filter.serverText)
+            throw .shardKeyNotFound("Failed to target upsert by query :: could not extract exact shard key")
         }
     }
 
@@ -132,7 +138,10 @@ extension Cluster {
         if let pattern = catalog.collections.read(name, { $0.pattern }),
             !pattern.isSame(in: changed, as: found.document)
         {
-            let key = try pattern.key(of: changed)
+            let key: KeyString
+            do throws(CommandError) { key = try pattern.key(of: changed) } catch {
+                throw Self.arrayInKey(of: changed, pattern)?.duringPlan(of: request) ?? error
+            }
             if try key != pattern.key(of: found.document) {
                 guard !isMulti else {
                     throw .invalidOptions(
@@ -162,13 +171,23 @@ extension Cluster {
                 return try stored.replace(found.record, with: changed)
             }
         } catch {
-            throw error.code == 11_000 ? error.duringPlan(of: request.name) : error
+            throw error.code == 11_000 ? error.duringPlan(of: request) : error
         }
         record(
             .update, in: name, changed, target: ["_id": found.document["_id"] ?? .null], on: found.shard,
             undo: old.map { .restore($0, at: found.record) }, as: .update(style, before: found.document))
         batch.wrote(on: found.shard)
         return true
+    }
+
+    private static func arrayInKey(of document: BSONDocument, _ pattern: ShardKeyPattern) -> CommandError? {
+        pattern.fields.first { document.value(at: $0.path)?.array != nil }.map {
+            CommandError(
+                code: 54, codeName: "NotSingleValueField",
+                message:
+                    "After applying the update to the document, the field '\($0.name)' was found to be an array or "
+                    + "array descendant.")
+        }
     }
 
     /// Moves a document whose shard key changed: both shards are written, or neither.

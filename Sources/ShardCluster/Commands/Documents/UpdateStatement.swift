@@ -61,15 +61,15 @@ struct UpdateStatement: Sendable {
     func newDocument() throws(CommandError) -> BSONDocument {
         try update.newDocument(for: matcher, constants: constants)
     }
+
+    func changed(_ document: BSONDocument) throws(CommandError) -> BSONDocument {
+        try update.apply(to: document, matchedBy: matcher, constants: constants)
+    }
 }
 
-extension UpdateStatement {
-    /// The updated document. `command` is named in errors.
-    func changed(_ document: BSONDocument, by command: String) throws(CommandError) -> BSONDocument {
-        do throws(CommandError) {
-            return try update.apply(to: document, matchedBy: matcher, constants: constants)
-        } catch {
-            throw error.duringPlan(of: command)
-        }
+extension CommandError {
+    /// findAndModify names itself in the errors of its update; the update command reports the cause alone.
+    func duringPlan(of request: CommandRequest) -> CommandError {
+        request.name == "findAndModify" ? inside("Plan executor error during findAndModify") : self
     }
 }

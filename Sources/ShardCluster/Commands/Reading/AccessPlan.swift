@@ -142,7 +142,7 @@ extension AccessPlan {
     }
 
     /// Positions of the usable indexes: no hidden ones, and partial ones only if the query implies their filter.
-    private static func candidates(
+    static func candidates(
         _ stored: StoredCollection, _ matcher: Matcher, hint: BSONValue?
     ) throws(CommandError) -> [Int] {
         guard let hint else {

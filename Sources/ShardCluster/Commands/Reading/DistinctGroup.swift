@@ -72,19 +72,6 @@ extension DistinctScan {
         return group.fields?.allSatisfy(held.contains) ?? false
     }
 
-    /// The projection that the keys cover.
-    func shown(_ query: FindQuery) -> BSONDocument {
-        var fields: [String] = []
-        switch query.answer {
-        case .distinct(let path): fields = [path.text]
-        case .distinctGroup(let group): fields = [group.path.text] + (group.fields ?? [])
-        default: break
-        }
-        var shown: BSONDocument = fields.contains("_id") ? [:] : ["_id": 0]
-        for field in fields where shown[field] == nil { shown.append(field, 1) }
-        return shown
-    }
-
     /// Passes the first document of each value to `body`, for a `$group`.
     func visit(
         _ stored: StoredCollection, _ statistics: inout ReadStatistics, _ budget: StepBudget, for query: FindQuery,

@@ -28,14 +28,48 @@ extension Cluster {
         let query = try explainedQuery(request)
         let name = try request.namespace()
         let source = try source(of: name, for: query.matcher, request)
-        let isWrite = request.traits.contains(.changesDocuments)
-        let isRouted = if case .router = request.node { topology.sharded } else { false }
-        var report = ExplainReport(
-            cluster: self, namespace: name, query: query, source: source, isWrite: isWrite, isRouted: isRouted,
+        let write = ExplainedWrite(request)
+        let isRouted = request.isOnRouter && topology.sharded
+        let filteredKey = isRouted && write == nil ? filteredKey(of: name, for: query.matcher) : nil
+        let budget = StepBudget()
+        var shards = try source.parts.map { (part) throws(CommandError) in
+            let planner = ShardPlanner(
+                query: query, write: write, command: request.document, part: part, source: source,
+                filteredKey: filteredKey)
+            let (winner, rejected) = try planner.plans()
+            return ShardExplanation(
+                shard: part.shard, stored: part.stored, winner: winner, rejected: rejected,
+                figures: executes ? try PlanRun(winner, on: part, of: source, budget).figures : nil)
+        }
+        if shards.isEmpty, source.documents == nil, let shard = try targets(of: query.matcher, in: name, request).first
+        {
+            var plan = PlanStage.empty
+            if query.isCount { plan.wrap("COUNT", .count(skip: 0, limit: .max)) }
+            shards = [
+                ShardExplanation(shard: shard, stored: nil, winner: plan, rejected: [], figures: StageFigures(plan))
+            ]
+        }
+        let statistics =
+            executes && !rules.timesExplainByItsPlan
+            ? try source.statisticsOfOrdinaryRead(query, command: request.document) : shards.map(\.statistics)
+        let latency = DocumentCosts.read(statistics)
+        let report = ExplainReport(
+            cluster: self, namespace: name, query: query, shards: shards,
+            routerStage: isRouted ? Self.routerStage(query, write, shardCount: shards.count) : nil,
             command: request.document)
-        if executes { report.execution = try report.run() }
-        let latency = DocumentCosts.read(report.execution?.statistics ?? [])
-        return .reply(success(try report.document(latency: latency)), latency: latency)
+        return .reply(success(report.document(executes: executes, latency: latency)), latency: latency)
+    }
+
+    /// The shard key by which a read drops orphans. A filter that fixes the whole key reaches only the owner.
+    private func filteredKey(of name: Namespace, for matcher: Matcher) -> ShardKeyPattern? {
+        guard let entry = catalog.collections[name], !entry.unsplittable else { return nil }
+        return entry.pattern.key(fixedBy: matcher) == nil ? entry.pattern : nil
+    }
+
+    private static func routerStage(_ query: FindQuery, _ write: ExplainedWrite?, shardCount: Int) -> String {
+        if let write, !write.returnsDocument || shardCount > 1 { return "SHARD_WRITE" }
+        if shardCount <= 1 { return "SINGLE_SHARD" }
+        return query.sort == nil ? "SHARD_MERGE" : "SHARD_MERGE_SORT"
     }
 
     /// The query by which a command finds its documents.
@@ -67,11 +101,9 @@ extension Cluster {
                 document["pipeline"]?.array ?? [], variables: constants.variables.keys, constants: constants)
             return pipeline.query(try Matcher(pipeline.leadingFilter, constants: constants), hint: document["hint"])
         case .statements:
-            var query = try FindQuery(
+            return try FindQuery(
                 firstOf: try Matcher(statement?["q"]?.document ?? [:], constants: constants),
                 sort: statement?["sort"]?.document, hint: statement?["hint"])
-            if statement?["limit"]?.int64 == 1 || statement?["multi"]?.truthy == false { query.limit = 1 }
-            return query
         case .newDocuments, .operations, nil:
             throw .illegalOperation("Cannot explain cmd: \(request.calledAs)")
         }

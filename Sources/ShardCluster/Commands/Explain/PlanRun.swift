@@ -1,0 +1,137 @@
+import BSON
+import QueryLanguage
+
+/// Executes a plan on one shard's data without changing it, and counts what each stage does.
+///
+/// A work is one step of a scan or one result of a sort, as on the server, which compares plans by their works.
+final class PlanRun {
+    typealias Receiver = (BSONDocument) throws(CommandError) -> Bool
+
+    let figures: StageFigures
+    private(set) var works = 0
+    /// Whether the plan has returned all its results.
+    private(set) var isFinished = false
+    private let part: ReadSource.Part
+    private let source: ReadSource
+    private let budget: StepBudget
+    private let maxWorks: Int
+    private var isInterrupted = false
+
+    /// Runs the plan to its end, for `maxWorks` works, or until it has `maxResults` results.
+    init(
+        _ plan: PlanStage, on part: ReadSource.Part, of source: ReadSource, _ budget: StepBudget,
+        maxWorks: Int = .max, maxResults: Int = .max
+    ) throws(CommandError) {
+        (self.part, self.source, self.budget, self.maxWorks) = (part, source, budget, maxWorks)
+        figures = StageFigures(plan)
+        try run(plan, figures) { [figures] _ in figures.returned < maxResults }
+        isFinished = !isInterrupted
+    }
+
+    /// Counts a work; false if there is none left.
+    @discardableResult
+    private func work() -> Bool {
+        if works < maxWorks { works += 1 } else { isInterrupted = true }
+        return !isInterrupted
+    }
+
+    /// Passes the stage's results to `receiver` until it returns false.
+    private func run(_ stage: PlanStage, _ own: StageFigures, _ receiver: Receiver) throws(CommandError) {
+        defer { own.works = works }
+        var isWanted = true
+        func emit(_ document: BSONDocument) throws(CommandError) -> Bool {
+            own.returned += 1
+            isWanted = try receiver(document)
+            return isWanted
+        }
+        func read(_ body: Receiver) throws(CommandError) { try run(stage.inputs[0], own.inputs[0], body) }
+        switch stage.action {
+        case .nothing: work()
+        case .scanCollection(let matcher):
+            try part.stored.forEach(.collectionScan) { (_, document) throws(CommandError) in
+                guard work() else { return false }
+                try budget.take(examining: document)
+                own.documents += 1
+                return try matcher.matches(document) ? emit(document) : true
+            }
+            if isWanted { work() }
+        case .scanIndex(let scan): try walk(scan, distinctFields: nil, own, emit)
+        case .scanDistinct(let scan, let fields): try walk(scan, distinctFields: fields, own, emit)
+        case .countKeys(let scan):
+            try walk(scan, distinctFields: nil, own, emit)
+            own.keys += 1
+        case .lookUp(let scan, let fetches, let dropsOrphans):
+            try walk(scan, distinctFields: nil, own) { (document) throws(CommandError) in
+                if fetches { own.documents += 1 }
+                if !dropsOrphans || !source.isOrphan(document, in: part) { _ = try emit(document) }
+                return false
+            }
+        case .union:
+            var seen: Set<KeyString> = []
+            for (input, figures) in zip(stage.inputs, own.inputs) where isWanted {
+                try run(input, figures) { (document) throws(CommandError) in
+                    try seen.insert(KeyString(document["_id"] ?? .null)).inserted ? emit(document) : true
+                }
+            }
+        case .fetch(let matcher):
+            try read { (document) throws(CommandError) in
+                own.documents += 1
+                return try matcher?.matches(document) == false ? true : emit(document)
+            }
+        case .dropOrphans:
+            try read { (document) throws(CommandError) in
+                try source.isOrphan(document, in: part) ? true : emit(document)
+            }
+        case .sort(let limit):
+            // The stages above a sort only count documents.
+            try read { _ in true }
+            for _ in 0..<min(own.inputs[0].returned, limit ?? .max) where isWanted && work() { _ = try emit([:]) }
+            if isWanted { work() }
+        case .skip(let amount):
+            try read { (document) throws(CommandError) in try own.inputs[0].returned <= amount ? true : emit(document) }
+        case .limit(let amount):
+            try read { (document) throws(CommandError) in try emit(document) && own.returned < amount }
+            if isWanted, own.returned == amount { work() }
+        case .pass: try read(emit)
+        case .count(let skip, let limit):
+            guard !stage.inputs.isEmpty else {
+                own.matched = part.stored.count
+                return
+            }
+            try read { _ in
+                own.matched += 1
+                return own.matched - skip < limit
+            }
+        case .write(let write):
+            try read { (document) throws(CommandError) in
+                own.matched += 1
+                if write.returnsDocument { _ = try emit(document) }
+                return write.isMulti
+            }
+        }
+    }
+
+    private func walk(
+        _ scan: IndexScan, distinctFields: Int?, _ own: StageFigures, _ emit: Receiver
+    ) throws(CommandError) {
+        if distinctFields != nil || scan.needsSeeks, let walk = KeyWalk(scan) {
+            let outcome = try walk.visit(part.stored, distinctFields: distinctFields, budget) {
+                (document) throws(CommandError) in
+                guard work() else { return false }
+                own.keys += 1
+                guard let document else { return true }
+                try budget.take(examining: document)
+                return try scan.keyFilter?.matches(document) == false ? true : emit(document)
+            }
+            if outcome == true { work() }
+            return
+        }
+        var statistics = ReadStatistics()
+        let isAtEnd = try scan.visit(part.stored, &statistics) { (_, document) throws(CommandError) in
+            try budget.take(examining: document)
+            return try work() ? emit(document) : false
+        }
+        own.keys += statistics.keysExamined
+        if isAtEnd { work() }
+    }
+}
