@@ -1,0 +1,81 @@
+"""Reads a scenario: one step a line, with commands in Extended JSON.
+
+    shop {"count":"items"}                  the whole reply is compared
+    shop ~ {"collStats":"items"}            only ok, code, errmsg and the names of the fields
+    shop @ {"explain":{"find":"items"}}     only the targeted shards
+    shop ! {"insert":"items",…}             setup: it must succeed, and is not counted
+    placement shop.items                    the chunks, and the documents on each shard, orphans included
+    until {"state":"completed"} admin {…}   repeated until the reply has these fields; the last reply is compared
+    # known: REASON                         the next step is known to differ
+    exclusive                               the scenario changes or lists the whole cluster, so it gets its own
+
+`"lsid":"a"` names a session. `{"$range":[0,200,{"n":"$i"}]}` is an array of 200 documents, with the index for "$i".
+A scenario starts on three shards with the balancer stopped. It uses its own databases, and creates each with
+`enableSharding` and a `primaryShard`, because the server's own choice varies.
+"""
+
+import dataclasses
+import re
+
+from bson import Int64, json_util
+
+SHARDS = 3
+COMMAND = re.compile(r"(?:until (?P<until>\{.*?\}) )?(?P<database>[^\s{]+) (?:(?P<mark>[~!@]) )?(?P<command>\{.*\})")
+KINDS = {None: "reply", "~": "outline", "!": "setup", "@": "targets"}
+
+
+@dataclasses.dataclass
+class Step:
+    line: str
+    kind: str
+    database: str
+    command: dict | None = None
+    collection: str | None = None
+    until: dict | None = None
+    known: str | None = None
+
+
+class Scenario:
+    def __init__(self, name, text):
+        self.name, self.steps, self.is_exclusive = name, [], False
+        known = None
+        for number, line in enumerate(text.splitlines(), 1):
+            if line.startswith("# known: "):
+                known = line.removeprefix("# known: ")
+            elif line == "exclusive":
+                self.is_exclusive = True
+            elif line and not line.startswith("#"):
+                try:
+                    self.steps.append(dataclasses.replace(parse_step(line), known=known))
+                except ValueError as error:
+                    raise SystemExit(f"compare: {name}:{number}: {error}") from None
+                known = None
+
+    @property
+    def databases(self):
+        names = {step.database for step in self.steps} | {(step.command or {}).get("enableSharding") for step in self.steps}
+        return sorted(names - {None, "admin", "config", "local"})
+
+
+def parse_step(line):
+    if match := re.fullmatch(r"placement ([^\s.]+)\.(\S+)", line):
+        return Step(line, "placement", match[1], collection=match[2])
+    match = COMMAND.fullmatch(line)
+    if not match:
+        raise ValueError("not a valid step")
+    command = expanded(json_util.loads(match["command"]))
+    if isinstance(command.get("txnNumber"), int):
+        command["txnNumber"] = Int64(command["txnNumber"])
+    until = match["until"] and json_util.loads(match["until"])
+    return Step(line, KINDS[match["mark"]], match["database"], command, until=until)
+
+
+def expanded(value, index=None):
+    if isinstance(value, dict):
+        match value:
+            case {"$range": [int(start), int(end), dict(template)]}:
+                return [expanded(template, index) for index in range(start, end)]
+        return {key: expanded(inner, index) for key, inner in value.items()}
+    if isinstance(value, list):
+        return [expanded(inner, index) for inner in value]
+    return index if index is not None and value == "$i" else value
