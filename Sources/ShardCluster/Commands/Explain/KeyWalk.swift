@@ -26,7 +26,7 @@ struct KeyWalk {
 
     /// Nil if a document does not determine its key.
     init?(_ scan: IndexScan) {
-        guard !scan.isMultikey else { return nil }
+        guard !scan.isMultikey, scan.index.collation.isSimple else { return nil }
         self.scan = scan
         fields = zip(scan.index.key, scan.intervals).map { field, intervals in
             let isDescending = (field.value.double ?? 1) < 0

@@ -55,7 +55,9 @@ extension IndexScan {
     }
 
     /// The fields whose values the keys hold.
-    var heldFields: [String] { isMultikey ? [] : index.key.filter { $0.value.double != nil }.map(\.key) }
+    var heldFields: [String] {
+        isMultikey || !index.collation.isSimple ? [] : index.key.filter { $0.value.double != nil }.map(\.key)
+    }
 
     /// The index, in the server's field order.
     fileprivate var description: BSONDocument {
@@ -73,7 +75,7 @@ extension IndexScan {
         let bounds = zip(index.key, intervals).map { field, intervals -> (String, BSONValue) in
             let isDescending = ((field.value.double ?? 1) < 0) != isReverse
             let shown = isDescending ? intervals.reversed().map(\.reversed) : intervals
-            return (field.key, .array(shown.map { .string($0.text) }))
+            return (field.key, .array(shown.map { .string(index.collation.isSimple ? $0.text : $0.collatedText) }))
         }
         var details = description
         details.append("direction", isReverse ? "backward" : "forward")
