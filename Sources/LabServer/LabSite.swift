@@ -61,7 +61,7 @@ package struct LabSite: Sendable {
             PackRoutes(services: services, labs: labs, checker: packChecker).add(to: router)
             LTIRoutes(authenticator: authenticator, labs: labs, keys: platformKeys).add(to: router)
         }
-        DriverRoutes.addStatus(of: drivers, to: router)
+        if access == .owner { DriverRoutes.addStatus(of: drivers, to: router) }
         // Middleware applies only to the routes that are added after it.
         if let drivers { router.add(middleware: DriverMiddleware(gateway: drivers)) }
         if let workers { router.add(middleware: WorkerMiddleware(workers: workers, forms: forms)) }

@@ -1,0 +1,30 @@
+"""The learner's program in each step of the lab, built from the lab's own Python listings."""
+
+import re
+from pathlib import Path
+
+LAB_FILE = Path(__file__).resolve().parents[2] / "labs/mongodb/safe-writes.md"
+NAIVE, IMPATIENT = re.findall(r"```python\n(.*?)```", LAB_FILE.read_text(), re.S)
+
+BOOK = """
+def book(account, amount, name):
+    update = {"$inc": {"balance": amount}, "$push": {"applied": name}}
+    retry(lambda: accounts.update_one({"_id": account, "applied": {"$ne": name}}, update))
+"""
+
+
+def with_handler(code: str) -> str:
+    return NAIVE.replace("messages = list(", code + "\n\nmessages = list(")
+
+
+MAJORITY = NAIVE.replace("w=1", 'w="majority"')
+RETRYING = with_handler(IMPATIENT)
+IDEMPOTENT = with_handler(IMPATIENT + BOOK + """
+def handle(m):
+    book(m["account"], m["amount"], m["payment"])
+""")
+TRANSFERS = with_handler(IMPATIENT + BOOK + """
+def handle(m):
+    book(m["from"], -m["amount"], m["transfer"])
+    book(m["to"], m["amount"], m["transfer"])
+""")
