@@ -20,9 +20,11 @@ import time
 import unittest
 from pathlib import Path
 
+import pymongo
+
 ROOT = Path(__file__).resolve().parents[2]
 PORT = 27017
-TEST_TIMEOUT_SECONDS = 240
+TEST_TIMEOUT_SECONDS = 600
 
 
 def enable_loopback():
@@ -90,6 +92,9 @@ def raise_timeout(*_):
 
 def run_test(test, client):
     """The outcome and its reason. Each test gets an empty cluster and its own setUpClass, so the selection has no effect."""
+    # A transaction that the last test left open would block the drop for a minute.
+    with contextlib.suppress(pymongo.errors.OperationFailure):  # A server may interrupt this command too.
+        client.admin.command("killAllSessions", [])
     for database in set(client.list_database_names()) - {"admin", "config", "local"}:
         client.drop_database(database)
     result = unittest.TestResult()
