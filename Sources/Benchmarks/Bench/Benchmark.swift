@@ -29,6 +29,6 @@ package struct Benchmark: Sendable {
         .fork,
         .balancerRound,
         .elasticDay, .swarm, .elasticSwarm,
-        .lint, .serve(),
+        .lint, .wire, .serve(),
     ]
 }

@@ -1,5 +1,3 @@
-import Foundation
-
 /// The same work in a Python library, measured where a python3 can import it.
 struct PythonPeer {
     let library: String
@@ -9,32 +7,15 @@ struct PythonPeer {
 
     /// Nil where the library is missing, or the script fails.
     func measured() -> BenchResult.Peer? {
-        let named = ProcessInfo.processInfo.environment["SHARDLAB_PYTHON"]
-        for python in [named, "python3"].compactMap(\.self) {
-            let words = run(python).split(whereSeparator: \.isWhitespace)
-            if words.count == 2, let value = Double(words[0]) {
-                return BenchResult.Peer(name: "\(library) \(words[1]), \(work)", value: value)
-            }
-        }
-        return nil
+        guard let python: String = PythonScript.interpreter(with: library),
+            let output: String = PythonScript(source: script).output(of: python, showsErrors: false)
+        else { return nil }
+        let words = output.split(whereSeparator: \.isWhitespace)
+        guard words.count == 2, let value = Double(words[0]) else { return nil }
+        return BenchResult.Peer(name: "\(library) \(words[1]), \(work)", value: value)
     }
 
-    var absence: String {
-        "\(library) not found (pip install \(library), or set SHARDLAB_PYTHON to another interpreter)"
-    }
-
-    private func run(_ python: String) -> String {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = [python, "-c", script]
-        let output = Pipe()
-        process.standardOutput = output
-        process.standardError = FileHandle.nullDevice
-        guard (try? process.run()) != nil else { return "" }
-        let data = output.fileHandleForReading.readDataToEndOfFile()
-        process.waitUntilExit()
-        return process.terminationStatus == 0 ? String(decoding: data, as: UTF8.self) : ""
-    }
+    var absence: String { PythonScript.absence(of: library) }
 }
 
 extension PythonPeer {
