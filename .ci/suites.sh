@@ -4,7 +4,7 @@
 logs=.build/logs
 failed=()
 mkdir -p $logs
-for tool in python mongod actionlint docker-compose oxlint; do PATH=$PWD/.build/tools/$tool/bin:$PATH; done
+for tool in python mongod mongodump actionlint docker-compose oxlint; do PATH=$PWD/.build/tools/$tool/bin:$PATH; done
 
 # suite NAME COMMAND...: the last line of the command's output is shown as its summary.
 suite() {
