@@ -6,7 +6,7 @@ import sys
 import venv
 from pathlib import Path
 
-PACKAGES = ["playwright==1.66.1", "axe-playwright-python==0.1.8", "pillow==13.0.0"]
+PACKAGES = ["playwright==1.66.1", "axe-playwright-python==0.1.8", "pillow==13.0.0", "pymongo==4.20.3"]
 
 
 def enter(folder: Path, packages: list[str] = PACKAGES):

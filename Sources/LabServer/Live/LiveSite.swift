@@ -4,13 +4,13 @@ package import LabSandbox
 /// Shows the scenes of a sandbox while applications use it. The site cannot change the sandbox.
 package struct LiveSite: Sendable {
     private let connectionString: String
-    private let snapshot: @Sendable () async -> Sandbox
+    private let snapshot: @Sendable () -> Sandbox
     private let events = LiveEvents()
 
     /// - Parameters:
     ///   - connectionString: Without a password, since the page needs no sign-in.
     ///   - snapshot: Returns a copy of the sandbox as it is now.
-    package init(connectionString: String, snapshot: @escaping @Sendable () async -> Sandbox) {
+    package init(connectionString: String, snapshot: @escaping @Sendable () -> Sandbox) {
         (self.connectionString, self.snapshot) = (connectionString, snapshot)
     }
 
@@ -20,12 +20,12 @@ package struct LiveSite: Sendable {
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(.owner)))
         router.addPageFiles()
-        router.get("/") { request, _ in await page(request) }
+        router.get("/") { request, _ in page(request) }
         return router
     }
 
-    private func page(_ request: Request) async -> Response {
-        let sandbox: Sandbox = await snapshot()
+    private func page(_ request: Request) -> Response {
+        let sandbox: Sandbox = snapshot()
         let query = request.query
         let page = LivePage(
             sandbox: sandbox, connectionString: connectionString, events: events.update(with: sandbox),

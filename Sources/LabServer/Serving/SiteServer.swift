@@ -16,11 +16,13 @@ package struct SiteServer: Sendable {
         case noAddress(String)
         case other(String)
 
-        package var description: String {
+        package var description: String { description(portOption: "--port") }
+
+        package func description(portOption option: String) -> String {
             switch self {
             case .portInUse(let port):
-                "Port \(port) is already in use. Choose another with --port, or use --port 0 for any free port."
-            case .notAllowed(let port): "Permission denied for port \(port). Choose a port above 1023 with --port."
+                "Port \(port) is already in use. Choose another with \(option), or use \(option) 0 for any free port."
+            case .notAllowed(let port): "Permission denied for port \(port). Choose a port above 1023 with \(option)."
             case .noAddress(let address):
                 "Cannot listen on \(address): it is not an address of this machine. Use --host 0.0.0.0 for all addresses."
             case .other(let text): "Cannot start the server: \(text)."

@@ -25,15 +25,25 @@ struct SandboxCommand: ParsableCommand {
 
     @OptionGroup var access: SandboxAccessOptions
 
+    @Flag(help: "Also serve a page with the live scenes, on a free port of 127.0.0.1.")
+    var web = false
+
+    @Option(help: "The port of that page. Implies --web.")
+    var webPort: Int?
+
     @Flag(help: "Print the connection string and the ports as one line of JSON.")
     var json = false
 
     func validate() throws {
         guard (0...65_535).contains(port) else { throw ValidationError("--port must be between 0 and 65535.") }
+        guard (0...65_535).contains(webPort ?? 0) else {
+            throw ValidationError("--web-port must be between 0 and 65535.")
+        }
     }
 
     func run() throws {
-        let stop = StopSignals()
+        // The web server handles signals itself.
+        let stop: StopSignals? = web || webPort != nil ? nil : StopSignals()
         var sandbox: Sandbox = try cluster.sandbox(authorization: access.user != nil)
         try access.createUser(in: &sandbox)
         let owner = SandboxOwner(
@@ -41,8 +51,21 @@ struct SandboxCommand: ParsableCommand {
             options: SandboxOwner.Options(
                 includesMembers: members, hasFixedDate: cluster.date != nil, warn: Console.printError))
         let listener: WireListener = try listen(owner)
-        try Console.print(json ? Self.json(listener) : text(listener))
+        guard let stop else { return try servePage(of: owner, listener) }
+        try Console.print(greeting(listener, page: nil))
         stop.wait()
+    }
+
+    private func servePage(of owner: SandboxOwner, _ listener: WireListener) throws(Problem) {
+        let site = LiveSite(connectionString: listener.connectionString) { owner.snapshot() }
+        let server = SiteServer(router: site.router(), address: ServerAddress.loopback)
+        do throws(SiteServer.Failure) {
+            try server.run(port: webPort ?? 0, orAnyFree: false) { port in
+                try? Console.print(greeting(listener, page: "http://\(ServerAddress.loopback):\(port)/"))
+            }
+        } catch {
+            throw Problem(error.description(portOption: "--web-port"))
+        }
     }
 
     private func listen(_ owner: SandboxOwner) throws(Problem) -> WireListener {
@@ -54,17 +77,21 @@ struct SandboxCommand: ParsableCommand {
         }
     }
 
-    private func text(_ listener: WireListener) -> String {
+    private func greeting(_ listener: WireListener, page: String?) -> String {
+        guard !json else { return Self.json(listener, page: page) }
         let ports: [String] = members ? listener.endpoints.map { "\($0.port)  \($0.name)" } : []
-        return ([listener.connectionString] + ports).joined(separator: "\n")
+        let link: [String] = page.map { ["Live scenes: \($0)"] } ?? []
+        return ([listener.connectionString] + ports + link).joined(separator: "\n")
     }
 
-    private static func json(_ listener: WireListener) -> String {
+    private static func json(_ listener: WireListener, page: String?) -> String {
         let nodes: [BSONValue] = listener.endpoints.map { ["name": .string($0.name), "port": .integer($0.port)] }
-        return ExtendedJSON.relaxed([
+        var fields: BSONDocument = [
             "uri": .string(listener.connectionString), "port": .integer(listener.endpoints.first?.port ?? 0),
             "pid": .int32(getpid()), "nodes": .array(nodes),
-        ])
+        ]
+        if let page { fields.append("web", .string(page)) }
+        return ExtendedJSON.relaxed(.document(fields))
     }
 }
 

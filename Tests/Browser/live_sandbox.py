@@ -1,0 +1,39 @@
+"""The page of `shardlab sandbox --web`."""
+
+import sys
+from pathlib import Path
+
+from abilities import World, ability, expect
+from accessibility import examine
+
+sys.path.append(str(Path(__file__).resolve().parent.parent / "Wire"))
+from sandbox import Sandbox  # noqa: E402
+
+MARKUP = "<img src=x onerror=alert(1)>"
+
+
+@ability("watch the cluster while their application uses it")
+def watching(world: World):
+    with Sandbox("--web", program=world.program) as sandbox:
+        learner = world.browser.person(sandbox.ready["web"], width=1366, height=768)
+        learner.open("/")
+        expect(sandbox.uri in learner.text, f"The page lacks the connection string: {learner.text}")
+        client, page = sandbox.client(), learner.page
+        for name, count in (MARKUP, 7), ("orders", 321):
+            client.admin.command("shardCollection", f"shop.{name}", key={"customer": "hashed"})
+            client.shop[name].insert_many({"customer": number} for number in range(count))
+        shards = page.locator("#scene-shards")
+        shards.locator("svg").get_by_text("321", exact=True).wait_for()
+
+        shards.get_by_role("combobox").select_option(f"shop.{MARKUP}")
+        shards.locator("svg").get_by_text("7", exact=True).first.wait_for()
+
+        sandbox.admin("faults.kill", "shard-02")
+        page.locator("#scene-replicas svg").get_by_text("shard-02").first.wait_for()
+        sandbox.admin("wait", "15s")
+        page.locator("#events li").filter(has_text="primary").first.wait_for()
+        examine(learner, "The live scenes")
+        expect(not learner.faults, f"The page has errors: {learner.faults}")
+        status = page.request.get("/", headers={"Host": "other.example"}).status
+        expect(status == 421, f"A request for another host name got status {status}.")
+    page.get_by_text("The sandbox is not responding").wait_for()
