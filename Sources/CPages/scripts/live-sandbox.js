@@ -18,7 +18,7 @@ function showCard(card, fresh) {
   const heading = card.querySelector('.heading')
   if (heading.querySelector('select:focus')) morph(heading.querySelector('p'), fresh.querySelector('.heading p'))
   else morph(heading, fresh.querySelector('.heading'))
-  showScene(card.querySelector('.drawing'), fresh.querySelector('svg.scene'), intervalMs * 0.8)
+  showScene(card.querySelector('.scene-box'), fresh.querySelector('svg.scene'), intervalMs * 0.8)
 }
 
 function show(page) {

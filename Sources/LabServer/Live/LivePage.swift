@@ -55,7 +55,7 @@ struct LivePage {
                 <p>\(scene.caption)</p>
                 \(if: subjects.count > 1, chooser(type, subjects, chosen))
               </div>
-              <div class="drawing">\(RenderedScene(scene, options: options).markup)</div>
+              <div class="scene-box">\(RenderedScene(scene, options: options).markup)</div>
               <details><summary>Table</summary><div class="wide" tabindex="0">\(scene.tableMarkup)</div></details>
             </section>
             """
