@@ -1,6 +1,6 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
-.PHONY: run serve test test-all build-tests record setup build demo package install uninstall lint format clean
+.PHONY: run serve test test-all build-tests record setup setup-tests build demo package install uninstall lint format clean
 
 # Start the first lab at a terminal; without one, play the SCALE-OUT labs and show each verdict.
 run: build
@@ -58,12 +58,15 @@ uninstall:
 setup:
 	@.ci/setup
 
+setup-tests:
+	@.ci/setup test
+
 build-tests: build
 	$(BUILD) --product ShardLabPackageTests
 
 # Long suites run a seeded sample in `test`, and in full in `test-all`. For more seeds: make test SWARM_SEEDS=100000.
-test test-all: lint build-tests
-	@.ci/setup test
+test test-all: lint
+	@$(MAKE) --no-print-directory --jobs 2 setup-tests build-tests
 	@.ci/test $(if $(filter test-all,$@),--all) $(SUITES)
 
 # Regenerate the files that the tests compare against: the shell's reference, diagnostics, outputs, transcripts and pictures.
