@@ -17,7 +17,7 @@ def count_messages(port: int):
     body = bytes(5) + struct.pack("<i", len(fields) + 5) + fields + b"\0"
     with socket.create_connection(("127.0.0.1", port), timeout=60) as connection:
         connection.sendall(struct.pack("<4i", len(body) + 16, 1, 0, 2013) + body)
-        expect(connection.recv(4), "The driver port closes the connection.")
+        expect(connection.recv(4), "The driver port closed the connection.")
 
 
 @ability("see on the page what their own program has sent")

@@ -1,4 +1,4 @@
-"""What the tests of all clients share."""
+"""Shared setup for the client tests."""
 
 import os
 import shutil

@@ -29,7 +29,7 @@ TEST_TIMEOUT_SECONDS = 600
 
 def enable_loopback():
     if [name for _, name in socket.if_nameindex()] != ["lo"]:
-        sys.exit("The network namespace has other interfaces than loopback.")
+        sys.exit("The network namespace has interfaces other than loopback.")
     set_flags, up = 0x8914, 0x1  # SIOCSIFFLAGS, IFF_UP
     with socket.socket() as control:
         fcntl.ioctl(control, set_flags, struct.pack("16sH22x", b"lo", up))

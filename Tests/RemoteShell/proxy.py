@@ -1,4 +1,4 @@
-"""A loopback proxy that records the commands that pass, and can lose or hold a reply."""
+"""A loopback proxy that records commands, and can drop or withhold a reply."""
 
 import contextlib
 import socket

@@ -1,6 +1,6 @@
 """Turns an answer into the form that is compared.
 
-Values, the types of numbers, error codes, messages and labels count, and so does the order of fields in stored documents.
+Values, the types of numbers, error codes, messages and labels are compared, and so is the order of fields in stored documents.
 What varies between two runs of a real server is removed: times, generated IDs, addresses, and the order of results that
 no sort determines. `explain` is reduced to the fields in PLAN_FIELDS; that of an aggregation to the targeted shards.
 """
@@ -45,7 +45,7 @@ def comparable(step, answer):
     if "explain" in step.command and reply["ok"]:
         return masked(targeted_shards(reply) if step.kind == "targets" or is_aggregation(step.command) else plan(reply))
     if "cursor" in reply:
-        # The order of fields is part of a stored document, but not of the server's own.
+        # The order of fields is significant in a stored document, but not in one that the server generates.
         is_stored = step.database != "config" and ("find" in step.command or "aggregate" in step.command)
         documents = [text(document, sort_keys=not is_stored) for document in reply["cursor"]["firstBatch"]]
         reply["cursor"] = reply["cursor"] | {"firstBatch": documents if is_sorted(step.command) else sorted(documents)}
@@ -106,7 +106,7 @@ def masked(value):
 
 
 def is_given(value):
-    """Scenarios use dates before 2020, so that they can be told from those of a server's clock."""
+    """Scenarios use dates before 2020, so that they can be distinguished from those of a server's clock."""
     return isinstance(value, datetime.datetime) and value.year < 2020
 
 

@@ -55,7 +55,7 @@ class Generator:
     def set_up(self):
         self.emit({"enableSharding": self.database, "primaryShard": self.choose(SHARD_NAMES)}, "admin", "! ")
         self.emit({"create": "c"}, mark="! ")
-        # With a document in it, the collection starts as one chunk. The server deals out hashed chunks in random order.
+        # With a document in it, the collection starts as one chunk. The server distributes hashed chunks in random order.
         self.emit({"insert": "c", "documents": [self.new_document()]}, mark="! ")
         indexes = [key for key in (self.key, self.choose(INDEXES)) if key and key != {"_id": 1}]
         if indexes:
@@ -243,7 +243,7 @@ class Generator:
         return bound
 
     def move(self, bound=None, waits=False):
-        """After a move that leaves orphans there is no other one, because it could wait 15 minutes for their deletion."""
+        """No move follows one that leaves orphans, because it could wait 15 minutes for their deletion."""
         if self.has_orphans:
             return
         self.has_orphans = not waits and self.chance(0.5)

@@ -12,7 +12,7 @@ LONG_COMMANDS = {"moveChunk", "moveRange", "movePrimary", "moveCollection", "res
 
 
 class Player:
-    """`shard_ports` has the port of each shard's primary; With `skips_time`, the sandbox's clock is moved instead of waited for."""
+    """`shard_ports` has the port of each shard's primary. With `skips_time`, the sandbox's clock is advanced instead of sleeping."""
 
     def __init__(self, port, shard_ports, skips_time=False):
         self.port, self.shard_ports, self.skips_time = port, shard_ports, skips_time

@@ -1,4 +1,4 @@
-"""Reads a scenario: one step a line, with commands in Extended JSON.
+"""Reads a scenario: one step per line, with commands in Extended JSON.
 
     shop {"count":"items"}                  the whole reply is compared
     shop ~ {"collStats":"items"}            only ok, code, errmsg and the names of the fields

@@ -1,4 +1,4 @@
-"""The base of the tests, each of which has a sandbox of its own."""
+"""The base class of the tests. Each test gets its own sandbox."""
 
 import signal
 import time

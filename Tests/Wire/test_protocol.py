@@ -1,4 +1,4 @@
-"""Messages, valid and not, on raw sockets."""
+"""Valid and invalid messages on raw sockets."""
 
 import random
 import struct
