@@ -5,7 +5,7 @@ import QueryLanguage
 import ShardCluster
 import SimKernel
 
-/// Keeps the port's sockets and the attempt's connections in agreement.
+/// Keeps the port's sockets and the attempt's connections in sync.
 ///
 /// Opening and closing are only recorded together with a command, and `ping` is answered here, so an idle client adds
 /// nothing to the journal.
@@ -63,7 +63,7 @@ struct ConnectionLedger {
         return CommandError.badValue("In a lab, a command may be nested \(BSONLimits.depth) levels deep at most.").reply
     }
 
-    /// Takes the result of a batch; nil if it is unknown.
+    /// Applies the result of a batch, which is nil if the outcome is unknown.
     mutating func finish(_ batch: [ExternalEvent], with result: ExternalResult?) {
         guard let result else {
             closeAll()
@@ -73,7 +73,7 @@ struct ConnectionLedger {
             for case .command(let number, _, _) in batch {
                 answer(number, CommandError.illegalOperation(refusal).reply)
             }
-            // No time can pass for the commands that were waiting already.
+            // Time cannot advance, so the commands that were already waiting would never finish.
             if nextWait != nil { closeAll() }
             return
         }

@@ -20,7 +20,7 @@ package final class DriverPort: WireBackend, @unchecked Sendable {
     /// Set once, by `init`.
     private var listener: WireListener?
 
-    /// Listens on return; port 0 is any free one. Commands wait until `start`.
+    /// Starts listening; port 0 selects any free port. Commands wait until `start`.
     package init(port: Int) throws(ListenError) {
         // Drivers always see a healthy router. When the attempt's router is down, their commands notice it.
         let router: [NodeDescription] = Sandbox(SandboxConfiguration(shards: 1), seed: 0)

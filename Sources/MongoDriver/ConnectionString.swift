@@ -13,7 +13,7 @@ struct ConnectionString: Sendable, Equatable {
     private static let secretOptions: Set<String> = [
         "tlscertificatekeyfilepassword", "sslclientcertificatekeypassword", "authmechanismproperties",
     ]
-    /// Without the first, libmongoc gives up on a command after five minutes, which a resharding exceeds.
+    /// Without `socketTimeoutMS`, libmongoc times out after five minutes, which is too short for resharding.
     private static let defaults: [String] = ["socketTimeoutMS=2000000000", "appName=shardlab"]
 
     init(_ text: String) throws(RemoteError) {

@@ -110,7 +110,7 @@ final class DriverClient: @unchecked Sendable {
         guard let opened = library.mongoc_client_new_from_uri_with_error(uri, &error) else {
             throw DriverFailure(error, wasSent: false)
         }
-        // In version 2, codes of servers have a domain of their own.
+        // In version 2, server error codes have a separate domain.
         _ = library.mongoc_client_set_error_api(opened, 2)
         client = opened
         return opened

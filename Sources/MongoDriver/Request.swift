@@ -4,7 +4,7 @@ import LabShell
 import SimKernel
 import Synchronization
 
-/// A command on its way through a client's queue, while the shell waits and watches for Control-C.
+/// A command that is queued or running on a client, while the shell waits and checks for Control-C.
 final class Request: Sendable {
     struct Answer: Sendable {
         let reply: BSONDocument

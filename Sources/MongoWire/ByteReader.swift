@@ -1,6 +1,6 @@
 import BSON
 
-/// Reads the parts of a message. Each method returns nil where the bytes end too early.
+/// Reads the parts of a message. Each method returns nil if the data is truncated.
 struct ByteReader {
     private let bytes: UnsafeRawBufferPointer
     private var position: Int
@@ -22,14 +22,14 @@ struct ByteReader {
         take(MemoryLayout<Value>.size).map { Value(littleEndian: $0.loadUnaligned(as: Value.self)) }
     }
 
-    /// Bytes that start with their own length, including that length.
+    /// Length-prefixed bytes, including the prefix.
     mutating func sized() -> UnsafeRawBufferPointer? {
         var ahead: ByteReader = self
         guard let length: Int32 = ahead.integer(), length >= 5 else { return nil }
         return take(Int(length))
     }
 
-    /// UTF-8 up to a zero byte.
+    /// A null-terminated UTF-8 string.
     mutating func cString() -> String? {
         guard let end = bytes[position...].firstIndex(of: 0) else { return nil }
         defer { position = end + 1 }

@@ -8,7 +8,7 @@ package enum Compressor: UInt8, Sendable, CaseIterable {
     /// As in hello's `compression`.
     package var name: String { self == .zlib ? "zlib" : "noop" }
 
-    /// Deflate cannot do better.
+    /// The maximum compression ratio of deflate.
     private static let maxRatio = 1_032
 
     /// Appends exactly `count` bytes.
@@ -29,7 +29,7 @@ package enum Compressor: UInt8, Sendable, CaseIterable {
         guard status == Z_OK, written == count else { throw .badCompression }
     }
 
-    /// Nil if zlib has no memory.
+    /// Nil if zlib runs out of memory.
     func compress(_ input: [UInt8]) -> [UInt8]? {
         guard self == .zlib else { return input }
         var written: uLongf = compressBound(uLong(input.count))

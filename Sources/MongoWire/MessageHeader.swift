@@ -1,12 +1,12 @@
 import BSON
 
-/// Bounds of the wire protocol, as hello announces them.
+/// The limits of the wire protocol, as hello reports them.
 package enum WireLimits {
     package static let messageBytes = 48_000_000
     /// A stored document may have 16 MiB; the server allows 16 KiB more for the command or statement around it.
     package static let documentBytes = BSONLimits.documentBytes + 16 * 1_024
     package static let documentsInSequence = 100_000
-    /// `bulkWrite` has two.
+    /// `bulkWrite` needs two document sequences.
     package static let sequences = 2
 }
 
@@ -21,7 +21,7 @@ enum OpCode: Int32 {
 package struct MessageHeader: Sendable, Hashable {
     package static let byteCount = 16
 
-    /// Of the whole message.
+    /// The length of the whole message.
     package let length: Int
     let requestID: Int32
     let responseTo: Int32

@@ -9,7 +9,7 @@ struct ExternalTests {
         .command(1, database: "shop", ["insert": "items", "documents": [["_id": .int32(id)]]])
     }
 
-    @Test("They are stored, shown as one entry, and do not outdate a page")
+    @Test("They are stored, shown as one entry, and do not make a page stale")
     func stored() async throws {
         let shop = try Shop()
         defer { shop.remove() }

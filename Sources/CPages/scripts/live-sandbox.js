@@ -1,4 +1,4 @@
-// Keeps the page of `shardlab sandbox --web` up to date, by loading it again and changing what differs.
+// Keeps the page of `shardlab sandbox --web` up to date by fetching it again and patching the differences.
 import { morph } from './morph.js'
 import { showScene } from './tween.js'
 

@@ -14,7 +14,7 @@ struct ExternalConnection: Sendable {
 extension SessionState {
     var waitingConnections: Int { connections.count(where: \.isWaiting) }
 
-    /// Ends its login. A command that is under way continues.
+    /// Logs the connection out. A command in progress continues.
     mutating func close(connection number: Int) {
         guard let index = connections.firstIndex(where: { $0.number == number }) else { return }
         sandbox.close(connections.remove(at: index).client)

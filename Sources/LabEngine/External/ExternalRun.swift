@@ -10,7 +10,7 @@ struct ExternalRun: Sendable {
     var isUndoable = false
     /// The invariants that it has broken.
     var broken: [Effect] = []
-    /// Those of the last input only.
+    /// The replies to the last input only.
     var replies: [ExternalReply] = []
 
     private var applications: [String] = []

@@ -33,7 +33,7 @@ struct UndoHistory: Sendable {
     /// Adds a further change to the last input.
     mutating func extendLast(from state: SessionState, to present: SessionState) {
         guard let last = states.last, let size = sizes.last else { return }
-        // The kept state cannot hold more than all of its data.
+        // A saved state cannot retain more bytes than its total data size.
         let added: Int = present.replacedBytes(since: state)
         sizes[sizes.count - 1] = max(size, min(size + added, Int(last.sandbox.storedBytes)))
     }

@@ -21,7 +21,7 @@ package struct SessionState: Sendable {
     /// Numbers of the step's shown commands that have been run.
     var ranLines: Set<Int> = []
     var invariants = InvariantMonitor([])
-    /// Those of the driver port, oldest first.
+    /// The driver port's connections, oldest first.
     var connections: [ExternalConnection] = []
     /// The shell that runs checks; it has the lab's variables and database and what set-ups declare, but nothing of the
     /// learner's.

@@ -7,7 +7,7 @@ package struct Exchange: Sendable {
     /// As it was typed.
     package let text: String
     package let effects: [Effect]
-    /// Whether it stands for all external commands between two typed inputs.
+    /// Whether this entry represents all external commands between two typed inputs.
     package var isExternal = false
 
     /// The text of the step's line that this input ran.

@@ -64,7 +64,7 @@ extension Session {
     /// The inputs that are not in the journal after its first `count` lines; nil if it has other inputs there.
     ///
     /// A browser may send a form twice, and the server may stop between a form's inputs. Nothing follows a refused input.
-    /// External commands do not outdate a page.
+    /// External commands do not make a page stale.
     fileprivate func remaining(of inputs: [TypedInput], after count: Int) -> [TypedInput]? {
         guard (0...journal.lines.count).contains(count) else { return nil }
         var rest = inputs[...]

@@ -10,7 +10,7 @@ package enum ClientEvent: Sendable, Hashable {
     case closed(ClientID)
 }
 
-/// A command from a connection, which has at most one under way.
+/// A command from a connection, which has at most one in progress.
 package struct ClientCommand: Sendable, Hashable {
     package let client: ClientID
     package let node: NodeAddress

@@ -59,7 +59,7 @@ extension Sandbox {
     /// Why a command cannot start.
     mutating func refusal(of command: BSONDocument) -> CommandError? {
         guard now - start <= configuration.lifeLimit else { return tooOld }
-        // Deleting documents must lift a refusal at once.
+        // Writes must be accepted again as soon as documents are deleted.
         if memory.stored > configuration.memoryLimitBytes { measureMemory() }
         return (try? checkMemory(for: command)) == nil ? tooLarge : nil
     }

@@ -7,7 +7,7 @@ package import SimKernel
 /// A command of an external client that has no answer yet.
 struct ParkedCommand: Sendable {
     enum State: Sendable {
-        /// Its node is silent.
+        /// The command's node is not responding.
         case undelivered(ClientCommand)
         case running(OperationID)
         /// The reply, or with nil the end of the connection, arrives at that time.

@@ -28,7 +28,7 @@ extension Sandbox {
         cluster.openConnection(client, application: application, nonce: nonce)
     }
 
-    /// A command that is under way continues, and its reply is dropped.
+    /// A command in progress continues, and its reply is dropped.
     package mutating func close(_ client: ClientID) {
         cluster.closeConnection(client)
         parked = parked.compactMap { $0.client == client ? $0.abandoned : $0 }

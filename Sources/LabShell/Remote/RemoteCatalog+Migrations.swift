@@ -22,7 +22,7 @@ extension RemoteCatalog {
         return Self.moves(in: try config("changelog", where: ["what": ["$in": kinds]], sort: ["time": 1]))
     }
 
-    /// A shard gives one range at a time, so an entry belongs to the latest start of its donor.
+    /// A shard donates one range at a time, so an entry belongs to its donor's most recently started migration.
     static func moves(in log: [BSONDocument]) -> [Move] {
         var moves: [Move] = []
         var latest: [String: Int] = [:]

@@ -31,7 +31,7 @@ package struct RemoteCatalog {
 
     package init(_ cluster: any RemoteCluster) { self.cluster = cluster }
 
-    /// The shards in the order in which they were added, without their figures.
+    /// The shards in the order in which they were added, without their statistics.
     package func shardList() throws(ShellError) -> [Shard] {
         guard try command(["hello": 1], on: "admin")["msg"]?.string == "isdbgrid" else {
             throw ShellError(
@@ -128,6 +128,6 @@ package struct RemoteCatalog {
 }
 
 extension BSONValue? {
-    /// A figure of a reply, which may be of any number type; 0 if it is missing.
+    /// A numeric field of a reply, of any number type; 0 if it is missing.
     var count: Int64 { self?.double.flatMap { Int64(exactly: $0.rounded()) } ?? 0 }
 }

@@ -8,7 +8,7 @@ package import SimKernel
 package protocol RemoteCluster: AnyObject {
     /// The first connection's string, without its password.
     var address: String { get }
-    /// A clock that never goes back.
+    /// A monotonic clock.
     var now: Micros { get }
     /// Milliseconds since 1970.
     var date: Int64 { get }

@@ -7,7 +7,7 @@ package final class RemoteShell {
     package let cluster: any RemoteCluster
     private var shell: Shell
 
-    /// A step limit would end a long script halfway; Control-C is there for endless ones.
+    /// A step limit would abort a long script halfway; Control-C stops infinite loops.
     private static let limits = ShellLimits(
         steps: 1 << 50, outputBytes: ShellLimits.command.outputBytes, objects: ShellLimits.command.objects)
     private static let completionTimeout: Micros = .seconds(2 as Int64)
@@ -29,7 +29,7 @@ package final class RemoteShell {
 
     package var variableNames: [String] { shell.variableNames }
 
-    /// Evaluates an input, once. What it did before an error or a `StopRequest` stays.
+    /// Evaluates an input exactly once. Changes made before an error or a `StopRequest` are not rolled back.
     ///
     /// - Parameter show: receives each output at once; without it the result has them.
     package func run(_ source: String, show: ((Output) -> Void)? = nil) -> ShellResult {

@@ -75,7 +75,7 @@ struct SandboxPointer {
         try sandbox.pointee.call(method, arguments)
     }
 
-    /// The same for figures that the shell itself reads; nil if the platform refuses.
+    /// `call` for values that the shell itself reads; nil if the call fails.
     func fact(_ method: String, _ arguments: [BSONValue] = []) -> BSONValue? { try? call(method, arguments) }
 
     func wait(_ span: Micros, eachSecond: ((borrowing Sandbox) -> Bool)?) throws(CommandError) {

@@ -10,14 +10,14 @@ enum World {
     case sandbox(SandboxPointer)
     case remote(any RemoteCluster)
 
-    /// The shell's values may take this much beside a real cluster.
+    /// The memory limit for the shell's values when connected to a real cluster.
     private static let remoteMemoryBytes: Int64 = 1 << 30
 
     var simulation: SandboxPointer? { if case .sandbox(let sandbox) = self { sandbox } else { nil } }
 
     var remote: (any RemoteCluster)? { if case .remote(let cluster) = self { cluster } else { nil } }
 
-    /// A clock that never goes back.
+    /// A monotonic clock.
     var now: Micros {
         switch self {
         case .sandbox(let sandbox): sandbox.now

@@ -9,7 +9,7 @@ final class InputBuffer {
         case end
     }
 
-    /// Nil to wait for as long as it takes.
+    /// Nil to wait indefinitely.
     var timeoutMs: Int32?
 
     private let descriptor: Int32

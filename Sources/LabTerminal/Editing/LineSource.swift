@@ -18,7 +18,7 @@ protocol LineSource: AnyObject {
     func addToHistory(_ input: String)
     /// Shows this output while waiting for a line.
     func allow(_ interjection: Interjection)
-    /// Forgets lines that were pasted or typed ahead.
+    /// Discards lines that were pasted or typed ahead.
     func discardTypeahead()
 }
 

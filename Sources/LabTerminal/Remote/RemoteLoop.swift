@@ -40,7 +40,7 @@ struct RemoteLoop {
         if !line.allSatisfy(\.isWhitespace) { try display.echo(Secrets(in: line).redacted, prompt: prompt) }
     }
 
-    /// False when the line asks to leave.
+    /// Returns false if the line exits the shell.
     private mutating func handle(_ line: String, promptWidth: Int?, depth: Int) throws -> Bool {
         let typed = TypedLine(line)
         switch typed {
@@ -67,7 +67,7 @@ struct RemoteLoop {
         try display.problem(message)
     }
 
-    /// Handles a script's inputs up to the first that fails. False when one asks to leave.
+    /// Runs a script's inputs up to the first that fails. Returns false if one exits the shell.
     private mutating func play(script path: String, depth: Int) throws -> Bool {
         let reader: InputReader
         do throws(TerminalError) {

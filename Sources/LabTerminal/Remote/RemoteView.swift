@@ -3,7 +3,7 @@ import LabShell
 import LabViews
 import SystemIO
 
-/// Answers the words that show something of a real cluster. They only read.
+/// Handles the read-only session commands, such as `:topology`, on a real cluster.
 struct RemoteView {
     let shell: RemoteShell
     let surface: Surface

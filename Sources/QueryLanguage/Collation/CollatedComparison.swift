@@ -11,7 +11,7 @@ package struct CollatedComparison: Sendable {
 
     func holds(_ value: BSONValue?) -> Bool {
         var ignored: Int?
-        // Patterns ignore the collation.
+        // Regular expressions ignore the collation.
         guard case .isIn(let keys, let patterns) = keyed else {
             return keyed.holds(value.map(collation.key), offset: &ignored)
         }
@@ -40,7 +40,7 @@ extension MatchNode {
         }
     }
 
-    /// An expression stands for each condition that the keys say nothing about.
+    /// Each condition that the keys cannot decide is replaced by an expression.
     fileprivate func keyed(by collation: Collation) -> MatchNode {
         replacingFields { path, predicate in
             predicate.keyed(by: collation).map { .field(path, $0) } ?? .expression(.constant(true))

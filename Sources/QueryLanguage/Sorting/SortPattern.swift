@@ -62,7 +62,7 @@ package struct SortPattern: Sendable {
         return found.rows.map(key(values:)).min() ?? .lowest
     }
 
-    /// The key of one value per field.
+    /// The sort key for these values, one per field.
     func key(values: [BSONValue]) -> KeyString {
         KeyString(collation.keys(values), directions: fields.map { $0.isDescending ? -1 : 1 })
     }

@@ -48,7 +48,7 @@ package struct UpdateDescription {
     var removed: [Path] = []
     var truncated: [(path: Path, count: Int)] = []
 
-    /// Nil where the server reports a replacement: for one, and for a pipeline whose changes are larger than its result.
+    /// Nil if the server reports a `replace` event: for a replacement, or a pipeline whose diff exceeds its result.
     package init?(from old: BSONDocument, to new: BSONDocument, style: UpdateStyle) {
         switch style {
         case .replacement: return nil

@@ -119,7 +119,7 @@ extension Cluster {
     private func zoneDocument(of zone: ZoneRange) -> BSONDocument {
         let name = BSONValue.string(zone.namespace.text)
         let min = BSONValue.document(zone.range.min.document)
-        // Derived from the range, so that adding a zone draws no ID from the cluster's clock.
+        // Derived from the range, so that adding a zone does not consume an ID from the cluster's clock.
         let identity: BSONValue = [name, min]
         let id = ObjectID(high: UInt64(bitPattern: HashedKey.hash(identity)), low: 0)
         return [

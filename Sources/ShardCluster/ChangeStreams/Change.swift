@@ -26,7 +26,7 @@ package struct DefinitionChange: Sendable {
     let kind: Kind
     /// The event's `operationDescription`.
     var description: BSONDocument?
-    /// Of a collection that is no longer stored under the entry's name.
+    /// The UUID of a collection that is no longer stored under the entry's name.
     var uuid: [UInt8]?
     var newName: Namespace?
     /// Further fields of an expanded event.

@@ -9,7 +9,7 @@ struct CommittedEntries {
         var time: BSONTimestamp
     }
 
-    /// Those that have entries left.
+    /// The readers that have entries left.
     private var readers: [Reader] = []
     /// No shard can commit further entries up to this time.
     let end: BSONTimestamp
@@ -40,7 +40,8 @@ struct CommittedEntries {
 }
 
 extension Cluster {
-    /// The entries from the time of a stream's position on. One shard's uncommitted write holds back the later ones of all.
+    /// The entries from a stream's position onward. An uncommitted write on one shard delays later writes on all
+    /// shards.
     func committedEntries(for stream: ChangeStream) throws(CommandError) -> CommittedEntries {
         var oplogs = [catalogChanges]
         var end = clock.latest

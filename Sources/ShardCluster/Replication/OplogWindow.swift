@@ -8,12 +8,13 @@ extension ClusterRules {
 }
 
 extension Member {
-    /// It needs an initial sync, because no oplog reaches back to its last entry.
+    /// The member needs an initial sync, because no oplog reaches back to its last entry.
     var isTooStale: Bool { role == .recovering && !election.isInMaintenance }
 }
 
 extension Cluster {
-    /// What the oplog of a disturbed set keeps beyond its size: the commit point, as on a server, and the entries of members
+    /// During a fault the oplog may exceed its size to keep the commit point, as on a server, and the entries for
+    /// members
     /// that are fetching, since here one large command could overtake them.
     func oldestNeededPoint(on shard: ShardID) -> OpTime? {
         guard rules.keepsStaleMembersRecovering else { return nil }

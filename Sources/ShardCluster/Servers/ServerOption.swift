@@ -10,7 +10,7 @@ struct ServerOption: Sendable {
     let kind: Kind
     let programs: [ServerProgram]
 
-    /// The only number that may have a fraction.
+    /// Only one numeric option accepts a fractional value.
     var takesFraction: Bool { name == "wiredTigerCacheSizeGB" }
 
     static func named(_ name: String, of program: ServerProgram) -> ServerOption? {

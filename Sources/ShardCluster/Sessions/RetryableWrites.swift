@@ -14,7 +14,7 @@ struct RunningStatement: Sendable {
     /// Most statements write once.
     private(set) var first: Written?
     private(set) var others: [Written] = []
-    /// It has moved a document to another shard, which servers do in a transaction.
+    /// Whether the statement moved a document to another shard, which servers do in a transaction.
     var becameTransaction = false
 
     init(id: StatementID) { self.id = id }

@@ -16,7 +16,7 @@ extension Cluster {
         clients.totalOpened += 1
     }
 
-    /// Ends the login. Sessions, transactions and cursors live on, since drivers continue them on other connections.
+    /// Logs the client out. Sessions, transactions and cursors remain, since drivers use them on other connections.
     package mutating func closeConnection(_ client: ClientID) { clients.close(client) }
 
     /// What `failCommand` did to the client's last command. It is returned only once.

@@ -24,7 +24,7 @@ extension CommandTable {
 }
 
 extension Cluster {
-    /// It is stored for a client that has not logged in yet.
+    /// Limited because the message is stored before the client has authenticated.
     private static let maxFirstMessageBytes = 16 * 1_024
 
     fileprivate mutating func saslStart(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {

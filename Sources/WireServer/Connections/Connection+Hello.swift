@@ -14,7 +14,7 @@ extension WireCommand {
     }
 }
 
-/// hello is answered on wall time and without the backend.
+/// hello is answered in wall-clock time and without the backend.
 extension Connection {
     func startHello(_ command: WireCommand, _ envelope: Envelope) {
         registry.applyUpdate()

@@ -5,7 +5,7 @@ import NIOCore
 import ShardCluster
 import Synchronization
 
-/// A client's socket. It has one request under way, and reads no further than the next one.
+/// A client's socket. It handles one request at a time, and reads at most one request ahead.
 final class Connection: ChannelDuplexHandler, @unchecked Sendable {
     // Only the network thread uses it.
     typealias InboundIn = ByteBuffer

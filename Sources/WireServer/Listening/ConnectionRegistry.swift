@@ -77,7 +77,7 @@ final class ConnectionRegistry: @unchecked Sendable {
         }
     }
 
-    /// Over the limit, closes the connections that hold much and have been inactive the longest.
+    /// When over the limit, closes the connections with large buffers that have been idle the longest.
     func addBufferedBytes(_ count: Int) {
         bufferedBytes += count
         guard count > 0, bufferedBytes > ListenerLimits.bufferedBytes else { return }

@@ -40,7 +40,7 @@ struct ListeningSocket: Sendable {
         self.port = Int(bound[2]) << 8 | Int(bound[3])
     }
 
-    /// Sockets on adjacent ports. With port 0 they start at any port.
+    /// Sockets on consecutive ports. With port 0 they start at any free port.
     static func adjacent(_ count: Int, host: String, from port: Int) throws(ListenError) -> [ListeningSocket] {
         for _ in 0..<(port == 0 ? 100 : 0) {
             if let sockets = try? open(count, host: host, from: 0) { return sockets }

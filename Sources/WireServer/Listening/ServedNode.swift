@@ -25,7 +25,7 @@ final class ServedNode {
 
     var topologyVersion: BSONDocument { ["processId": .objectID(processID), "counter": .int64(counter)] }
 
-    /// Whether a client that sent this `topologyVersion` knows the present state.
+    /// Whether a client that sent this `topologyVersion` knows the current state.
     func isCurrent(_ version: BSONDocument) -> Bool {
         version["processId"] == .objectID(processID) && version["counter"]?.int64 == counter
     }

@@ -32,9 +32,9 @@ package final class WireListener: Sendable {
     private let update = Mutex(Update())
     private let registry: ConnectionRegistry
 
-    /// Listens on adjacent ports when it returns.
+    /// Starts listening on consecutive ports.
     ///
-    /// - Parameter port: the first node's; 0 for any.
+    /// - Parameter port: the first node's port; 0 for any free port.
     package init(
         backend: any WireBackend, host: String = "127.0.0.1", port: Int, nodes: [NodeDescription]
     ) throws(ListenError) {
@@ -75,7 +75,7 @@ package final class WireListener: Sendable {
         if closingConnections { onLoop { $0.closeConnections() } }
     }
 
-    /// Closes the ports and all connections. On other threads than the network's, the ports are free on return.
+    /// Closes the ports and all connections. Unless called on the network thread, it waits until the ports are free.
     package func close() {
         let registry: ConnectionRegistry = registry
         let closed: EventLoopFuture<Void> = Self.loop.flatSubmit { registry.close() }

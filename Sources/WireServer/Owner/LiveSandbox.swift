@@ -27,7 +27,7 @@ struct LiveSandbox {
     static let maxSnapshots = 32
 
     var current: ClockedSandbox
-    /// Whether a saved copy's clock stands still until it is restored.
+    /// Whether a saved copy's clock is paused until it is restored.
     let hasFixedDate: Bool
     private var snapshots: [String: ClockedSandbox] = [:]
     /// What has to go to the listener.

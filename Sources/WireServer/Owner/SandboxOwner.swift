@@ -29,9 +29,9 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
 
     private let options: Options
     private let queue = DispatchQueue(label: "sandbox")
-    /// Running and queued.
+    /// The number of running and queued jobs.
     private let jobs = Atomic<Int>(0)
-    // Only the queue uses the rest.
+    // The remaining properties are only accessed on `queue`.
     private var live: LiveSandbox
     private var listener: WireListener?
     private let timer: any DispatchSourceTimer
@@ -108,7 +108,7 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
         run { $0.catchUpSnapshots() }
     }
 
-    /// Runs a job that has been counted, and sends what it has caused.
+    /// Runs a job that is already counted in `jobs`, and sends its output.
     private func run<Value>(_ body: (inout LiveSandbox) -> Value) -> Value {
         live.catchUp()
         let value: Value = body(&live)
@@ -145,7 +145,7 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
 }
 
 extension ClientEvent {
-    /// Whether it is usually quick, and never changes what hello says.
+    /// Whether the command is usually fast and never changes the reply to hello.
     fileprivate var isRoutine: Bool {
         guard case .command(let command) = self else { return true }
         guard command.document.bytes.count <= 1 << 20, let definition = CommandTable.definition(of: command.document)

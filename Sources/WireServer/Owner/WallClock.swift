@@ -1,6 +1,6 @@
 import SimKernel
 
-/// The virtual time that corresponds to the present moment.
+/// The virtual time that corresponds to the current wall-clock time.
 struct WallClock {
     private var base: Micros
     private var baseInstant: ContinuousClock.Instant = .now

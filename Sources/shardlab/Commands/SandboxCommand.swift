@@ -95,7 +95,7 @@ struct SandboxCommand: ParsableCommand {
     }
 }
 
-/// Catches SIGINT and SIGTERM from its creation on.
+/// Catches SIGINT and SIGTERM as soon as it is created.
 private struct StopSignals {
     private let received = DispatchSemaphore(value: 0)
     private let sources: [any DispatchSourceSignal]

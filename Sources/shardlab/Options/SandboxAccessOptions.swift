@@ -8,7 +8,7 @@ import ShardCluster
 struct SandboxAccessOptions: ParsableArguments {
     private static let passwordVariable = "SHARDLAB_PASSWORD"
 
-    @Option(help: "The IP address to listen on. Any other than loopback requires --user and a password.")
+    @Option(help: "The IP address to listen on. A non-loopback address requires --user and a password.")
     var host = "127.0.0.1"
 
     @Option(help: "Require a login, and create this user with the role root.")

@@ -100,7 +100,7 @@ struct ExternalCommandTests {
         #expect(session.handle(.external([Self.find])) == [.output("1 command from till: 1 find.")])
     }
 
-    @Test("Those between two typed inputs are one step of undo, which closes the connections")
+    @Test("Commands between two typed inputs are one undo step, and undo closes the connections")
     func undo() throws {
         var session: Session = try Self.session()
         session.send(Self.open, Self.insert(1))

@@ -27,7 +27,7 @@ package struct PoolSettings: Sendable, Hashable {
     /// Between server checks while a request waits for a server: the drivers' minHeartbeatFrequencyMS.
     static let minHeartbeatInterval: Micros = .milliseconds(500)
 
-    /// - Parameter available: the size that stands for `maxPoolSize: 0`, with which a driver has no limit.
+    /// - Parameter available: the size to use for `maxPoolSize: 0`, which means unlimited in drivers.
     /// - Throws: BadValue (2), TypeMismatch (14).
     init(_ options: Options, available: Int = .max) throws(CommandError) {
         if let size = try options.integer("maxPoolSize") {

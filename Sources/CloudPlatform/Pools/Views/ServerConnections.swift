@@ -4,7 +4,7 @@ extension Platform {
     /// The default of `net.maxIncomingConnections`.
     private static let maxIncomingConnections: Int64 = 1_000_000
 
-    /// `connections` of serverStatus: those of the pools to a host, and the one that asks.
+    /// `connections` of serverStatus: the pools' connections to a host, plus the caller's own.
     package func connections(to host: String) -> BSONDocument {
         var (current, created, active): (Int64, Int64, Int64) = (1, 1, 1)
         for client in pools.clients {

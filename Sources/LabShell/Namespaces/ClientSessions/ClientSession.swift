@@ -57,7 +57,7 @@ struct Connection: Sendable, Hashable {
     var node: String?
     /// As it was opened; `Machine.options(of:)` has the current ones.
     var options = ConnectionOptions()
-    /// Tells connections to the same node apart; 0 for the first.
+    /// Distinguishes connections to the same node; 0 for the first.
     var number = 0
 
     /// What a connection shares with its sessions.

@@ -108,7 +108,7 @@ extension Machine {
         return command
     }
 
-    /// On the default connection and on any router, which changes shard keys only in retryable writes.
+    /// True for the default connection and for routers, which change shard keys only in retryable writes.
     private var hasImplicitSession: Bool {
         guard let node = connection.node else { return true }
         guard world.rules.cluster.changesKeysOnlyWithTransactionNumber,

@@ -71,7 +71,7 @@ let bulkTable = MemberTable(
             let filter: BSONValue = try machine.bson(of: call[0], at: call.span)
             return try machine.object(.bulkSelection(BulkSelection(bulk: bulk, fields: ["filter": filter])))
         },
-        Method("execute", [.document("writeConcern").optional], .writes, "Sends the writes, once.") {
+        Method("execute", [.document("writeConcern").optional], .writes, "Sends the writes. Can only be called once.") {
             (machine, call) throws(Interruption) in
             var builder: BulkBuilder = try machine.builder(call.receiver, call)
             var options: BSONDocument = ["ordered": .bool(builder.isOrdered)]
@@ -105,11 +105,11 @@ private func option(_ name: String, _ parameters: [Parameter], _ summary: String
 let bulkFindTable = MemberTable(
     "bulkFind", "The documents that `bulk.find` has selected",
     [
-        finishing("update", as: "updateMany", field: "update", "Adds an update of all of them."),
-        finishing("updateOne", as: "updateOne", field: "update", "Adds an update of the first."),
-        finishing("replaceOne", as: "replaceOne", field: "replacement", "Adds a replacement of the first."),
-        finishing("delete", as: "deleteMany", "Adds a deletion of all of them."),
-        finishing("deleteOne", as: "deleteOne", "Adds a deletion of the first."),
+        finishing("update", as: "updateMany", field: "update", "Updates all matching documents."),
+        finishing("updateOne", as: "updateOne", field: "update", "Updates the first matching document."),
+        finishing("replaceOne", as: "replaceOne", field: "replacement", "Replaces the first matching document."),
+        finishing("delete", as: "deleteMany", "Deletes all matching documents."),
+        finishing("deleteOne", as: "deleteOne", "Deletes the first matching document."),
         finishing("remove", as: "deleteMany", "The old name of delete."),
         finishing("removeOne", as: "deleteOne", "The old name of deleteOne."),
         option("upsert", [], "Inserts a document if none matches."),

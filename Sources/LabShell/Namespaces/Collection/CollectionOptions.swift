@@ -59,10 +59,10 @@ enum CollectionOptions {
             MethodOption("explain", .flag, "Whether to explain the pipeline instead of running it."),
         ]
 
-    /// Those of `watch` that belong to `$changeStream`.
+    /// The options of `watch` that are passed to `$changeStream`.
     static let changeStreamStage = [
         MethodOption("resumeAfter", .other("a resume token"), "Continues after the event with this `_id`."),
-        MethodOption("startAfter", .other("a resume token"), "The same, but also after an `invalidate`."),
+        MethodOption("startAfter", .other("a resume token"), "Like `resumeAfter`, but also after an `invalidate`."),
         MethodOption("startAtOperationTime", .other("a Timestamp"), "Starts at a cluster time."),
         MethodOption(
             "fullDocument", .choice(["default", "updateLookup", "whenAvailable", "required"]),

@@ -4,7 +4,7 @@ import ShellSyntax
 struct Address {
     var hosts: [String] = []
     var database = "test"
-    /// The set whose primary is looked for.
+    /// The replica set whose primary to connect to.
     var replicaSet: String?
     var options = ConnectionOptions()
 

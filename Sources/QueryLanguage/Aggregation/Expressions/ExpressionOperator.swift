@@ -50,7 +50,7 @@ package struct ExpressionOperator: Sendable {
     /// Whether the server computes calls with constant operands before a pipeline runs.
     var isFolded: Bool { !Self.computedPerDocument.contains(name) }
 
-    /// Whether the operands behind a null or missing one are not evaluated, so that they cannot fail.
+    /// Whether evaluation stops at a null or missing operand, so that later operands cannot fail.
     var endsAtNull: Bool { name == "$concat" || name == "$concatArrays" }
 
     private static let computedPerDocument: Set<String> = [

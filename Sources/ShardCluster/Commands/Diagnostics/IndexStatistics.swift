@@ -14,7 +14,7 @@ struct IndexUse: Sendable {
 extension Cluster {
     /// Counts a query on the indexes that its plans scan.
     ///
-    /// - Parameter plans: Those of the source's parts, if the caller has them.
+    /// - Parameter plans: The plans for the source's parts, if the caller has them.
     mutating func noteIndexUse(of name: Namespace, _ source: ReadSource, _ query: FindQuery, plans: [AccessPlan] = []) {
         let field = query.sort == nil && query.hint == nil ? query.matcher.equalities?.only?.0 : nil
         for (place, part) in source.parts.enumerated() {

@@ -65,7 +65,7 @@ extension Cluster {
 }
 
 extension ServerCommandLine {
-    /// The words, and the main options under their names in a configuration file.
+    /// The arguments, and the main options under their configuration file names.
     fileprivate var document: BSONDocument {
         let address = bindsAll ? "*" : binds.joined(separator: ",")
         var parsed: BSONDocument = ["net": ["bindIp": .string(address), "port": .integer(port)]]

@@ -8,7 +8,7 @@ extension ClusterRules {
 }
 
 extension ReadSource {
-    /// What the latency of explain is calculated from in a replay of older work.
+    /// The basis for the latency of explain when replaying older journals.
     func statisticsOfOrdinaryRead(_ query: FindQuery, command: BSONDocument) throws(CommandError) -> [ReadStatistics] {
         var query = query
         let statement = (command["updates"] ?? command["deletes"])?.array?.first?.document

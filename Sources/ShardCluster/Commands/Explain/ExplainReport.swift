@@ -2,7 +2,7 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-/// The plan of one targeted shard, with its figures if it was run.
+/// The plan of one targeted shard, with its execution statistics if it was run.
 struct ShardExplanation {
     let shard: ShardID
     /// Nil if the collection does not exist.

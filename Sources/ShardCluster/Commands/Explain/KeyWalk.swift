@@ -41,7 +41,7 @@ struct KeyWalk {
     /// Calls `body` for each examined key until it returns false: with its document, or nil if it is outside the bounds.
     /// The result is false if `body` was, and nil if the last key ended the scan.
     ///
-    /// - Parameter distinctFields: After each match, skips the keys that have the same values in so many fields.
+    /// - Parameter distinctFields: After each match, skips the keys with the same values in this many fields.
     func visit(
         _ stored: StoredCollection, distinctFields: Int?, _ budget: StepBudget,
         _ body: (BSONDocument?) throws(CommandError) -> Bool
@@ -91,7 +91,7 @@ struct KeyWalk {
         return .inside
     }
 
-    /// The position behind all keys with a prefix.
+    /// The position after all keys with a prefix.
     private func end(of prefix: ArraySlice<KeyString>) -> KeyString {
         let key = KeyString(bytes: prefix.flatMap(\.bytes))
         return scan.isReverse ? key : key.afterPrefix

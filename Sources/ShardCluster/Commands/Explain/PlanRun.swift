@@ -3,7 +3,7 @@ import QueryLanguage
 
 /// Executes a plan on one shard's data without changing it, and counts what each stage does.
 ///
-/// A work is one step of a scan or one result of a sort, as on the server, which compares plans by their works.
+/// A work unit is one step of a scan or one result of a sort. The server compares plans by this count, `works`.
 final class PlanRun {
     typealias Receiver = (BSONDocument) throws(CommandError) -> Bool
 
@@ -28,7 +28,7 @@ final class PlanRun {
         isFinished = !isInterrupted
     }
 
-    /// Counts a work; false if there is none left.
+    /// Counts one work unit; false if none is left.
     @discardableResult
     private func work() -> Bool {
         if works < maxWorks { works += 1 } else { isInterrupted = true }

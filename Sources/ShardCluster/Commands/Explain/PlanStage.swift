@@ -7,7 +7,7 @@ struct PlanStage {
         case nothing
         case scanCollection(Matcher)
         case scanIndex(IndexScan)
-        /// One key for each value of so many leading fields.
+        /// One key for each distinct value of this many leading fields.
         case scanDistinct(IndexScan, fields: Int)
         case countKeys(IndexScan)
         /// Finds and fetches one document in a single stage.
@@ -18,7 +18,7 @@ struct PlanStage {
         case sort(limit: Int?)
         case skip(Int)
         case limit(Int)
-        /// A projection or SUBPLAN, which changes no figure.
+        /// A projection or SUBPLAN, which does not affect the statistics.
         case pass
         case count(skip: Int, limit: Int)
         case write(ExplainedWrite)
@@ -26,7 +26,7 @@ struct PlanStage {
 
     let name: String
     let action: Action
-    /// What explain shows of the stage, besides its figures.
+    /// What explain shows of the stage, besides its statistics.
     var details = BSONDocument()
     var inputs: [PlanStage] = []
     /// Whether explain shows the inputs. A fast path shows only itself.
@@ -50,7 +50,7 @@ struct PlanStage {
         if case .scanIndex(let scan) = action { [scan] } else { inputs.flatMap(\.scans) }
     }
 
-    /// With figures if the plan was run.
+    /// Includes execution statistics if the plan was run.
     func document(_ figures: StageFigures?) -> BSONDocument {
         var document: BSONDocument = ["stage": .string(name)]
         if let filter = details["filter"] { document.append("filter", filter) }

@@ -6,7 +6,7 @@ import QueryLanguage
 extension ShardPlanner {
     private struct Draft {
         var stage: PlanStage
-        /// The scans whose keys are all that is known of a document; none once it is fetched.
+        /// The scans whose keys supply a document's fields; none once the document is fetched.
         var unfetched: [IndexScan]
 
         func holds(_ fields: [String]) -> Bool { unfetched.allSatisfy { fields.allSatisfy($0.heldFields.contains) } }

@@ -24,7 +24,7 @@ extension PlanStage {
         for (field, intervals) in zip(scan.index.key, scan.intervals) {
             let given = intervals.first ?? .all
             let interval = (field.value.double ?? 1) < 0 ? given.reversed : given
-            // Behind an excluded end, the later fields are set so that all keys with that value are left out.
+            // After an exclusive bound, the later fields are set so that all keys with that value are skipped.
             start.append(field.key, includesStart ? interval.low : interval.high)
             end.append(field.key, includesEnd ? interval.high : interval.low)
             (includesStart, includesEnd) = (includesStart && interval.includesLow, includesEnd && interval.includesHigh)

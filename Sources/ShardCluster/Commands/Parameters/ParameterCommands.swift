@@ -40,7 +40,7 @@ extension Cluster {
         request.document.dropFirst().filter { !CommandArguments.isGeneric($0.key) }.map { ($0.key, $0.value) }
     }
 
-    /// Of the supported parameters routers have only those that cannot be set.
+    /// Routers support only the read-only parameters.
     private static func known(_ name: String, at node: NodeAddress) -> ServerParameter? {
         let parameter = ServerParameter(rawValue: name)
         if case .router = node { return parameter?.isSettable == false ? parameter : nil }

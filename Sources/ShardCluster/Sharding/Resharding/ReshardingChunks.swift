@@ -40,8 +40,8 @@ extension Cluster {
         return zones
     }
 
-    /// Assigns the chunks between these points to the shard that the distribution names, otherwise to the shard of their
-    /// zone, or of all, that has the fewest so far.
+    /// Assigns each chunk between these points to the shard that the distribution names. Otherwise it goes to the shard
+    /// with the fewest chunks so far, within the chunk's zone if it has one.
     mutating func chunks(
         at points: [KeyBound], of pattern: ShardKeyPattern, zones: [ZoneRange], _ distribution: ShardDistribution
     ) -> ChunkMap {

@@ -7,7 +7,8 @@ extension ReshardedData {
     /// The most split points that the documents allow, however many different keys they have.
     var maxSplitPoints: Int { (totals.count + Self.samplesPerChunk - 1) / Self.samplesPerChunk }
 
-    /// Adds split points until there are enough for `chunks`: every tenth of ten sorted samples per chunk, and the last.
+    /// Adds split points until there are enough for `chunks`. Samples ten keys per chunk; uses every tenth and the
+    /// last.
     /// Equal keys count once, so few documents or a frequent key leave too few points.
     func fill(_ points: inout Set<KeyBound>, chunks: Int) {
         guard points.count < chunks - 1 else { return }

@@ -56,7 +56,7 @@ struct IndexFields: Sendable {
         paths = fields.map(\.path)
         self.hash = hash
         self.collation = collation
-        // The fast paths below take strings as they are.
+        // The fast paths below ignore the collation.
         let isSingle = fields.count == 1 && collation.isSimple
         let isAscending = isSingle && !fields[0].isDescending && !fields[0].isHashed
         ascendingName = isAscending ? Array(fields[0].name.utf8) : nil
