@@ -90,6 +90,13 @@ def raise_timeout(*_):
     raise Timeout(f"no result after {TEST_TIMEOUT_SECONDS} s")
 
 
+def interrupt(servers):
+    """A test may catch the exception; then the worker ends after it, because its servers are gone."""
+    for server in servers:
+        server.kill()
+    raise KeyboardInterrupt
+
+
 def run_test(test, client):
     """The outcome and its reason. Each test gets an empty cluster and its own setUpClass, so the selection has no effect."""
     # A transaction that the last test left open would block the drop for a minute.
@@ -112,10 +119,10 @@ def main():
     job = json.load(sys.stdin)
     enable_loopback()
     signal.signal(signal.SIGALRM, raise_timeout)
-    # unittest lets only KeyboardInterrupt through, and the servers must be stopped.
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    signal.signal(signal.SIGTERM, lambda *_: interrupt([]))
     sys.path.insert(0, os.getcwd())
     with real_cluster() if job["real"] else sandbox(job["program"]) as servers, open(job["results"], "a") as results:
+        signal.signal(signal.SIGTERM, lambda *_: interrupt(servers))
         suite = importlib.import_module("test")
         suite.setup()
         context = suite.client_context
