@@ -1,7 +1,6 @@
 """Plays a scenario on a cluster through pymongo. The same code talks to the real server and to the sandbox."""
 
 import concurrent.futures
-import contextlib
 import time
 
 import pymongo
@@ -19,9 +18,7 @@ class Player:
 
     def play(self, scenario):
         """One answer for each step."""
-        with contextlib.ExitStack() as stack:
-            self.client = stack.enter_context(pymongo.MongoClient("127.0.0.1", self.port, retryReads=False))
-            self.shards = {name: stack.enter_context(connect(port)) for name, port in self.shard_ports.items()}
+        with pymongo.MongoClient("127.0.0.1", self.port, retryReads=False) as self.client:
             self.sessions = {}
             return [self.answer(step) for step in scenario.steps]
 
@@ -85,5 +82,9 @@ class Player:
         return {
             "key": entry.get("key"),
             "chunks": [{field: chunk[field] for field in ("min", "max", "shard")} for chunk in chunks],
-            "documents": {name: list(shard[database][collection].find()) for name, shard in self.shards.items()},
+            "documents": {name: self.documents(name, database, collection) for name in sorted(config.shards.distinct("_id"))},
         }
+
+    def documents(self, shard, database, collection):
+        with connect(self.shard_ports[shard]) as client:
+            return list(client[database][collection].find())

@@ -28,7 +28,11 @@ extension Cluster {
         let reply: BSONDocument
         if let id = request.statement(0) {
             let targets = try targets(of: matcher, in: name, request)
-            if let known = try earlierResult(of: id, on: targets)?.reply {
+            let earlier: StatementResult?
+            do throws(CommandError) { earlier = try earlierResult(of: id, on: targets) } catch {
+                throw reported(error, ofWriteTo: name, matching: matcher, request)
+            }
+            if let known = earlier?.reply {
                 var known = known
                 known.append("retriedStmtId", .int32(id.statement))
                 return .reply(success(known), latency: batch.latency)

@@ -17,11 +17,11 @@ extension ShardPlanner {
                 && (takesFirst || $0.isUnique && $0.index.key.count == 1)
         }
         guard let scan = scans.min(by: { $0.index.key.count < $1.index.key.count }) else { return nil }
-        let isSimple = query.projection.map { $0.isSimple && $0.inclusions != nil } ?? true
+        let isSimple = query.projection.map { $0.isSimple && (isByID || $0.inclusions != nil) } ?? true
         guard isSimple, !query.isCount, command["batchSize"] == nil else {
             return isByID ? completed(stages(ofLookUp: scan)) : nil
         }
-        if case .distinct(let field) = query.answer, !isByID || field == path { return nil }
+        if case .distinct(let field) = query.answer, path.text != "_id" || field == path { return nil }
         var details: BSONDocument = [
             "keyPattern": .string(scan.index.key.serverText), "indexName": .string(scan.index.name),
         ]

@@ -35,7 +35,13 @@ struct ShardPlanner {
     }
 
     func accessPlan(hint: BSONValue?) throws(CommandError) -> AccessPlan {
-        try AccessPlan(part.stored, query.matcher, sort: query.sort, hint: hint, limits: query.limits)
+        let plan = try AccessPlan(part.stored, query.matcher, sort: query.sort, hint: hint, limits: query.limits)
+        // A scan of a single key has every order, so the server does not reverse it.
+        guard let scan = plan.scan, scan.isReverse, scan.ranges.count == 1,
+            scan.bounds?.pointFields == scan.index.key.count
+        else { return plan }
+        return try AccessPlan(
+            part.stored, query.matcher, sort: nil, hint: .string(scan.index.name), limits: query.limits)
     }
 
     /// A plan for each index that the query may use.
