@@ -97,6 +97,12 @@ import Testing
         #expect(explain(["filter": ["b": 7], "limit": 2]).documents == 2)
     }
 
+    @Test mutating func findsAHashedValueBehindARange() {
+        fill(Self.ten, ["key": ["a": 1, "b": "hashed"], "name": "ab"])
+        #expect(harness.run(["count": "c", "query": ["a": ["$gt": 7], "b": 7]], in: "t")["n"] == 3)
+        #expect(harness.run(["count": "c", "query": ["a": ["$gt": 7], "b": 8]], in: "t")["n"] == 0)
+    }
+
     @Test mutating func coversFieldsInTheIndex() {
         fill(Self.ten + [["_id": 11, "a": 11]], ["key": ["a": 1, "b": 1], "name": "ab"])
         let shown: BSONDocument = ["filter": ["a": ["$gt": 8]], "projection": ["b": 1, "a": 1, "_id": 0]]

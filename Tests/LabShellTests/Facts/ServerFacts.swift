@@ -62,7 +62,7 @@ extension Fact {
             "\(config).tags.findOne()",
             """
             {
-              _id: { ns: 'test.c', min: { key: 0 } },
+              _id: ObjectId('2b179b6379653d3a00000000'),
               ns: 'test.c',
               min: { key: 0 },
               max: { key: 9 },

@@ -85,6 +85,15 @@ final class IndexScan: Sendable {
             && bounds.fields.allSatisfy { $0.map { $0.intervals.count == 1 } ?? true }
     }
 
+    /// Whether a hashed field behind the ranges has bounds. They are hashes, which a document's values never match, and
+    /// the filter is applied anyway.
+    private var hasLaterHashedBounds: Bool {
+        guard let bounds else { return false }
+        return zip(definition.shape.fields, bounds.fields).dropFirst(bounds.rangedFields).contains {
+            !$0.isOrdered && $1 != nil
+        }
+    }
+
     /// Passes the documents within the bounds to `body` and counts the examined keys, including the one after each
     /// range except at the index's end.
     ///
@@ -95,7 +104,8 @@ final class IndexScan: Sendable {
     ) throws(CommandError) -> Bool {
         var seen: Set<Int64> = []
         var continues = true
-        let checksRest = bounds.map { $0.rangedFields < $0.fields.count } == true && !isMultikey
+        let checksRest =
+            bounds.map { $0.rangedFields < $0.fields.count } == true && !isMultikey && !hasLaterHashedBounds
         let ordered = isReverse ? ranges.reversed() : ranges
         var keys = 0
         defer { statistics.keysExamined += keys }
