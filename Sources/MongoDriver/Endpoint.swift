@@ -1,6 +1,7 @@
 import BSON
 import Dispatch
 import LabShell
+import ShardCluster
 import SimKernel
 
 /// One connection string and its clients.
@@ -25,7 +26,7 @@ final class Endpoint {
     func run(_ command: BSONDocument, database: String, timeout: Micros?) -> BSONDocument {
         var command: BSONDocument = command
         let session: BSONDocument? = command["autocommit"] == nil ? nil : command["lsid"]?.document
-        let isEnd: Bool = ["commitTransaction", "abortTransaction"].contains(command.firstKey)
+        let isEnd: Bool = CommandTable.definition(of: command)?.traits.contains(.controlsTransaction) == true
         if let session, let number = command["txnNumber"] {
             if transactions[session]?.number != number { transactions[session] = (number, nil) }
             if isEnd, let token = transactions[session]?.recoveryToken { command["recoveryToken"] = token }

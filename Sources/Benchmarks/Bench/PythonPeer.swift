@@ -15,7 +15,7 @@ struct PythonPeer {
         return BenchResult.Peer(name: "\(library) \(words[1]), \(work)", value: value)
     }
 
-    var absence: String { PythonScript.absence(of: library) }
+    var absence: String { PythonScript.missingLibraryMessage(for: library) }
 }
 
 extension PythonPeer {

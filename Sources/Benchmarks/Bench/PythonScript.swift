@@ -13,7 +13,7 @@ struct PythonScript {
         }
     }
 
-    static func absence(of library: String) -> String {
+    static func missingLibraryMessage(for library: String) -> String {
         "\(library) not found (pip install \(library), or set SHARDLAB_PYTHON to another interpreter)"
     }
 

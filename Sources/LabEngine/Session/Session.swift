@@ -29,7 +29,10 @@ package struct Session: Sendable {
     var current = 0
     /// States before each input of this step that changed something.
     var undoHistory = UndoHistory()
-    var externalRun = ExternalRun()
+    var externalRun: ExternalRun {
+        _read { yield externalRunBox.value }
+        _modify { yield &externalRunBox.value }
+    }
     /// The current rules, except while lines of an earlier behaviour are replayed.
     var rules = InputRules() {
         didSet { applyRules() }
@@ -38,6 +41,7 @@ package struct Session: Sendable {
     private let planBox: CopyOnWrite<LabPlan>
     private let identityBox: CopyOnWrite<SessionIdentity>
     private var journalBox: CopyOnWrite<Journal>
+    private var externalRunBox = CopyOnWrite(ExternalRun())
     private var stateBox: CopyOnWrite<SessionState>
     private var stepStartBox: CopyOnWrite<SessionState>
 

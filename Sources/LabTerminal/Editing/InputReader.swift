@@ -56,7 +56,7 @@ struct InputReader {
     /// Adds an input to the history.
     func addToHistory(_ input: String) { source.addToHistory(input) }
 
-    func allow(_ interjection: Interjection) { source.allow(interjection) }
+    func allow(_ asyncOutput: AsyncOutput) { source.allow(asyncOutput) }
 
     /// Tells a learner who wants to leave an open input how; true if the line is not part of the input.
     private func handlesExitAttempt(_ line: String, in input: TypedInput) throws -> Bool {

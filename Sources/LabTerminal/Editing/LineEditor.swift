@@ -21,7 +21,7 @@ final class LineEditor: LineSource {
     private var prompt = strdup("")
     private var plainPrompt = ""
     private var promptWidth = 0
-    private var interjection: Interjection?
+    private var asyncOutput: AsyncOutput?
     private var signals: SignalWatch?
     private let surface: () -> Surface
     private let complete: Completion
@@ -75,9 +75,9 @@ final class LineEditor: LineSource {
         _ = shardlab_el_bind(editor, "^R", "em-inc-search-prev")
     }
 
-    func allow(_ interjection: Interjection) {
-        self.interjection = interjection
-        keys.bytes.timeoutMs = Interjection.intervalMs
+    func allow(_ asyncOutput: AsyncOutput) {
+        self.asyncOutput = asyncOutput
+        keys.bytes.timeoutMs = AsyncOutput.intervalMs
     }
 
     private func setPrompt(_ text: String) {
@@ -175,9 +175,9 @@ extension LineEditor {
                 redraw(above: 0)
             } else if signals.takeResized() {
                 redraw(above: rowsAboveCursor)
-            } else if let interjection, interjection.isDue() {
+            } else if let asyncOutput, asyncOutput.isDue() {
                 erase(above: rowsAboveCursor)
-                setPrompt((try? interjection.show(before: plainPrompt)) ?? plainPrompt)
+                setPrompt((try? asyncOutput.show(before: plainPrompt)) ?? plainPrompt)
                 redraw(above: 0)
             }
         }

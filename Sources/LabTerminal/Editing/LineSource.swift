@@ -17,12 +17,12 @@ protocol LineSource: AnyObject {
     /// Adds a complete input to the history.
     func addToHistory(_ input: String)
     /// Shows this output while waiting for a line.
-    func allow(_ interjection: Interjection)
+    func allow(_ asyncOutput: AsyncOutput)
     /// Discards lines that were pasted or typed ahead.
     func discardTypeahead()
 }
 
 extension LineSource {
-    func allow(_ interjection: Interjection) {}
+    func allow(_ asyncOutput: AsyncOutput) {}
     func discardTypeahead() {}
 }

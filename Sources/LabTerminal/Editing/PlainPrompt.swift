@@ -4,7 +4,7 @@ import SystemIO
 /// Reads lines without editing or cursor movement, for screen readers and terminals that libedit does not support.
 final class PlainPrompt: LineSource {
     private let bytes = InputBuffer(STDIN_FILENO)
-    private var interjection: Interjection?
+    private var asyncOutput: AsyncOutput?
 
     var isTyped: Bool { true }
 
@@ -16,9 +16,9 @@ final class PlainPrompt: LineSource {
         let line = try bytes.line {
             if signals.wasInterrupted { return false }
             if signals.takeResumed() { try Console.write(prompt) }
-            if let interjection, interjection.isDue() {
+            if let asyncOutput, asyncOutput.isDue() {
                 try Console.write("\n")
-                prompt = try interjection.show(before: prompt)
+                prompt = try asyncOutput.show(before: prompt)
                 try Console.write(prompt)
             }
             return true
@@ -33,9 +33,9 @@ final class PlainPrompt: LineSource {
 
     func upcoming() -> UpcomingLine { UpcomingLine(bytes.available(withinMs: UpcomingLine.pasteGapMs)) }
 
-    func allow(_ interjection: Interjection) {
-        self.interjection = interjection
-        bytes.timeoutMs = Interjection.intervalMs
+    func allow(_ asyncOutput: AsyncOutput) {
+        self.asyncOutput = asyncOutput
+        bytes.timeoutMs = AsyncOutput.intervalMs
     }
 
     func discardTypeahead() { bytes.drop() }

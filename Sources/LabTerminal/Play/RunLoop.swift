@@ -79,7 +79,7 @@ struct RunLoop {
         let (persisted, display) = (persisted, display)
         driverPort.start { persisted.handle($0) }
         reader.allow(
-            Interjection(
+            AsyncOutput(
                 isDue: { persisted.isReportDue },
                 show: {
                     try Self.showExternalCommands(of: persisted, on: display)

@@ -36,9 +36,12 @@ enum BuiltInRoles {
     ]
     private static let hosting = [
         "applicationMessage", "closeAllDatabases", "connPoolSync", "flushRouterConfig", "fsync", "invalidateUserCache",
-        "killAnyCursor", "killAnySession", "killop", "logRotate", "oidReset", "resync", "rotateCertificates",
-        "setParameter", "shutdown", "touch", "unlock",
+        "killAnyCursor", "killAnySession", "killop", "logRotate", "oidReset", "replSetResizeOplog", "resync",
+        "rotateCertificates", "setParameter", "shutdown", "touch", "unlock",
     ]
+
+    /// Actions on a database that read or change its collections, unlike those on its users.
+    static let dataActions = ["listCollections", "dbStats", "dbHash", "dropDatabase"]
 
     /// Roles that exist in every database.
     static let ofEveryDatabase = ["dbAdmin", "dbOwner", "read", "readWrite", "userAdmin"]

@@ -2,9 +2,6 @@ import BSON
 import QueryLanguage
 
 extension Cluster {
-    /// Actions on a database that read or change its collections, unlike those on its users.
-    private static let dataActions = ["listCollections", "dbStats", "dbHash", "dropDatabase"]
-
     /// With several shards, only a user with `issueDirectShardOperations` may reach data without a router.
     ///
     /// - Throws: Unauthorized (13).
@@ -22,7 +19,7 @@ extension Cluster {
         let reachesData =
             switch required {
             case .onCollection: !isInternal
-            case .onDatabase(let actions): !isInternal && actions.contains(where: Self.dataActions.contains)
+            case .onDatabase(let actions): !isInternal && actions.contains(where: BuiltInRoles.dataActions.contains)
             default: request.name == "listDatabases"
             }
         guard reachesData, !privileges.contains(where: { $0.allows("issueDirectShardOperations", on: .cluster) })

@@ -139,7 +139,7 @@ final class Connection: ChannelDuplexHandler, @unchecked Sendable {
             // Other connections get their turn between two batches.
             return context.eventLoop.execute { self.process() }
         } else {
-            send(addingProcessFacts(to: reply, of: command), to: envelope)
+            send(addingProcessStats(to: reply, of: command), to: envelope)
         }
         process()
     }

@@ -215,7 +215,7 @@ struct CarryingOverTests {
         let (header, lines) = foreign(old, behaviour: 7)
         var session = try resumed(header, lines)
         session.type(.undo(1))
-        #expect(session.state.sandbox.rules == SimulationRules())
+        #expect(session.state.sandbox.rules == old.state.sandbox.rules)
     }
 
     @Test("A learner cannot type it")

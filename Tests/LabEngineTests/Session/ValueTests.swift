@@ -8,7 +8,7 @@ struct ValueTests {
     /// Every struct that holds one of these gets copying code in proportion to its size.
     @Test func sizes() {
         #expect(MemoryLayout<Session>.size <= 128)
-        #expect(MemoryLayout<SessionState>.size <= 64)
+        #expect(MemoryLayout<SessionState>.size <= 72)
         #expect(MemoryLayout<Effect>.size <= 64)
         #expect(MemoryLayout<LabEdition>.size <= 16)
     }

@@ -7,7 +7,7 @@ extension Benchmark {
         name: "wire",
         figures: {
             guard let python: String = PythonScript.interpreter(with: "pymongo") else {
-                Console.printError("Skipped wire: \(PythonScript.absence(of: "pymongo")).")
+                Console.printError("Skipped wire: \(PythonScript.missingLibraryMessage(for: "pymongo")).")
                 return []
             }
             let program: String = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")

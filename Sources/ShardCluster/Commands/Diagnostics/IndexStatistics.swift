@@ -15,7 +15,8 @@ extension Cluster {
     /// Counts a query on the indexes that its plans scan.
     ///
     /// - Parameter plans: The plans for the source's parts, if the caller has them.
-    mutating func noteIndexUse(of name: Namespace, _ source: ReadSource, _ query: FindQuery, plans: [AccessPlan] = []) {
+    mutating func recordIndexUse(of name: Namespace, _ source: ReadSource, _ query: FindQuery, plans: [AccessPlan] = [])
+    {
         let field = query.sort == nil && query.hint == nil ? query.matcher.equalities?.only?.0 : nil
         for (place, part) in source.parts.enumerated() {
             if plans.isEmpty, let field, let index = part.stored.completeIndex(ascending: field) {

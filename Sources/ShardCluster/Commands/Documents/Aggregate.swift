@@ -88,7 +88,7 @@ extension Cluster {
         let budget = StepBudget()
         let environment = self.environment(name.database, constants, budget, request)
         let query = pipeline.query(matcher, hint: hint)
-        noteIndexUse(of: name, source, query)
+        recordIndexUse(of: name, source, query)
         return try source.running(query, .aggregate) { () throws(CommandError) in
             try Self.results(of: pipeline.afterLeadingFilter, on: source, query, environment)
         }

@@ -18,7 +18,7 @@ extension Cluster {
         let hint = Self.hint(arguments)
         let isWhole = source.documents == nil && hint == nil && matcher.isAlwaysTrue
         let counted = isWhole ? source.storedCount : try source.count(matcher, hint: hint, StepBudget())
-        if !isWhole { noteIndexUse(of: name, source, try FindQuery(firstOf: matcher, sort: nil, hint: hint)) }
+        if !isWhole { recordIndexUse(of: name, source, try FindQuery(firstOf: matcher, sort: nil, hint: hint)) }
         let shown = min(max(0, counted.count - skip), limit ?? .max)
         var reply = BSONDocument()
         if request.isOnRouter, !catalog.views.contains(name) {

@@ -15,7 +15,7 @@ extension Cluster {
         var source = try source(of: name, for: matcher, request)
         var query = FindQuery(matcher)
         query.hint = Self.hint(arguments)
-        noteIndexUse(of: name, source, query)
+        recordIndexUse(of: name, source, query)
         if rules.distinctSeesOrphans { source = try source.showingOrphans(toDistinct: path, query) }
         var seen: Set<KeyString> = []
         var values: [BSONValue] = []

@@ -27,7 +27,7 @@ extension Cluster {
                 try source.read(query, first: count, budget)
             }
         }
-        noteIndexUse(of: name, source, query, plans: result.plans)
+        recordIndexUse(of: name, source, query, plans: result.plans)
         let cursor = OpenCursor(
             id: result.isExhausted && !isRandom || isSingle ? 0 : newCursorID(), namespace: name.text,
             origin: .query(query, source), pending: result.documents[...], readCount: result.documents.count,

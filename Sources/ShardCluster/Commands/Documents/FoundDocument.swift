@@ -28,7 +28,7 @@ extension Cluster {
             try requireDiskSpace(on: found.shard)
             return found
         }
-        noteIndexUse(of: name, source, query)
+        recordIndexUse(of: name, source, query)
         var one = query
         (one.limit, one.skip, one.projection) = (1, 0, nil)
         let budget = StepBudget()
@@ -79,7 +79,7 @@ extension Cluster {
     ) throws(CommandError) -> [FoundDocument] {
         let source = try source(of: name, for: matcher, request)
         let budget = StepBudget()
-        noteIndexUse(of: name, source, try FindQuery(firstOf: matcher, sort: nil, hint: hint))
+        recordIndexUse(of: name, source, try FindQuery(firstOf: matcher, sort: nil, hint: hint))
         var found: [FoundDocument] = []
         for part in source.parts {
             let plan = try AccessPlan(part.stored, matcher, sort: nil, hint: hint)

@@ -13,7 +13,7 @@ struct Traffic {
 
 extension Connection {
     /// Adds what only the real process knows to the replies of serverStatus and whatsmyuri.
-    func addingProcessFacts(to reply: BSONDocument, of command: WireCommand) -> BSONDocument {
+    func addingProcessStats(to reply: BSONDocument, of command: WireCommand) -> BSONDocument {
         let facts: BSONDocument
         switch command.document.firstKey {
         case "serverStatus": facts = serverStatus

@@ -1,5 +1,5 @@
 /// Output that may arrive while a line is being read.
-struct Interjection {
+struct AsyncOutput {
     /// The polling interval while waiting for input.
     static let intervalMs: Int32 = 100
 
