@@ -32,6 +32,12 @@ struct ShardLab: ParsableCommand {
                 try Console.print(Release.version)
                 return .success
             }
+            // Test suites start many sandboxes, and setting up the other commands is a large part of that time. Help
+            // and errors come from the full parser.
+            if arguments.first == "sandbox", let sandbox = try? SandboxCommand.parse(Array(arguments.dropFirst())) {
+                try sandbox.run()
+                return .success
+            }
             try CommandNames.check(arguments)
             var command = try parseAsRoot(arguments)
             try command.run()
