@@ -14,11 +14,11 @@ extension CommandLineTests {
                 ),
                 (
                     ["frob"],
-                    "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, shell, new, preview, lint, test, schema, export, pack, add, remove, progress, submit, verify, class, report, learners, store, lti, bench, version.\n"
+                    "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, shell, sandbox, new, preview, lint, test, schema, export, pack, add, remove, progress, submit, verify, class, report, learners, store, lti, bench, version.\n"
                 ),
                 (
                     ["sumbit", "sample/shop"],
-                    "shardlab: Unknown command \"sumbit\". Did you mean submit? Available commands: run, serve, list, show, shell, new, preview, lint, test, schema, export, pack, add, remove, progress, submit, verify, class, report, learners, store, lti, bench, version.\n"
+                    "shardlab: Unknown command \"sumbit\". Did you mean submit? Available commands: run, serve, list, show, shell, sandbox, new, preview, lint, test, schema, export, pack, add, remove, progress, submit, verify, class, report, learners, store, lti, bench, version.\n"
                 ),
                 (
                     ["learners", "lits"],
