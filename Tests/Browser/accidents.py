@@ -52,6 +52,7 @@ def restart_and_resume(person: Person):
     person.open("/")
     expect("step 1 of 3" in person.page.locator(".continue").inner_text(), "Continue does not name the new attempt.")
     person.page.get_by_role("link", name="Continue").click()
+    person.wait()
     expect("Step 1 of" in person.text, "Continue does not open the step that it names.")
 
     open_menu()
@@ -60,6 +61,7 @@ def restart_and_resume(person: Person):
     person.open("/")
     expect("step 2 of 3" in person.page.locator(".continue").inner_text(), "Continue does not name the resumed attempt.")
     person.page.get_by_role("link", name="Continue").click()
+    person.wait()
     expect("Step 2 of" in person.text, "Continue does not open the resumed attempt.")
 
 
