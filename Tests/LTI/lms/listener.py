@@ -89,6 +89,8 @@ class Listener:
                 fault.release.set()
         if self.server:
             self.server.shutdown()
+            # A process that another thread is just starting may still hold a copy of the socket.
+            self.server.socket.shutdown(socket.SHUT_RDWR)
             self.server.server_close()
             self.server = None
             # Connections are refused, and no other program gets the port while the tool still calls it.
