@@ -1,0 +1,7 @@
+"""Where the checkout and the installed tools are."""
+
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+BUILD = ROOT / ".build/release"
+TOOLS = ROOT / ".build/tools"
