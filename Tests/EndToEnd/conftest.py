@@ -9,6 +9,7 @@ import pytest
 from support.paths import BUILD
 
 pytest.register_assert_rewrite("support.program")
+from support.postgres import Postgres  # noqa: E402
 from support.program import Program  # noqa: E402
 
 
@@ -47,6 +48,13 @@ def program_path(pytestconfig):
 @pytest.fixture
 def program(program_path, tmp_path):
     return Program(program_path, tmp_path)
+
+
+@pytest.fixture(scope="session")
+def postgres():
+    """Shared by all tests: each takes a `new_database()`. A test that stops or crashes PostgreSQL starts its own."""
+    with Postgres(fsync="off") as server:
+        yield server
 
 
 @pytest.fixture(scope="session")

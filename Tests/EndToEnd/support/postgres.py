@@ -1,0 +1,129 @@
+"""A temporary PostgreSQL server on loopback, from Debian's package, either installed or unpacked in .build/tools."""
+
+import contextlib
+import itertools
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import Self
+
+from .paths import TOOLS
+from .processes import children
+from .program import free_port
+from .tools import missing
+from .waiting import TIMEOUT, eventually
+
+PASSWORD = "not-for-logs"
+UNPACKED = TOOLS / "postgresql/usr"
+
+
+def find_programs(prefix: Path) -> Path | None:
+    """The folder with the newest version's programs."""
+    found = [path.parent for path in prefix.glob("lib/postgresql/*/bin/initdb")]
+    return max(found, key=lambda path: int(path.parent.name), default=None)
+
+
+class Postgres:
+    """Use it in a `with` statement. Settings are those of postgresql.conf, such as fsync="off"."""
+
+    def __init__(self, **settings: object):
+        self.programs = find_programs(UNPACKED) or find_programs(Path("/usr")) or missing("PostgreSQL")
+        self.port, self.settings = free_port(), settings
+        self.process: subprocess.Popen | None = None
+        self.numbers = itertools.count(1)
+        # PostgreSQL refuses to run as root.
+        self.account = {"user": "nobody", "group": "nogroup", "extra_groups": []} if os.geteuid() == 0 else {}
+        self.environment = {name: value for name, value in os.environ.items() if not name.startswith("PG")}
+
+    def __enter__(self) -> Self:
+        # Only the current user can enter pytest's temporary folders.
+        self.folder = Path(tempfile.mkdtemp(prefix="shardlab-postgres-"))
+        try:
+            self.initialize()
+            self.start()
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.stop(signal.SIGQUIT)
+        shutil.rmtree(self.folder)
+
+    def initialize(self) -> None:
+        if self.programs.is_relative_to(UNPACKED):
+            prefix = UNPACKED
+            if self.account:
+                # `nobody` may not be allowed to read the checkout.
+                prefix = self.folder / "usr"
+                unused = shutil.ignore_patterns("bitcode", "doc", "locale", "man")
+                shutil.copytree(UNPACKED, prefix, symlinks=True, ignore=unused)
+                self.programs = find_programs(prefix)
+            if libraries := os.pathsep.join(map(str, prefix.glob("lib/*-linux-gnu"))):
+                self.environment["LD_LIBRARY_PATH"] = libraries
+        if self.account:
+            shutil.chown(self.folder, "nobody")
+        (self.folder / "password").write_text(PASSWORD)
+        options = ["--username=shardlab", "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8", "--no-locale"]
+        self.run("initdb", "--no-sync", *options, "data")
+
+    def start(self) -> None:
+        settings = {"listen_addresses": "127.0.0.1", "port": self.port, "unix_socket_directories": "", **self.settings}
+        command = [self.programs / "postgres", "-D", "data", *(f"--{name}={value}" for name, value in settings.items())]
+        log_file = self.folder / "log"
+
+        def has_started() -> bool:
+            # After a kill it refuses to start until its former child processes have exited.
+            if self.process is None or self.process.poll() is not None:
+                with log_file.open("a") as log:
+                    self.process = subprocess.Popen(
+                        command, cwd=self.folder, env=self.environment, stderr=log, **self.account)
+            return self.run("pg_isready", "--host=127.0.0.1", f"--port={self.port}", check=False).returncode == 0
+
+        try:
+            eventually(has_started, "PostgreSQL to start", interval=0.05)
+        except AssertionError as error:
+            error.add_note(log_file.read_text()[-2000:])
+            raise
+
+    def stop(self, how: signal.Signals = signal.SIGINT) -> None:
+        if self.process is not None:
+            self.process.send_signal(how)
+            self.process.wait(TIMEOUT)
+            self.process = None
+
+    def signal_all(self, number: signal.Signals) -> None:
+        """Signals all of its processes. The main process is paused first, so that it starts no others."""
+        self.process.send_signal(signal.SIGSTOP)
+        for child in children(self.process.pid):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(child, number)
+        self.process.send_signal(number)
+
+    def crash(self) -> None:
+        self.signal_all(signal.SIGKILL)
+        self.stop(signal.SIGKILL)
+
+    def run(self, name: str, *arguments: object, check: bool = True) -> subprocess.CompletedProcess[str]:
+        """Runs one of PostgreSQL's programs, such as pg_dump."""
+        result = subprocess.run(
+            [self.programs / name, *map(str, arguments)], cwd=self.folder, env=self.environment, capture_output=True,
+            text=True, timeout=TIMEOUT, check=False, **self.account)
+        assert result.returncode == 0 or not check, f"{name} exited with {result.returncode}: {result.stderr}"
+        return result
+
+    def url(self, database: str = "postgres") -> str:
+        return f"postgres://shardlab:{PASSWORD}@127.0.0.1:{self.port}/{database}"
+
+    def query(self, url: str, sql: str) -> list[str]:
+        """The rows, with | between columns."""
+        return self.run("psql", "--no-psqlrc", "-qAt", "-v", "ON_ERROR_STOP=1", "-c", sql, url).stdout.splitlines()
+
+    def new_database(self) -> str:
+        """The URL of an empty database."""
+        name = f"store_{next(self.numbers)}"
+        self.query(self.url(), f"CREATE DATABASE {name}")
+        return self.url(name)

@@ -1,0 +1,21 @@
+"""Reads the state of processes from /proc."""
+
+from pathlib import Path
+
+
+def parent(pid: int) -> int | None:
+    """None if the process has ended, even if its parent has not yet collected its exit code."""
+    try:
+        state, parent_id = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[:2]
+    except OSError:
+        return None
+    return None if state == "Z" else int(parent_id)
+
+
+def is_running(pid: int) -> bool:
+    return parent(pid) is not None
+
+
+def children(pid: int) -> list[int]:
+    candidates = (int(folder.name) for folder in Path("/proc").glob("[0-9]*"))
+    return sorted(candidate for candidate in candidates if parent(candidate) == pid)

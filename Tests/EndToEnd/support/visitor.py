@@ -1,0 +1,67 @@
+"""An HTTP client for servers on loopback. It keeps cookies and does not follow redirects."""
+
+import contextlib
+import http.client
+import urllib.parse
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Self
+
+from .waiting import TIMEOUT
+
+
+class NoResponse(Exception):
+    """The connection was refused, or closed before the response was complete."""
+
+
+@dataclass(frozen=True)
+class Response:
+    status: int
+    headers: http.client.HTTPMessage
+    text: str
+
+
+class Visitor:
+    def __init__(self, port: int, headers: Mapping[str, str] | None = None):
+        """`headers` are sent with every request."""
+        self.port, self.headers = port, dict(headers or {})
+        self.cookies: dict[str, str] = {}
+
+    def request(
+        self, method: str, path: str, body: str | bytes | None = None, headers: Mapping[str, str] | None = None,
+        status: int | None = None,
+    ) -> Response:
+        """Asserts the status, if one is given."""
+        cookies = "; ".join(f"{name}={value}" for name, value in self.cookies.items())
+        headers = {**({"Cookie": cookies} if cookies else {}), **self.headers, **(headers or {})}
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=TIMEOUT)) as connection:
+            try:
+                connection.request(method, path, body, headers)
+                reply = connection.getresponse()
+                response = Response(reply.status, reply.headers, reply.read().decode(errors="replace"))
+            except (ConnectionError, http.client.HTTPException) as error:
+                raise NoResponse(f"{method} {path} got no response") from error
+        for cookie in response.headers.get_all("Set-Cookie", []):
+            name, _, value = cookie.partition(";")[0].partition("=")
+            self.cookies[name] = value
+        assert status in (None, response.status), f"{method} {path} got {response.status}: {response.text[-500:]}"
+        return response
+
+    def get(self, path: str) -> str:
+        """The text of a page that must exist."""
+        return self.request("GET", path, status=200).text
+
+    def post(self, path: str, fields: Mapping[str, object] | None = None, status: int | None = 303) -> Response:
+        """Submits a form. The server redirects when it accepts one."""
+        headers = {"Content-Type": "application/x-www-form-urlencoded"}
+        return self.request("POST", path, urllib.parse.urlencode(fields or {}, doseq=True), headers, status)
+
+    def upload(self, path: str, field: str, name: str, content: bytes, status: int | None = 303) -> Response:
+        head = f'--boundary\r\nContent-Disposition: form-data; name="{field}"; filename="{name}"\r\n\r\n'
+        headers = {"Content-Type": "multipart/form-data; boundary=boundary"}
+        return self.request("POST", path, head.encode() + content + b"\r\n--boundary--\r\n", headers, status)
+
+    def sign_in(self, link: str) -> Self:
+        """Opens a personal link, such as the instructor's."""
+        self.request("GET", urllib.parse.urlsplit(link).path, status=303)
+        return self
