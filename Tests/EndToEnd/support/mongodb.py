@@ -1,24 +1,24 @@
-"""A real sharded MongoDB on loopback, in a temporary folder, for as long as a `with` block lasts.
+"""Starts a real sharded MongoDB on loopback, in a temporary folder.
 
-    with RealCluster(shards=2) as cluster:
-        pymongo.MongoClient(cluster.uri).admin.command("listShards")
-
-The shards are named like the sandbox's: shard-01, shard-02 and so on. `.ci/setup test` installs the programs.
+with RealCluster(shards=2) as cluster:
+    pymongo.MongoClient(cluster.uri).admin.command("listShards")
 """
 
-import concurrent.futures
 import contextlib
-import pathlib
-import shutil
 import socket
 import subprocess
 import tempfile
-import time
+from collections.abc import Callable, Iterable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any, Self
 
 import pymongo
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-START_TIMEOUT_SECONDS = 300
+from .tools import require
+from .waiting import eventually
+
+START_TIMEOUT = 300
 # Both are needed: with only the first, shards of a debug build abort. A resharding then takes 5 s instead of 330.
 FAST_RESHARDING = {
     "reshardingMinimumOperationDurationMillis": 0,
@@ -27,13 +27,103 @@ FAST_RESHARDING = {
 FAST_ELECTIONS = {"electionTimeoutMillis": 2000, "heartbeatIntervalMillis": 500}
 
 
-def find_programs():
-    """The folder with mongod and mongos, or None."""
-    mongod = shutil.which("mongod", path=ROOT / ".build/tools/mongod/bin") or shutil.which("mongod")
-    return pathlib.Path(mongod).parent if mongod else None
+class RealCluster:
+    """One config server, `shards` replica sets of `members` processes, and `routers` routers on adjacent ports.
+
+    The shards are named like the sandbox's: shard-01, shard-02 and so on. `port` is that of the first router.
+    """
+
+    def __init__(self, *, shards: int = 2, routers: int = 1, members: int = 1, port: int | None = None) -> None:
+        self.programs = require("mongod").parent
+        ports = free_ports(routers + 1 + shards * members)
+        self.router_ports = list(range(port, port + routers)) if port else ports[:routers]
+        self.port = self.router_ports[0]
+        self.uri = f"mongodb://{addresses(self.router_ports)}/"
+        self.config_port, rest = ports[routers], ports[routers + 1 :]
+        self.shard_ports = {f"shard-{n + 1:02}": rest[n * members : (n + 1) * members] for n in range(shards)}
+        self.processes: dict[int, subprocess.Popen] = {}
+
+    def __enter__(self) -> Self:
+        with contextlib.ExitStack() as self._cleanup:
+            self.folder = Path(self._cleanup.enter_context(tempfile.TemporaryDirectory(prefix="shardlab-mongodb-")))
+            self._start()
+            self._cleanup = self._cleanup.pop_all()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._cleanup.close()
+
+    def _start(self) -> None:
+        sets = {"config": [self.config_port]} | self.shard_ports
+        for name, ports in sets.items():
+            for port in ports:
+                self._start_member(name, port)
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(self._initiate, sets, sets.values()))
+        for port in self.router_ports:
+            self._spawn("mongos", port, {}, "--configdb", f"config/{addresses([self.config_port])}")
+        for port in self.router_ports:
+            self._wait_for(port, "to start")
+        with connect(self.port) as router:
+            for name, ports in self.shard_ports.items():
+                router.admin.command("addShard", f"{name}/{addresses(ports)}", name=name)
+
+    def _start_member(self, name: str, port: int) -> None:
+        data = self.folder / str(port)
+        data.mkdir()
+        role = "--configsvr" if name == "config" else "--shardsvr"
+        parameters = FAST_RESHARDING | {"diagnosticDataCollectionEnabled": "false"}
+        options = [role, "--replSet", name, "--dbpath", data, "--wiredTigerCacheSizeGB", "0.25"]
+        self._spawn("mongod", port, parameters, *options)
+
+    def _spawn(self, program: str, port: int, parameters: Mapping[str, object], *options: str | Path) -> None:
+        call = [self.programs / program, "--port", str(port), "--bind_ip", "127.0.0.1", "--nounixsocket", *options]
+        for name, value in {**parameters, "enableTestCommands": 1}.items():
+            call += ["--setParameter", f"{name}={value}"]
+        with open(self.folder / f"{port}.log", "w") as log:
+            process = subprocess.Popen(call, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self.processes[port] = self._cleanup.enter_context(process)
+        self._cleanup.callback(process.kill)
+
+    def _initiate(self, name: str, ports: list[int]) -> None:
+        members = [{"_id": index, "host": addresses([port])} for index, port in enumerate(ports)]
+        config = {"_id": name, "configsvr": name == "config", "members": members}
+        if len(ports) > 1:
+            config["settings"] = FAST_ELECTIONS
+        for port in ports:
+            self._wait_for(port, "to start")
+        with connect(ports[0]) as client:
+            client.admin.command("replSetInitiate", config)
+        self._wait_for(ports[0], "to find a primary", has_primary)
+
+    def _wait_for(self, port: int, what: str, condition: Callable[[dict[str, Any]], bool] = bool) -> None:
+        """Waits until the server's reply to `hello` meets the condition."""
+
+        def is_ready() -> bool:
+            log = self.folder / f"{port}.log"
+            assert self.processes[port].poll() is None, f"the server on port {port} exited:\n{log.read_text()[-2000:]}"
+            with contextlib.suppress(pymongo.errors.PyMongoError), pymongo.timeout(5):
+                return condition(client.admin.command("hello"))
+            return False
+
+        with connect(port) as client:
+            eventually(is_ready, f"the server on port {port} {what}", START_TIMEOUT, interval=0.05)
 
 
-def free_ports(count):
+def has_primary(hello: dict[str, Any]) -> bool:
+    return hello["isWritablePrimary"] or hello.get("primary") not in (None, hello.get("me"))
+
+
+def connect(port: int) -> pymongo.MongoClient:
+    """A client of the one process on this port."""
+    return pymongo.MongoClient("127.0.0.1", port, directConnection=True, serverSelectionTimeoutMS=START_TIMEOUT * 1000)
+
+
+def addresses(ports: Iterable[int]) -> str:
+    return ",".join(f"127.0.0.1:{port}" for port in ports)
+
+
+def free_ports(count: int) -> list[int]:
     """Adjacent loopback ports that are free now."""
     for _ in range(100):
         with contextlib.ExitStack() as stack, contextlib.suppress(OSError, OverflowError):
@@ -44,106 +134,3 @@ def free_ports(count):
                 sockets[offset].bind(("127.0.0.1", first + offset))
             return list(range(first, first + count))
     raise RuntimeError(f"could not find {count} adjacent free ports")
-
-
-def connect(port):
-    """A client of the one process on this port."""
-    return pymongo.MongoClient("127.0.0.1", port, directConnection=True, serverSelectionTimeoutMS=START_TIMEOUT_SECONDS * 1000)
-
-
-class RealCluster:
-    """One config server, `shards` replica sets of `members` processes, and `routers` routers on adjacent ports from `port`.
-
-    `parameters` are set on every mongod. Inside the block, `router_ports` is a list, `shard_ports` has a list for each
-    shard's name, `processes` has the process of each port, and the logs are in `folder`.
-    """
-
-    def __init__(self, programs=None, *, shards=2, routers=1, members=1, port=None, test_commands=True, parameters=None):
-        self.programs = programs or find_programs()
-        if not self.programs:
-            raise RuntimeError("mongod is not installed. Run .ci/setup test, or put MongoDB 8.0 on PATH.")
-        self.test_commands, self.parameters = test_commands, FAST_RESHARDING | (parameters or {})
-        ports = free_ports(routers + 1 + shards * members)
-        self.router_ports = list(range(port, port + routers)) if port else ports[:routers]
-        self.config_port, rest = ports[routers], ports[routers + 1 :]
-        self.shard_ports = {f"shard-{index + 1:02}": rest[index * members : (index + 1) * members] for index in range(shards)}
-        self.processes = {}
-
-    @property
-    def uri(self):
-        return f"mongodb://{addresses(self.router_ports)}/"
-
-    def __enter__(self):
-        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="shardlab-mongodb-"))
-        try:
-            self.start()
-        except BaseException:
-            self.__exit__()
-            raise
-        return self
-
-    def __exit__(self, *_):
-        for process in reversed(self.processes.values()):
-            process.kill()
-            process.wait()
-        shutil.rmtree(self.folder)
-
-    def start(self):
-        sets = {"config": [self.config_port]} | self.shard_ports
-        for name, ports in sets.items():
-            for port in ports:
-                self.start_member(name, port)
-        with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(self.initiate, sets, sets.values()))
-        for port in self.router_ports:
-            self.spawn("mongos", port, {}, "--configdb", f"config/{addresses([self.config_port])}")
-        for port in self.router_ports:
-            self.wait_until(port, lambda client: client.admin.command("ping"))
-        with connect(self.router_ports[0]) as router:
-            for name, ports in self.shard_ports.items():
-                router.admin.command("addShard", f"{name}/{addresses(ports)}", name=name)
-
-    def start_member(self, name, port):
-        data = self.folder / str(port)
-        data.mkdir()
-        role = "--configsvr" if name == "config" else "--shardsvr"
-        parameters = self.parameters | {"diagnosticDataCollectionEnabled": "false"}
-        self.spawn("mongod", port, parameters, role, "--replSet", name, "--dbpath", data, "--wiredTigerCacheSizeGB", "0.25")
-
-    def spawn(self, program, port, parameters, *options):
-        call = [pathlib.Path(self.programs) / program, "--port", str(port), "--bind_ip", "127.0.0.1", "--nounixsocket", *options]
-        for name, value in (parameters | {"enableTestCommands": int(self.test_commands)}).items():
-            call += ["--setParameter", f"{name}={value}"]
-        with open(self.folder / f"{port}.log", "w") as log:
-            self.processes[port] = subprocess.Popen(call, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-
-    def initiate(self, name, ports):
-        members = [{"_id": index, "host": addresses([port])} for index, port in enumerate(ports)]
-        config = {"_id": name, "configsvr": name == "config", "members": members}
-        if len(ports) > 1:
-            config["settings"] = FAST_ELECTIONS
-        for port in ports:
-            self.wait_until(port, lambda client: client.admin.command("ping"))
-        with connect(ports[0]) as client:
-            client.admin.command("replSetInitiate", config)
-        self.wait_until(ports[0], lambda client: (hello := client.admin.command("hello"))["isWritablePrimary"] or is_led(hello))
-
-    def wait_until(self, port, condition):
-        deadline = time.monotonic() + START_TIMEOUT_SECONDS
-        with connect(port) as client:
-            while self.processes[port].poll() is None and time.monotonic() < deadline:
-                with contextlib.suppress(pymongo.errors.PyMongoError), pymongo.timeout(5):
-                    if condition(client):
-                        return
-                time.sleep(0.05)
-        log = (self.folder / f"{port}.log").read_text()[-2000:]
-        raise RuntimeError(f"the server on port {port} did not start. Its log ends with:\n{log}")
-
-
-def is_led(hello):
-    """Whether another member is the primary."""
-    return hello.get("primary") not in (None, hello.get("me"))
-
-
-def addresses(ports):
-    return ",".join(f"127.0.0.1:{port}" for port in ports)

@@ -1,60 +1,69 @@
 """Starts `shardlab sandbox` for a test.
 
-with Sandbox("--shards", "2") as sandbox:
+with Sandbox(program, "--shards", 2) as sandbox:
     sandbox.client().shop.orders.insert_one({})
     sandbox.admin("faults.kill", "shard-01")
 """
 
+import contextlib
 import json
-import os
+import select
 import subprocess
-from pathlib import Path
+from functools import cached_property
+from typing import Any, Self
 
 import pymongo
 
-PROGRAM = os.environ.get("SHARDLAB") or str(Path(__file__).resolve().parents[2] / ".build/release/shardlab")
+from .program import Program
+from .waiting import TIMEOUT
 
 
 class Sandbox:
-    """A sandbox on free loopback ports, unless the arguments name a port. It is ready when the constructor returns."""
+    """Listens on free loopback ports, unless the arguments name a port. It is ready when the constructor returns.
 
-    def __init__(self, *arguments, program=None):
-        port = [] if "--port" in arguments else ["--port", "0"]
-        command = [program or PROGRAM, "sandbox", "--json", *port, *map(str, arguments)]
-        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-        line = self.process.stdout.readline()
-        if not line:
-            raise RuntimeError(f"shardlab sandbox exited with status {self.process.wait()}")
-        self.ready = json.loads(line)
-        self.uri, self.port, self.nodes = self.ready["uri"], self.ready["port"], self.ready["nodes"]
-        self._clients = []
-        self._admin = None
+    Leaving the `with` block stops it, and fails unless it exits with status 0.
+    """
 
-    def client(self, uri=None, **options):
+    def __init__(self, program: Program, *arguments: object) -> None:
+        port = [] if "--port" in arguments else ["--port", 0]
+        self.process = program.start("sandbox", "--json", *port, *arguments, stdout=subprocess.PIPE)
+        with contextlib.ExitStack() as cleanup:
+            cleanup.enter_context(self.process)
+            cleanup.callback(self.process.kill)
+            assert select.select([self.process.stdout], [], [], TIMEOUT)[0], "shardlab sandbox did not start in time"
+            line = self.process.stdout.readline()
+            assert line, f"shardlab sandbox exited with status {self.process.wait(TIMEOUT)}"
+            self.ready: dict[str, Any] = json.loads(line)
+            self._cleanup = cleanup.pop_all()
+        self.uri: str = self.ready["uri"]
+        self.port: int = self.ready["port"]
+        self._clients: list[pymongo.MongoClient] = []
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, error: type[BaseException] | None, *_: object) -> None:
+        with self._cleanup:
+            # A client ends its sessions when it closes, and would wait for a sandbox that has crashed.
+            for client in self._clients if self.process.poll() is None else []:
+                client.close()
+            self.process.terminate()
+            status = self.process.wait(TIMEOUT)
+        assert status == 0 or error, f"shardlab sandbox exited with status {status}"
+
+    def ports(self, prefix: str) -> list[int]:
+        """The ports of the nodes whose names start with the prefix, such as "router" or "shard-01"."""
+        return [node["port"] for node in self.ready["nodes"] if node["name"].startswith(prefix)]
+
+    def client(self, uri: str | None = None, **options: Any) -> pymongo.MongoClient:
         """A pymongo client that is closed with the sandbox."""
         self._clients.append(pymongo.MongoClient(uri or self.uri, **options))
         return self._clients[-1]
 
-    def admin(self, method, *arguments):
-        """Runs the admin command and returns its result."""
-        if self._admin is None:
-            self._admin = self.client()
-        return self._admin.admin.command("shardlab", method, arguments=arguments)["result"]
+    def admin(self, method: str, *arguments: object) -> Any:
+        """Runs the `shardlab` admin command and returns its result."""
+        return self._admin_client.admin.command("shardlab", method, arguments=arguments)["result"]
 
-    def stop(self):
-        """Returns the exit status, which is 0 unless the sandbox has crashed."""
-        try:
-            for client in self._clients if self.process.poll() is None else []:
-                client.close()
-        finally:
-            self.process.terminate()
-            self.process.stdout.close()
-        return self.process.wait(60)
-
-    def __enter__(self):
-        return self
-
-    def __exit__(self, kind, *_):
-        status = self.stop()
-        if status != 0 and kind is None:
-            raise RuntimeError(f"shardlab sandbox exited with status {status}")
+    @cached_property
+    def _admin_client(self) -> pymongo.MongoClient:
+        return self.client()
