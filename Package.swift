@@ -12,18 +12,46 @@ let settings: [SwiftSetting] = [
     .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
-/// A target may import the targets that it lists, and those of ours that they import in turn. Libraries from elsewhere
-/// must be listed by each target that imports them.
-func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    .target(name: name, dependencies: dependencies, swiftSettings: settings)
+/// Optimising the tests would take longer than running them.
+let testSettings = settings + [.unsafeFlags(["-Onone"])]
+
+/// A folder of `Sources` and of `Tests`. Docs/internals/Architecture.md describes the groups in the same order.
+struct Group {
+    let name: String
+
+    /// A module may import the targets that it lists, and those of ours that they import in turn. Libraries from
+    /// elsewhere must be listed by each module that imports them.
+    func module(_ module: String, _ dependencies: [Target.Dependency] = []) -> Target {
+        .target(name: module, dependencies: dependencies, path: "Sources/\(name)/\(module)", swiftSettings: settings)
+    }
+
+    func cModule(_ module: String, exclude: [String] = [], settings: [CSetting] = []) -> Target {
+        .target(name: module, path: "Sources/\(name)/\(module)", exclude: exclude, cSettings: settings)
+    }
+
+    /// A library with `pkgConfig` is linked. The program loads the others on first use.
+    func cLibrary(_ module: String, pkgConfig: String? = nil, debian: String? = nil) -> Target {
+        .systemLibrary(
+            name: module, path: "Sources/\(name)/\(module)", pkgConfig: pkgConfig,
+            providers: debian.map { [.apt([$0])] })
+    }
+
+    /// `fixtures` names the folders that the tests read from the source tree.
+    func tests(_ module: String, _ dependencies: [Target.Dependency] = [], fixtures: [String] = []) -> Target {
+        .testTarget(
+            name: module, dependencies: dependencies + ["TestSupport"], path: "Tests/\(name)/\(module)",
+            exclude: fixtures, swiftSettings: testSettings)
+    }
 }
 
-/// `reading` names the folders of fixtures, which tests read from the source tree.
-func tests(_ name: String, _ dependencies: [Target.Dependency], reading: [String] = []) -> Target {
-    // Optimising the tests themselves would take longer than running them.
-    .testTarget(
-        name: name, dependencies: dependencies, exclude: reading, swiftSettings: settings + [.unsafeFlags(["-Onone"])])
-}
+let simulation = Group(name: "Simulation")
+let labs = Group(name: "Labs")
+let pictures = Group(name: "Pictures")
+let classes = Group(name: "Classes")
+let wire = Group(name: "Wire")
+let apps = Group(name: "Apps")
+let tools = Group(name: "Tools")
+let system = Group(name: "System")
 
 /// Links Swift's libraries into the program, so that it runs without Swift. `--static-swift-stdlib` would also change
 /// how modules are compiled, and the tests could not share them. Foundation's libraries must be listed.
@@ -65,108 +93,104 @@ let package = Package(
         .package(url: "https://github.com/jpsim/Yams", from: "6.2.2"),
     ],
     targets: [
-        .systemLibrary(name: "CCMark", pkgConfig: "libcmark", providers: [.apt(["libcmark-dev"])]),
-        .systemLibrary(name: "CEditLine", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
-        .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
-        .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        // Without pkg-config, which would link it: the program loads it when it reads an archive.
-        .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
-        // These four are also loaded on first use.
-        .systemLibrary(name: "CMongoC"),
-        .systemLibrary(name: "CPostgres", providers: [.apt(["libpq-dev"])]),
-        .systemLibrary(name: "COpenSSL", providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(name: "CCurl", providers: [.apt(["libcurl4-openssl-dev"])]),
-        .target(name: "CPeerHeap"),
-        .target(name: "CBuildInfo", cSettings: [.define("SHARDLAB_COMMIT", to: "\"\(commit)\"")]),
-        .target(name: "CLabs", exclude: ["released"]),
-        .target(name: "CPages", exclude: ["styles", "scripts", "icon.svg"]),
-        module("Wording"),
-        module("SystemIO"),
-        module("Archives", ["CArchive"]),
-        module("ShellSyntax", ["Wording"]),
-        module("LabFormat", ["ShellSyntax", "DataFiles", "CCMark", yams]),
-        module("BSON"),
-        module("SimKernel"),
-        module("Hashing"),
-        module("DataFiles", ["BSON", "Hashing", "Wording"]),
-        module("QueryLanguage", ["SimKernel", "BSON", "Hashing", "Wording"]),
-        module("ShardCluster", ["QueryLanguage"]),
-        module("ClusterSwarm", ["ShardCluster"]),
-        module("CloudPlatform", ["ShardCluster", "ShellSyntax"]),
-        module("ElasticSwarm", ["CloudPlatform"]),
-        module("LabSandbox", ["CloudPlatform"]),
-        module("LabShell", ["LabSandbox"]),
-        module("MongoWire", ["BSON", "CZlib"]),
-        module("WireServer", ["MongoWire", "LabSandbox"] + sockets),
-        module("MongoDriver", ["LabShell", "CMongoC"]),
-        module("LabViews", ["LabSandbox"]),
-        module("Scenes", ["LabViews"]),
-        module("LabEngine", ["LabFormat", "LabShell"]),
-        module("LabMarkup", ["LabScenes", "CPages"]),
-        module("LabScenes", ["LabEngine", "Scenes"]),
-        module("SQLCore"),
-        module("Postgres", ["SQLCore", "CPostgres"]),
-        module("LTI", ["Hashing", "COpenSSL", "CCurl"]),
-        module("Progress", ["LabEngine", "Postgres", "CSQLite", grdb, sqlite]),
-        module("TestStores", ["Progress"]),
-        module("LabLibrary", ["Progress", "SystemIO", "Archives", "CLabs"]),
-        module("Authoring", ["LabLibrary", "LabScenes"]),
-        module("LabDrivers", ["LabEngine", "WireServer"]),
-        module("LabTerminal", ["LabLibrary", "LabScenes", "LabDrivers", "CEditLine"]),
-        module("Classroom", ["LabLibrary", "LTI"]),
-        module("Grading", ["Classroom", "LabViews"]),
-        module("Passback", ["Grading"]),
-        module("Evidence", ["Grading", "LabMarkup"]),
-        module("LabHosting", ["Classroom", "LabScenes"]),
-        module("Handouts", ["LabLibrary", "LabMarkup"]),
-        module(
-            "LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Passback", "CZlib"] + web),
-        module("Benchmarks", ["Grading", "LabTerminal", "ClusterSwarm", "ElasticSwarm", "WireServer", "CPeerHeap"]),
+        simulation.module("SimKernel"),
+        simulation.module("Wording"),
+        simulation.module("Hashing"),
+        simulation.module("BSON"),
+        simulation.module("QueryLanguage", ["SimKernel", "BSON", "Hashing", "Wording"]),
+        simulation.module("ShardCluster", ["QueryLanguage"]),
+        simulation.module("CloudPlatform", ["ShardCluster", "ShellSyntax"]),
+        simulation.module("LabSandbox", ["CloudPlatform"]),
+        simulation.tests("SimKernelTests", ["SimKernel"]),
+        simulation.tests("HashingTests", ["Hashing"]),
+        simulation.tests("BSONTests", ["BSON"]),
+        simulation.tests("QueryLanguageTests", ["QueryLanguage"], fixtures: ["Answers", "Facts"]),
+        simulation.tests("ShardClusterTests", ["ShardCluster"], fixtures: ["Scripts"]),
+        simulation.tests("CloudPlatformTests", ["CloudPlatform", "Swarms"]),
+        simulation.tests("LabSandboxTests", ["LabSandbox"]),
+
+        labs.module("ShellSyntax", ["Wording"]),
+        labs.module("LabShell", ["LabSandbox"]),
+        labs.module("DataFiles", ["BSON", "Hashing", "Wording"]),
+        labs.module("LabFormat", ["ShellSyntax", "DataFiles", "CCMark", yams]),
+        labs.module("LabEngine", ["LabFormat", "LabShell"]),
+        labs.module("LabLibrary", ["Storage", "SystemIO", "CEmbeddedLabs"]),
+        labs.module("Authoring", ["LabLibrary", "LabScenes"]),
+        labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
+        labs.tests("LabShellTests", ["LabShell"]),
+        labs.tests("DataFilesTests", ["DataFiles", "SimKernel"]),
+        labs.tests("LabFormatTests", ["LabFormat"]),
+        labs.tests("LabEngineTests", ["LabEngine"]),
+        labs.tests("LabLibraryTests", ["LabLibrary"]),
+        labs.tests("AuthoringTests", ["Authoring"]),
+
+        pictures.module("LabViews", ["LabSandbox"]),
+        pictures.module("Scenes", ["LabViews"]),
+        pictures.module("LabScenes", ["LabEngine", "Scenes"]),
+        pictures.module("LabMarkup", ["LabScenes", "CEmbeddedAssets"]),
+        pictures.tests("LabViewsTests", ["LabViews"], fixtures: ["Golden"]),
+        pictures.tests("ScenesTests", ["Scenes", "LabShell"], fixtures: ["Golden"]),
+        pictures.tests("LabScenesTests", ["LabScenes"]),
+
+        classes.module("SQL", ["CPostgres"]),
+        classes.module("Storage", ["LabEngine", "SQL", "CSQLite", grdb, sqlite]),
+        classes.module("Classroom", ["LabLibrary", "LTI"]),
+        classes.module("LTI", ["Hashing", "COpenSSL", "CCurl"]),
+        classes.module("Grading", ["Classroom", "LabViews"]),
+        classes.tests("SQLTests", ["SQL"]),
+        classes.tests("StorageTests", ["Storage", grdb]),
+        classes.tests("ClassroomTests", ["Classroom", grdb]),
+        classes.tests("LTITests", ["LTI"]),
+        classes.tests("GradingTests", ["Grading", grdb]),
+
+        wire.module("MongoWire", ["BSON", "CZlib"]),
+        wire.module("WireServer", ["MongoWire", "LabSandbox"] + sockets),
+        wire.module("LabDrivers", ["LabEngine", "WireServer"]),
+        wire.module("RemoteCluster", ["LabShell", "CMongoC"]),
+        wire.tests("MongoWireTests", ["MongoWire", "SimKernel"]),
+
         .executableTarget(
             name: "shardlab",
             dependencies: [
-                "LabServer", "Evidence", "Handouts", "Benchmarks", "WireServer", "MongoDriver", "CBuildInfo", arguments,
+                "LabServer", "StaticPages", "Benchmarks", "WireServer", "RemoteCluster", "CBuildInfo", arguments,
             ],
-            swiftSettings: settings,
-            linkerSettings: [staticSwiftLibraries]),
+            path: "Sources/Apps/shardlab", swiftSettings: settings, linkerSettings: [staticSwiftLibraries]),
+        apps.module("LabTerminal", ["LabLibrary", "LabScenes", "LabDrivers", "CEditLine"]),
+        apps.module("LabHosting", ["Classroom", "LabScenes"]),
+        apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
+        apps.module("StaticPages", ["Grading", "LabMarkup"]),
+        apps.tests(
+            "CommandLineTests", ["Storage", "SystemIO", grdb],
+            fixtures: ["Transcripts", "WrongAnswers", "Labs", "Packs"]),
+        apps.tests("LabTerminalTests", ["LabTerminal"]),
+        apps.tests("LabHostingTests", ["LabHosting", grdb]),
+        apps.tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
+        apps.tests("StaticPagesTests", ["StaticPages"], fixtures: ["Evidence/Golden"]),
 
-        tests("ArchitectureTests", []),
-        tests("ArchivesTests", ["Archives"]),
-        tests("ShellSyntaxTests", ["ShellSyntax"]),
-        tests("LabFormatTests", ["LabFormat"]),
-        tests("BSONTests", ["BSON"]),
-        tests("DataFilesTests", ["DataFiles", "SimKernel"]),
-        tests("SimKernelTests", ["SimKernel"]),
-        tests("HashingTests", ["Hashing"]),
-        tests("QueryLanguageTests", ["QueryLanguage"], reading: ["Answers", "Facts"]),
-        tests("ShardClusterTests", ["ShardCluster"], reading: ["Scripts"]),
-        tests("ClusterSwarmTests", ["ClusterSwarm"]),
-        tests("CloudPlatformTests", ["CloudPlatform", "ElasticSwarm"]),
-        tests("ElasticSwarmTests", ["ElasticSwarm"]),
-        tests("LabSandboxTests", ["LabSandbox"]),
-        tests("MongoWireTests", ["MongoWire", "SimKernel"]),
-        tests("LabShellTests", ["LabShell"]),
-        tests("LabViewsTests", ["LabViews"], reading: ["Golden"]),
-        tests("ScenesTests", ["Scenes", "LabShell"], reading: ["Golden"]),
-        tests("LabEngineTests", ["LabEngine"]),
-        tests("LabScenesTests", ["LabScenes"]),
-        tests("SQLCoreTests", ["SQLCore"]),
-        tests("LTITests", ["LTI"]),
-        tests("ProgressTests", ["Progress", "TestStores", grdb]),
-        tests("LabLibraryTests", ["LabLibrary"]),
-        tests("ClassroomTests", ["Classroom", "TestStores", grdb]),
-        tests("AuthoringTests", ["Authoring"]),
-        tests("LabTerminalTests", ["LabTerminal"]),
-        tests("GradingTests", ["Grading", "TestStores", grdb]),
-        tests("PassbackTests", ["Passback", "TestStores"]),
-        tests("EvidenceTests", ["Evidence"]),
-        tests("HandoutsTests", ["Handouts"]),
-        tests("LabHostingTests", ["LabHosting", "TestStores", grdb]),
-        tests(
-            "LabServerTests", ["LabServer", "TestStores", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
-        tests(
-            "CommandLineTests", ["Progress", "Archives", grdb],
-            reading: ["Transcripts", "WrongAnswers", "Labs", "Packs", "Released"]),
+        tools.module("Benchmarks", ["Grading", "LabTerminal", "Swarms", "WireServer", "CPeerHeap"]),
+        tools.module("Swarms", ["CloudPlatform"]),
+        tools.tests("SwarmsTests", ["Swarms"]),
+        tools.tests("ArchitectureTests"),
+
+        system.module("SystemIO", ["CArchive"]),
+        system.cLibrary("CCMark", pkgConfig: "libcmark", debian: "libcmark-dev"),
+        system.cLibrary("CEditLine", pkgConfig: "libedit", debian: "libedit-dev"),
+        system.cLibrary("CSQLite", pkgConfig: "sqlite3", debian: "libsqlite3-dev"),
+        system.cLibrary("CZlib", pkgConfig: "zlib", debian: "zlib1g-dev"),
+        system.cLibrary("CArchive", debian: "libarchive-dev"),
+        system.cLibrary("CCurl", debian: "libcurl4-openssl-dev"),
+        system.cLibrary("CMongoC"),
+        system.cLibrary("COpenSSL", debian: "libssl-dev"),
+        system.cLibrary("CPostgres", debian: "libpq-dev"),
+        system.cModule("CBuildInfo", settings: [.define("SHARDLAB_COMMIT", to: "\"\(commit)\"")]),
+        system.cModule("CEmbeddedAssets", exclude: ["styles", "scripts", "icon.svg"]),
+        system.cModule("CEmbeddedLabs", exclude: ["released"]),
+        system.cModule("CPeerHeap"),
+        system.tests("SystemIOTests", ["SystemIO"]),
+
+        .target(
+            name: "TestSupport", dependencies: ["Storage"], path: "Tests/Support", exclude: ["Released"],
+            swiftSettings: testSettings),
     ]
 )
 

@@ -1,7 +1,6 @@
 package import Foundation
-package import Postgres
-package import Progress
-import SQLCore
+package import SQL
+package import Storage
 import Synchronization
 
 /// Opens the stores of tests: in SQLite, or as schemas of the database whose URL is in `SHARDLAB_TEST_POSTGRES`.

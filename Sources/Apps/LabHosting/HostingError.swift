@@ -1,4 +1,4 @@
-package import Progress
+package import Storage
 
 /// Why an input was rejected, or an attempt cannot be shown. In either case nothing has changed.
 package enum HostingError: Error, Sendable {

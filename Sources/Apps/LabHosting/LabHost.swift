@@ -1,5 +1,5 @@
 import Dispatch
-package import Progress
+package import Storage
 import Synchronization
 
 /// The attempts that learners have open in a process.

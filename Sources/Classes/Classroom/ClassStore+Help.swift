@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// A request is open until it has a reply. `is_closed` means that the learner has dismissed the reply.
 extension ClassStore {

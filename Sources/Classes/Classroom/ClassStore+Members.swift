@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// A person in a class.
 package struct Member: Sendable, Hashable {

@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// Who is in a class, for the list of classes.
 package struct ClassSize: Sendable, Hashable {

@@ -1,6 +1,6 @@
 package import Foundation
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// Export and deletion for the instructor of one class. They never reveal or delete what belongs to another class.
 extension ClassStore {

@@ -1,6 +1,6 @@
 import LabEngine
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 extension ClassStore {
     /// Prepares a store for a server, and returns its first administrator.

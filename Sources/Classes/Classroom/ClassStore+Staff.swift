@@ -1,6 +1,6 @@
 import LabEngine
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// Administrators, and who may act for whom.
 extension ClassStore {

@@ -1,6 +1,6 @@
 import Foundation
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The classes in a progress store. Each writing method is one transaction.
 package struct ClassStore: Sendable {

@@ -1,6 +1,6 @@
 import LabEngine
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// A stored attempt of a member of a class.
 package struct MemberAttempt: Sendable, Hashable {

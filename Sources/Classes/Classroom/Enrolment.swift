@@ -1,4 +1,4 @@
-package import Progress
+package import Storage
 
 /// The class for which a person works on a lab.
 package struct Enrolment: Sendable, Hashable, Codable {

@@ -1,6 +1,6 @@
 import Hashing
 import LabEngine
-import SQLCore
+import SQL
 
 /// A class and its settings.
 package struct LabClass: Sendable, Hashable {

@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// What a live page needs to know of a learner.
 package struct ListedLearner: Sendable, Hashable {

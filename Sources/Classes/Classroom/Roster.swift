@@ -1,6 +1,6 @@
 import Foundation
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The gradebook export of a learning platform, as it was uploaded.
 package struct RosterFile: Sendable, Hashable {

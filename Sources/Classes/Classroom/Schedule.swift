@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The labs of a class and their deadlines. Times are seconds since 1970.
 ///

@@ -1,4 +1,4 @@
-import Progress
+import Storage
 package import SystemIO
 
 /// Work cannot be submitted, or submissions, a deadline or a class list cannot be used.

@@ -1,5 +1,5 @@
 /// A learning platform that an administrator has registered. Its issuer and client id together identify it.
-package struct Platform: Sendable, Hashable {
+package struct LearningPlatform: Sendable, Hashable {
     package var name: String
     package var issuer: String
     package var clientID: String
@@ -32,7 +32,7 @@ package struct Platform: Sendable, Hashable {
     package var client: HTTPClient { HTTPClient(origins: Set(origins)) }
 
     /// The same settings without repeated entries, and with service origins reduced to scheme, host and port.
-    package func validated() throws(LTIError) -> Platform {
+    package func validated() throws(LTIError) -> LearningPlatform {
         let addresses: [(String, String)] =
             [("authentication URL", authURL), ("token URL", tokenURL), ("key set URL", jwksURL)]
             + serviceOrigins.map { ("service origin", $0) }
@@ -45,7 +45,7 @@ package struct Platform: Sendable, Hashable {
         for (label, url) in addresses where Origin(url) == nil || url.contains("#") {
             throw LTIError("The \(label) \(url.quoted) is not a valid HTTPS URL.")
         }
-        var platform: Platform = self
+        var platform: LearningPlatform = self
         platform.deployments = Self.distinct(deployments)
         platform.serviceOrigins = Self.distinct(serviceOrigins.compactMap { Origin($0)?.description })
         guard max(platform.deployments.count, platform.serviceOrigins.count) <= Self.maxListLength else {

@@ -1,6 +1,5 @@
 import Foundation
-import Postgres
-import SQLCore
+import SQL
 
 /// Why the store cannot be used. Each message says what to do, and stored work is never lost.
 package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {

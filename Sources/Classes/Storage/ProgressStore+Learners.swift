@@ -1,4 +1,4 @@
-import SQLCore
+import SQL
 
 /// A learner who began a lab, or joined to do so.
 package struct SavedLearner: Sendable, Hashable, Codable {

@@ -1,6 +1,5 @@
 package import Foundation
-package import Postgres
-package import SQLCore
+package import SQL
 
 /// People, attempts and journals, in SQLite or PostgreSQL.
 ///

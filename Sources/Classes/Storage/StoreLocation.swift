@@ -1,6 +1,5 @@
 import Foundation
-package import Postgres
-import SQLCore
+package import SQL
 
 /// Where a store is. Its description has no password.
 package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {

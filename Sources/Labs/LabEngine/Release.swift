@@ -7,7 +7,7 @@ package struct Release: Sendable, Hashable {
     package static let version = "0.3.0"
     package static let current = Release(version: version, behaviour: Behaviour.current)
 
-    /// Oldest first. Each has a folder of its name in `Sources/CLabs/released` and in `Tests/CommandLineTests/Released`.
+    /// Oldest first. Each has a folder of its name in `Sources/System/CEmbeddedLabs/released` and in `Tests/Support/Released`.
     package static let earlier = [
         Release(version: "0.1.0", behaviour: 7),
         // A build between two releases; it reported its version as 0.1.0.

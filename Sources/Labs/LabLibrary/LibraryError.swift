@@ -1,4 +1,4 @@
-import Progress
+import Storage
 package import SystemIO
 
 /// A lab, a course or a learner's attempt cannot be found or used.

@@ -1,4 +1,4 @@
-import CPages
+import CEmbeddedAssets
 import LabViews
 import Scenes
 

@@ -1,5 +1,3 @@
-import Wording
-
 /// How long ago something happened, in words.
 package enum Elapsed {
     /// Such as "14 min ago". Both times are seconds since 1970.

@@ -1,194 +1,194 @@
 // Written by `make record`: the files of the folder labs, and the editions of earlier releases in this folder.
-#include "carried_files.h"
+#include "bundled_files.h"
 
 #pragma clang diagnostic ignored "-Wc23-extensions"
 
 static const unsigned char file_0[] = {
-#embed "../../labs/courses/elastic-scaling.md"
+#embed "../../../labs/courses/elastic-scaling.md"
 };
 
 static const unsigned char file_1[] = {
-#embed "../../labs/courses/mongodb-at-scale.md"
+#embed "../../../labs/courses/mongodb-at-scale.md"
 };
 
 static const unsigned char file_2[] = {
-#embed "../../labs/courses/platform.md"
+#embed "../../../labs/courses/platform.md"
 };
 
 static const unsigned char file_3[] = {
-#embed "../../labs/courses/scalability-patterns.md"
+#embed "../../../labs/courses/scalability-patterns.md"
 };
 
 static const unsigned char file_4[] = {
-#embed "../../labs/courses/scale-out.md"
+#embed "../../../labs/courses/scale-out.md"
 };
 
 static const unsigned char file_5[] = {
-#embed "../../labs/elastic/consensus.md"
+#embed "../../../labs/elastic/consensus.md"
 };
 
 static const unsigned char file_6[] = {
-#embed "../../labs/elastic/enhancements.md"
+#embed "../../../labs/elastic/enhancements.md"
 };
 
 static const unsigned char file_7[] = {
-#embed "../../labs/elastic/images/version-vectors.svg"
+#embed "../../../labs/elastic/images/version-vectors.svg"
 };
 
 static const unsigned char file_8[] = {
-#embed "../../labs/elastic/manager.md"
+#embed "../../../labs/elastic/manager.md"
 };
 
 static const unsigned char file_9[] = {
-#embed "../../labs/elastic/multi-region.md"
+#embed "../../../labs/elastic/multi-region.md"
 };
 
 static const unsigned char file_10[] = {
-#embed "../../labs/elastic/nodes.md"
+#embed "../../../labs/elastic/nodes.md"
 };
 
 static const unsigned char file_11[] = {
-#embed "../../labs/elastic/rebalancing.md"
+#embed "../../../labs/elastic/rebalancing.md"
 };
 
 static const unsigned char file_12[] = {
-#embed "../../labs/elastic/resource-scaling.md"
+#embed "../../../labs/elastic/resource-scaling.md"
 };
 
 static const unsigned char file_13[] = {
-#embed "../../labs/elastic/transactions.md"
+#embed "../../../labs/elastic/transactions.md"
 };
 
 static const unsigned char file_14[] = {
-#embed "../../labs/mongodb/auto-scaling.md"
+#embed "../../../labs/mongodb/auto-scaling.md"
 };
 
 static const unsigned char file_15[] = {
-#embed "../../labs/mongodb/connection-pools.md"
+#embed "../../../labs/mongodb/connection-pools.md"
 };
 
 static const unsigned char file_16[] = {
-#embed "../../labs/mongodb/data/parcels.csv"
+#embed "../../../labs/mongodb/data/parcels.csv"
 };
 
 static const unsigned char file_17[] = {
-#embed "../../labs/mongodb/enhancements.md"
+#embed "../../../labs/mongodb/enhancements.md"
 };
 
 static const unsigned char file_18[] = {
-#embed "../../labs/mongodb/images/causal-read.svg"
+#embed "../../../labs/mongodb/images/causal-read.svg"
 };
 
 static const unsigned char file_19[] = {
-#embed "../../labs/mongodb/images/chunk-boundaries.svg"
+#embed "../../../labs/mongodb/images/chunk-boundaries.svg"
 };
 
 static const unsigned char file_20[] = {
-#embed "../../labs/mongodb/images/hpa-loop.svg"
+#embed "../../../labs/mongodb/images/hpa-loop.svg"
 };
 
 static const unsigned char file_21[] = {
-#embed "../../labs/mongodb/regional-reads.md"
+#embed "../../../labs/mongodb/regional-reads.md"
 };
 
 static const unsigned char file_22[] = {
-#embed "../../labs/mongodb/removing-a-shard.md"
+#embed "../../../labs/mongodb/removing-a-shard.md"
 };
 
 static const unsigned char file_23[] = {
-#embed "../../labs/mongodb/safe-writes.md"
+#embed "../../../labs/mongodb/safe-writes.md"
 };
 
 static const unsigned char file_24[] = {
-#embed "../../labs/mongodb/shard-keys.md"
+#embed "../../../labs/mongodb/shard-keys.md"
 };
 
 static const unsigned char file_25[] = {
-#embed "../../labs/mongodb/sharded-cluster.md"
+#embed "../../../labs/mongodb/sharded-cluster.md"
 };
 
 static const unsigned char file_26[] = {
-#embed "../../labs/patterns/architecture.md"
+#embed "../../../labs/patterns/architecture.md"
 };
 
 static const unsigned char file_27[] = {
-#embed "../../labs/patterns/cap.md"
+#embed "../../../labs/patterns/cap.md"
 };
 
 static const unsigned char file_28[] = {
-#embed "../../labs/patterns/enhancements.md"
+#embed "../../../labs/patterns/enhancements.md"
 };
 
 static const unsigned char file_29[] = {
-#embed "../../labs/patterns/load-balancing.md"
+#embed "../../../labs/patterns/load-balancing.md"
 };
 
 static const unsigned char file_30[] = {
-#embed "../../labs/patterns/partitioning.md"
+#embed "../../../labs/patterns/partitioning.md"
 };
 
 static const unsigned char file_31[] = {
-#embed "../../labs/patterns/scaling.md"
+#embed "../../../labs/patterns/scaling.md"
 };
 
 static const unsigned char file_32[] = {
-#embed "../../labs/patterns/statelessness.md"
+#embed "../../../labs/patterns/statelessness.md"
 };
 
 static const unsigned char file_33[] = {
-#embed "../../labs/platform/database-scaling.md"
+#embed "../../../labs/platform/database-scaling.md"
 };
 
 static const unsigned char file_34[] = {
-#embed "../../labs/platform/enhancements.md"
+#embed "../../../labs/platform/enhancements.md"
 };
 
 static const unsigned char file_35[] = {
-#embed "../../labs/platform/images/synchronous.svg"
+#embed "../../../labs/platform/images/synchronous.svg"
 };
 
 static const unsigned char file_36[] = {
-#embed "../../labs/platform/stress-test.md"
+#embed "../../../labs/platform/stress-test.md"
 };
 
 static const unsigned char file_37[] = {
-#embed "../../labs/scale-out/enhancements.md"
+#embed "../../../labs/scale-out/enhancements.md"
 };
 
 static const unsigned char file_38[] = {
-#embed "../../labs/scale-out/execute.md"
+#embed "../../../labs/scale-out/execute.md"
 };
 
 static const unsigned char file_39[] = {
-#embed "../../labs/scale-out/images/migration.svg"
+#embed "../../../labs/scale-out/images/migration.svg"
 };
 
 static const unsigned char file_40[] = {
-#embed "../../labs/scale-out/overview.md"
+#embed "../../../labs/scale-out/overview.md"
 };
 
 static const unsigned char file_41[] = {
-#embed "../../labs/scale-out/setup.md"
+#embed "../../../labs/scale-out/setup.md"
 };
 
 static const unsigned char file_42[] = {
-#embed "../../labs/scale-up/enhancements.md"
+#embed "../../../labs/scale-up/enhancements.md"
 };
 
 static const unsigned char file_43[] = {
-#embed "../../labs/scale-up/execute.md"
+#embed "../../../labs/scale-up/execute.md"
 };
 
 static const unsigned char file_44[] = {
-#embed "../../labs/scale-up/images/duplicate-write.svg"
+#embed "../../../labs/scale-up/images/duplicate-write.svg"
 };
 
 static const unsigned char file_45[] = {
-#embed "../../labs/scale-up/overview.md"
+#embed "../../../labs/scale-up/overview.md"
 };
 
 static const unsigned char file_46[] = {
-#embed "../../labs/scale-up/setup.md"
+#embed "../../../labs/scale-up/setup.md"
 };
 
 static const unsigned char file_47[] = {
@@ -419,7 +419,7 @@ static const unsigned char file_103[] = {
 #embed "released/0.2.0/scale-up/setup.md"
 };
 
-static const struct carried_file files[] = {
+static const struct bundled_file files[] = {
     {"labs/courses/elastic-scaling.md", file_0, sizeof file_0},
     {"labs/courses/mongodb-at-scale.md", file_1, sizeof file_1},
     {"labs/courses/platform.md", file_2, sizeof file_2},
@@ -526,6 +526,6 @@ static const struct carried_file files[] = {
     {"released/0.2.0/scale-up/setup.md", file_103, sizeof file_103},
 };
 
-size_t carried_file_count(void) { return sizeof files / sizeof files[0]; }
+size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
 
-const struct carried_file *carried_file(size_t index) { return &files[index]; }
+const struct bundled_file *bundled_file(size_t index) { return &files[index]; }

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 /* libmongoc is loaded on first use. Its headers need the include paths of pkg-config, which would also link it, so its
-   interface is declared here. Tests/RemoteShell compiles this file after those headers to compare the two. */
+   interface is declared here. Tests/EndToEnd/wire compiles this file after those headers to compare the two. */
 #ifndef MONGOC_H
 typedef struct _bson_t bson_t;
 typedef struct _mongoc_uri_t mongoc_uri_t;

@@ -1,22 +1,23 @@
 import Foundation
 import LabEngine
+import TestSupport
 import Testing
 
 extension CommandLineTests {
     @Suite("The labs that the program carries")
-    struct CarriedLabsTests {
-        private static let list = Recording.project.appending(path: "Sources/CLabs/carried_files.c")
+    struct BundledLabsTests {
+        private static let list = Checkout.root.appending(path: "Sources/System/CEmbeddedLabs/bundled_files.c")
 
         /// The files in a folder of the project, with their topics, sorted.
         private func files(in folder: String) throws -> [String] {
-            let found = FileManager.default.enumerator(atPath: Recording.project.appending(path: folder).path)
+            let found = FileManager.default.enumerator(atPath: Checkout.root.appending(path: folder).path)
             return (found?.allObjects ?? []).compactMap { $0 as? String }.filter { $0.contains(/\w\.[a-z]+$/) }.sorted()
         }
 
         private func source() throws -> String {
             let files =
-                try files(in: "labs").map { (name: "labs/\($0)", place: "../../labs/\($0)") }
-                + files(in: "Sources/CLabs/released").map { (name: "released/\($0)", place: "released/\($0)") }
+                try files(in: "labs").map { (name: "labs/\($0)", place: "../../../labs/\($0)") }
+                + files(in: "Sources/System/CEmbeddedLabs/released").map { (name: "released/\($0)", place: "released/\($0)") }
             let texts = files.enumerated().map { index, file in
                 "static const unsigned char file_\(index)[] = {\n#embed \"\(file.place)\"\n};\n"
             }
@@ -25,17 +26,17 @@ extension CommandLineTests {
             }
             return """
                 // Written by `make record`: the files of the folder labs, and the editions of earlier releases in this folder.
-                #include "carried_files.h"
+                #include "bundled_files.h"
 
                 #pragma clang diagnostic ignored "-Wc23-extensions"
 
                 \(texts.joined(separator: "\n"))
-                static const struct carried_file files[] = {
+                static const struct bundled_file files[] = {
                 \(rows.joined())};
 
-                size_t carried_file_count(void) { return sizeof files / sizeof files[0]; }
+                size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
 
-                const struct carried_file *carried_file(size_t index) { return &files[index]; }
+                const struct bundled_file *bundled_file(size_t index) { return &files[index]; }
 
                 """
         }
@@ -80,11 +81,11 @@ extension CommandLineTests {
 
         @Test("Every released edition of a lab can still be graded", arguments: Release.earlier.map(\.version))
         func released(version: String) throws {
-            let release = Recording.folder.appending(path: "Released/\(version)/editions.json")
+            let release = Checkout.released.appending(path: "\(version)/editions.json")
             let editions = try JSONDecoder().decode([String: String].self, from: Data(contentsOf: release))
-            let archive = "Sources/CLabs/released"
+            let archive = "Sources/System/CEmbeddedLabs/released"
             let versions = try FileManager.default.contentsOfDirectory(
-                atPath: Recording.project.appending(path: archive).path)
+                atPath: Checkout.root.appending(path: archive).path)
             let kept = try (["labs"] + versions.map { "\(archive)/\($0)" }).map(self.editions)
             for (lab, edition) in editions {
                 #expect(
@@ -99,7 +100,7 @@ extension CommandLineTests {
             defer { shardlab.remove() }
             try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs"))
             try FileManager.default.copyItem(
-                at: Recording.project.appending(path: folder), to: shardlab.folder.appending(path: "labs"))
+                at: Checkout.root.appending(path: folder), to: shardlab.folder.appending(path: "labs"))
             let json = Data(try shardlab("list", "--json").output.utf8)
             let entries = try #require(try JSONSerialization.jsonObject(with: json) as? [[String: Any]])
             return Dictionary(

@@ -1,5 +1,5 @@
 import Foundation
-import Progress
+import Storage
 import Testing
 
 extension CommandLineTests {

@@ -1,9 +1,9 @@
 import Foundation
+import TestSupport
 
 /// Files with expected output, beside the tests.
 enum Recording {
     static let folder = URL(filePath: #filePath).deletingLastPathComponent()
-    static let project = folder.deletingLastPathComponent().deletingLastPathComponent()
 
     /// Whether to record the expected output again, with SHARDLAB_RECORD=1.
     static var isOn: Bool { ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] == "1" }
@@ -29,7 +29,7 @@ extension Shardlab {
         if what == "labs" {
             try FileManager.default.removeItem(at: folder.appending(path: "labs"))
             try FileManager.default.copyItem(
-                at: Recording.project.appending(path: "labs"), to: folder.appending(path: "labs"))
+                at: Checkout.root.appending(path: "labs"), to: folder.appending(path: "labs"))
             return
         }
         let name = String(what.drop { $0 != " " }.dropFirst())

@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import LabEngine
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -15,11 +16,11 @@ extension CommandLineTests {
         private static let data = "data/shardlab"
         /// The folders with submissions and a progress file from real use.
         private static let versions = ["0.1.0", "0.1.0+202612230745", "0.2.0"]
-        /// The folders that `Tests/Release/record` wrote; builds between releases have none.
+        /// The folders that `Tests/EndToEnd/release/record` wrote; builds between releases have none.
         private static let typed = Release.earlier.map(\.version).filter { !$0.contains("+") }.map { "\($0)/typed" }
 
         private func file(_ name: String, of version: String) -> URL {
-            Recording.folder.appending(path: "Released/\(version)/\(name)")
+            Checkout.released.appending(path: "\(version)/\(name)")
         }
 
         /// A folder with all labs as they are now, and the released version's data and submissions.
@@ -207,7 +208,7 @@ extension CommandLineTests {
         func releasedLabs(lab: String) throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
-            let released = Recording.project.appending(path: "Sources/CLabs/released/0.1.0/\(lab).md")
+            let released = Checkout.root.appending(path: "Sources/System/CEmbeddedLabs/released/0.1.0/\(lab).md")
             // The enhancements of that release are not kept.
             let text = try String(contentsOf: released, encoding: .utf8).replacing(/\nenhancement: .*/, with: "")
             try shardlab.write(text, to: "labs/sample/copy.md")

@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import StaticPages
+
 extension CommandLineTests {
     @Suite("The evidence of a run, written in a process of its own")
     struct ReportTests {

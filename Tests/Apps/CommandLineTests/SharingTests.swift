@@ -1,5 +1,5 @@
-import Archives
 import Foundation
+import SystemIO
 import Testing
 
 extension CommandLineTests {

@@ -1,5 +1,6 @@
 import Foundation
 import LabFormat
+import TestSupport
 import Testing
 
 @testable import LabEngine
@@ -39,7 +40,7 @@ extension CommandLineTests {
         }
 
         static var labs: [String] {
-            let root = Recording.project.appending(path: "labs")
+            let root = Checkout.root.appending(path: "labs")
             let topics = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
             return topics.filter { $0 != "courses" }.flatMap { topic in
                 let files =
@@ -54,7 +55,7 @@ extension CommandLineTests {
 
         /// Plays, checks and undoes each wrong answer of a step, then solves the step.
         private static func script(of id: String) throws -> (text: String, wrongs: [(StepPlan, Route)]) {
-            let path = Recording.project.appending(path: "labs").appending(path: id + ".md")
+            let path = Checkout.root.appending(path: "labs").appending(path: id + ".md")
             let lab = try #require(
                 parseLab(text: try Recording.read(path), path: path.path, files: LabFiles(besideFile: path.path)).lab)
             var session = try Session(

@@ -1,5 +1,5 @@
 import Dispatch
-import Progress
+import Storage
 import Synchronization
 import Testing
 

@@ -4,7 +4,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabLibrary
-import Progress
+import Storage
 import Testing
 
 @Suite("Data files on a server")

@@ -1,11 +1,11 @@
 import GRDB
 import LabEngine
 import LabHosting
-import SQLCore
-import TestStores
+import SQL
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Inputs of an attempt on a server")
 struct InputTests {

@@ -1,7 +1,7 @@
 import LabEngine
 import LabFormat
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 @testable import LabHosting

@@ -1,7 +1,7 @@
 import Foundation
 import LabEngine
-import Progress
-import SQLCore
+import SQL
+import Storage
 import Synchronization
 import Testing
 

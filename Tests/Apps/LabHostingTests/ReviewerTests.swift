@@ -1,7 +1,8 @@
 import Foundation
 import LabEngine
 import LabLibrary
-import Progress
+import Storage
+import TestSupport
 import Testing
 
 @testable import LabHosting
@@ -80,10 +81,9 @@ struct ReviewerTests {
         let shop = try Shop()
         defer { shop.remove() }
         let folder = shop.folder.appending(path: "released")
-        let tests = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         try FileManager.default.copyItem(
-            at: tests.appending(path: "CommandLineTests/Released/\(version)/progress.sqlite"),
+            at: Checkout.released.appending(path: "\(version)/progress.sqlite"),
             to: folder.appending(path: ProgressStore.fileName))
         let store = try ProgressStore(folder: folder)
         let before = try store.summaries(lab: "scale-out/overview")

@@ -3,8 +3,8 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabLibrary
-import Progress
-import TestStores
+import Storage
+import TestSupport
 
 /// A host with one lab, `sample/shop`, and a data folder of its own.
 struct Shop {

@@ -1,8 +1,8 @@
 import LabEngine
 import LabFormat
 import LabScenes
-import Progress
-import SQLCore
+import SQL
+import Storage
 import Testing
 
 @testable import LabHosting

@@ -2,8 +2,8 @@ import Classroom
 import Foundation
 import HTTPTypes
 import LabHosting
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer

@@ -1,6 +1,6 @@
 import LabEngine
 import LabHosting
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

@@ -2,7 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabLibrary
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

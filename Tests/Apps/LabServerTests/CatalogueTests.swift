@@ -5,7 +5,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import NIOCore
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

@@ -1,7 +1,7 @@
 import Classroom
 import HTTPTypes
 import LabHosting
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

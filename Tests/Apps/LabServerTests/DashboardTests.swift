@@ -2,8 +2,8 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
-import Progress
-import SQLCore
+import SQL
+import Storage
 import Testing
 
 @testable import LabServer

@@ -1,5 +1,5 @@
 import LabEngine
-import Progress
+import Storage
 import Testing
 
 @testable import LabHosting

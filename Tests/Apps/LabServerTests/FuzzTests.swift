@@ -3,8 +3,8 @@ import LabEngine
 import LabFormat
 import LabHosting
 import NIOCore
-import Progress
 import SimKernel
+import Storage
 import Testing
 
 @testable import LabServer

@@ -1,8 +1,8 @@
 import Classroom
 import HTTPTypes
 import LabHosting
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer

@@ -3,7 +3,7 @@ import Foundation
 import HTTPTypes
 import LTI
 import LabHosting
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer
@@ -21,7 +21,7 @@ final class LaunchRouteTests {
     /// Of logins and tokens. In a parallel run, a test can wait for many minutes between two requests.
     private static let lifetimeSeconds: Int64 = 86_400
     private static let issuer = "https://lms.example.org"
-    private static let platform = Platform(
+    private static let platform = LearningPlatform(
         name: "LMS", issuer: issuer, clientID: "42", authURL: "\(issuer)/auth?site=1", tokenURL: "\(issuer)/token",
         jwksURL: "\(issuer)/keys", deployments: ["1"])
     private static let crossSite: [String: String] = ["Origin": issuer, "Sec-Fetch-Site": "cross-site"]
@@ -147,7 +147,7 @@ final class LaunchRouteTests {
     }
 
     @Test func aSharedIssuerNeedsAClientID() async throws {
-        var other: Platform = Self.platform
+        var other: LearningPlatform = Self.platform
         other.clientID = "43"
         try site.classStore.register(other, clock: 0)
         #expect(try await site.post("/lti/login", Self.login).status == 403)
@@ -177,7 +177,7 @@ final class LaunchRouteTests {
         let id: Int64 = try #require(try site.classStore.platforms().last).id
         form.merge(["do": "save", "platform": "\(id)", "deployments": "1\r\n 2\n1"]) { $1 }
         _ = try await site.post("/platforms", form, headers: headers)
-        let stored: Platform = try #require(try site.classStore.platform(id: id)).platform
+        let stored: LearningPlatform = try #require(try site.classStore.platform(id: id)).platform
         #expect(stored.clientID == "7" && stored.deployments == ["1", "2"])
         #expect(try await !site.get("/platforms", headers: headers).body.contains("<b>Moodle"))
         _ = try await site.post(

@@ -1,6 +1,6 @@
 import Classroom
 import HTTPTypes
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

@@ -4,7 +4,7 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 import Synchronization
-import TestStores
+import TestSupport
 import Testing
 
 @testable import LabServer

@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabLibrary
+import TestSupport
 import Testing
 
 @testable import LabHosting
@@ -10,7 +11,7 @@ import Testing
 /// What a learner has not asked for must not be on the page, where anybody can read its source.
 @Suite("First pages of all labs")
 struct PageSecretsTests {
-    private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../labs")
+    private static let folder = Checkout.root.appending(path: "labs")
     private static let maxBytes = 60_000
     /// Shorter texts may stand on a page by chance.
     private static let minLength = 24

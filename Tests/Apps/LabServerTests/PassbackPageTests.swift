@@ -1,8 +1,8 @@
 import Classroom
 import Foundation
 import LTI
-import Progress
-import SQLCore
+import SQL
+import Storage
 import Testing
 
 @testable import LabServer
@@ -13,7 +13,7 @@ struct PassbackPageTests {
     private func connect(_ graded: GradedClass) throws {
         let url = "https://lms.example"
         let platform: RegisteredPlatform = try graded.classes.register(
-            Platform(
+            LearningPlatform(
                 name: "<u>Campus</u>", issuer: url, clientID: "1", authURL: url, tokenURL: url, jwksURL: url,
                 deployments: []), clock: 0)
         let values: StatementArguments = [

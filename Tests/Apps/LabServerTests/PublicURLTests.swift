@@ -1,5 +1,5 @@
 import HTTPTypes
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

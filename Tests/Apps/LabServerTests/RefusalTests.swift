@@ -1,7 +1,7 @@
 import Foundation
 import Hummingbird
 import NIOCore
-import TestStores
+import TestSupport
 import Testing
 
 @testable import LabServer

@@ -5,7 +5,7 @@ import Hummingbird
 import LabHosting
 import LabLibrary
 import NIOCore
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

@@ -10,8 +10,8 @@ import LabLibrary
 import Logging
 import NIOCore
 import NIOEmbedded
-import Progress
-import TestStores
+import Storage
+import TestSupport
 
 @testable import LabServer
 

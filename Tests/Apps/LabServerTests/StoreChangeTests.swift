@@ -2,8 +2,8 @@ import Classroom
 import Foundation
 import LabEngine
 import LabHosting
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 @Suite("A running server follows a merge, a rename and a restored backup")

@@ -1,9 +1,9 @@
 import Classroom
 import HTTPTypes
 import LabHosting
-import Progress
-import SQLCore
-import TestStores
+import SQL
+import Storage
+import TestSupport
 import Testing
 
 /// Compares the steps of SQLite's virtual machine for the same requests, with and without other people in the store.

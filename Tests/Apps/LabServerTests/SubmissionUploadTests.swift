@@ -1,10 +1,10 @@
-import Archives
 import Classroom
 import Grading
 import HTTPTypes
 import Hummingbird
 import NIOCore
-import Progress
+import Storage
+import SystemIO
 import Testing
 
 @testable import LabServer

@@ -2,9 +2,9 @@ import Classroom
 import HTTPTypes
 import LabEngine
 import LabHosting
-import Progress
-import SQLCore
-import TestStores
+import SQL
+import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer

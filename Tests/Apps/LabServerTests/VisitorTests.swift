@@ -1,6 +1,6 @@
 import HTTPTypes
 import LabHosting
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

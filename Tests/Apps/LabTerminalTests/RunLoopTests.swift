@@ -3,7 +3,7 @@ import LabEngine
 import LabFormat
 import LabLibrary
 import LabViews
-import Progress
+import Storage
 import Testing
 
 @testable import LabTerminal

@@ -1,10 +1,10 @@
 import Classroom
 import Foundation
-import SQLCore
-import TestStores
+import SQL
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 /// On PostgreSQL, a copy passes through all four directions.
 @Suite("A copy of a store")

@@ -3,9 +3,9 @@ import Foundation
 import LTI
 import LabEngine
 import LabLibrary
-import Progress
-import SQLCore
-import TestStores
+import SQL
+import Storage
+import TestSupport
 import Testing
 
 /// A store in which a person can be given a row in every table.
@@ -19,7 +19,7 @@ final class FilledStore {
         classes = ClassStore(store)
         let url = "https://lms.example.org"
         try classes.register(
-            Platform(
+            LearningPlatform(
                 name: "LMS", issuer: url, clientID: "1", authURL: url, tokenURL: url, jwksURL: url, deployments: []),
             clock: 1)
     }

@@ -1,9 +1,9 @@
 import Classroom
 import Foundation
 import LabLibrary
-import Progress
-import SQLCore
-import TestStores
+import SQL
+import Storage
+import TestSupport
 import Testing
 
 @Suite("The packs of a class in the store")

@@ -1,6 +1,6 @@
 import Classroom
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 @Suite("Finding, renaming and merging people")

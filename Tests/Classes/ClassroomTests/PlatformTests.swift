@@ -1,7 +1,7 @@
 import Classroom
 import Foundation
 import LTI
-import Progress
+import Storage
 import Testing
 
 @Suite("People and classes from a platform")
@@ -137,7 +137,7 @@ struct PlatformTests {
     }
 
     @Test func aRegistrationIsNeverReplaced() throws {
-        var other: Platform = try #require(try classes.platform(id: platform)).platform
+        var other: LearningPlatform = try #require(try classes.platform(id: platform)).platform
         other.jwksURL = "https://other.example.org/keys"
         #expect(throws: ProgressError.self) { try classes.register(other, clock: 2) }
     }

@@ -1,9 +1,9 @@
 import Classroom
 import Foundation
 import LabEngine
-import Progress
-import SQLCore
-import TestStores
+import SQL
+import Storage
+import TestSupport
 import Testing
 
 @Suite("Export and deletion")

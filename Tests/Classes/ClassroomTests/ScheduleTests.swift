@@ -1,6 +1,6 @@
 import Classroom
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 @Suite struct ScheduleTests {

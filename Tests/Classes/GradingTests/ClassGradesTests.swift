@@ -1,10 +1,10 @@
-import Archives
 import Classroom
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
-import SQLCore
+import SQL
+import Storage
+import SystemIO
 import Testing
 
 @testable import Grading

@@ -3,8 +3,8 @@ import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 /// A temporary folder with the labs `t/base` and `t/more`, worth 3 points each, a course of both, and a progress store.

@@ -2,7 +2,7 @@ import Classroom
 import Grading
 import LabEngine
 import LabLibrary
-import Progress
+import Storage
 import Testing
 
 /// Ann solved `t/base` on Monday, and Bo on Wednesday.

@@ -3,7 +3,7 @@ import Grading
 import LabEngine
 import LabLibrary
 import LabViews
-import Progress
+import Storage
 import Testing
 
 @Suite("Where unfinished work ends, in class and verify")

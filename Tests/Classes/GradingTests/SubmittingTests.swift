@@ -2,7 +2,7 @@ import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
+import Storage
 import Testing
 
 @Suite("Whose work is submitted, and which files it may replace")

@@ -2,10 +2,10 @@ import Testing
 
 @testable import LTI
 
-/// Tests/LTI covers the whole exchange. These are the cases that its platforms do not send.
+/// Tests/EndToEnd/lti covers the whole exchange. These are the cases that its platforms do not send.
 struct DeepLinkTests {
     private static let prefix = "https://purl.imsglobal.org/spec/lti-dl/claim/"
-    private let platform = Platform(
+    private let platform = LearningPlatform(
         name: "", issuer: "https://lms.example", clientID: "7", authURL: "", tokenURL: "", jwksURL: "", deployments: [])
 
     private func request(multiple: JSON = .null, data: JSON = .null) throws -> DeepLinkRequest {

@@ -3,8 +3,8 @@ import Testing
 
 @testable import LTI
 
-extension Platform {
-    static let sample = Platform(
+extension LearningPlatform {
+    static let sample = LearningPlatform(
         name: "LMS", issuer: "https://lms.example.org", clientID: "42", authURL: "https://lms.example.org/auth",
         tokenURL: "https://lms.example.org/token", jwksURL: "https://lms.example.org/keys", deployments: ["1", "2"])
 }

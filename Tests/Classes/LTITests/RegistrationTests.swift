@@ -16,7 +16,7 @@ struct RegistrationTests {
         var received: JSON?
         var authorization: String?
 
-        func register(token: String? = "t") throws -> Platform {
+        func register(token: String? = "t") throws -> LearningPlatform {
             let urls = ToolURLs(base: "https://example.org/labs/")
             return try DynamicRegistration(
                 configurationURL: "https://lms.example.org/config?a=1", token: token, urls: urls
@@ -34,7 +34,7 @@ struct RegistrationTests {
     private let peer = Peer()
 
     @Test func asksForNamesDeepLinkingAndServices() throws {
-        let platform: Platform = try peer.register()
+        let platform: LearningPlatform = try peer.register()
         #expect(platform.clientID == "42" && platform.deployments == ["5"] && peer.authorization == "Bearer t")
         let request: JSON = try #require(peer.received)
         let tool: JSON = request[ToolConfiguration.claim]
@@ -54,7 +54,7 @@ struct RegistrationTests {
             "product_family_code": "canvas"
         ]
         peer.answer = (200, ["client_id": "42", "deployment_id": "9:ab"])
-        let platform: Platform = try peer.register()
+        let platform: LearningPlatform = try peer.register()
         #expect(platform.serviceOrigins == ["https://lms.example.org"] && platform.deployments == ["9:ab"])
         #expect(platform.audience == nil)
         #expect(

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import SQLCore
+@testable import SQL
 
 struct ParsedStatementTests {
     @Test func placeholdersAreNumberedWithinEachStatement() {

@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-import Progress
+import Storage
 import Testing
 
 @Suite("One run per attempt")

@@ -1,5 +1,5 @@
 import LabEngine
-import Progress
+import Storage
 import Testing
 
 @Suite("The attempt with the most points before the deadline counts")

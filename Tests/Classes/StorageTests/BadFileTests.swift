@@ -1,10 +1,10 @@
 import Foundation
 import GRDB
 import LabEngine
-import SQLCore
+import SQL
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("A file that cannot be used is named, and stays as it is")
 struct BadFileTests {

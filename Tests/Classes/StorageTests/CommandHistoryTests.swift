@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Command history")
 struct CommandHistoryTests {

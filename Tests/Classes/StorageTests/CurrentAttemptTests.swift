@@ -1,11 +1,11 @@
 import Foundation
 import LabEngine
 import LabFormat
-import SQLCore
-import TestStores
+import SQL
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("A learner has one current attempt, however the lab is opened")
 struct CurrentAttemptTests {

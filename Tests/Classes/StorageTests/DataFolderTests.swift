@@ -1,9 +1,9 @@
 import Foundation
 import GRDB
-import SQLCore
+import SQL
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Files in a data folder")
 final class DataFolderTests {

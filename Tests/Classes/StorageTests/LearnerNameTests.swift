@@ -1,5 +1,5 @@
-import Progress
-import TestStores
+import Storage
+import TestSupport
 import Testing
 
 @Suite("Names of learners")

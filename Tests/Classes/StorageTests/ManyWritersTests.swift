@@ -1,10 +1,10 @@
 import Foundation
 import LabEngine
 import Synchronization
-import TestStores
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Learners who type at the same time wait for each other, and none is refused")
 struct ManyWritersTests {

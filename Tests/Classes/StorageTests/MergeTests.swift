@@ -1,10 +1,10 @@
 import Foundation
 import LabEngine
 import LabFormat
-import TestStores
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Seeds and attempts after a rename or merge")
 final class MergeTests {

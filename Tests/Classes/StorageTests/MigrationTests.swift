@@ -1,10 +1,11 @@
 import Foundation
 import GRDB
 import LabEngine
-import SQLCore
+import SQL
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Progress files of released versions are migrated")
 final class MigrationTests {
@@ -19,8 +20,7 @@ final class MigrationTests {
     deinit { try? FileManager.default.removeItem(at: folder) }
 
     private func released(_ version: String) throws -> Data {
-        let tests = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        return try Data(contentsOf: tests.appending(path: "CommandLineTests/Released/\(version)/progress.sqlite"))
+        return try Data(contentsOf: Checkout.released.appending(path: "\(version)/progress.sqlite"))
     }
 
     private func rows(_ sql: String) throws -> [GRDB.Row] {

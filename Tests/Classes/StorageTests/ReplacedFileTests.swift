@@ -3,7 +3,7 @@ import LabEngine
 import Synchronization
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("A progress file that is removed or replaced while it is open")
 final class ReplacedFileTests {

@@ -1,10 +1,10 @@
 import Foundation
 import LabEngine
-import SQLCore
-import TestStores
+import SQL
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("A line is stored in the attempt that it was typed for, or not at all")
 struct SameAttemptTests {

@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-import Progress
+import Storage
 import Synchronization
 
 /// Values that several tests start from.

@@ -1,8 +1,8 @@
-import SQLCore
-import TestStores
+import SQL
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Links and sessions")
 struct SignInTests {

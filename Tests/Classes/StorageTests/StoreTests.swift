@@ -1,8 +1,8 @@
 import Foundation
 import LabEngine
-import Progress
+import Storage
 import Synchronization
-import TestStores
+import TestSupport
 import Testing
 
 @Suite("The store keeps what it acknowledged")

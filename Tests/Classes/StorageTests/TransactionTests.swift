@@ -1,11 +1,11 @@
 import Foundation
 import LabEngine
-import SQLCore
+import SQL
 import Synchronization
-import TestStores
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Transactions behave the same in both databases")
 final class TransactionTests: Sendable {

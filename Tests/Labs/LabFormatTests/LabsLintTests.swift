@@ -1,11 +1,11 @@
 import Foundation
 import LabFormat
+import TestSupport
 import Testing
 
 /// The labs that ship are without diagnostics.
 struct LabsLintTests {
-    private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent().appending(path: "labs").path
+    private static let root = Checkout.root.appending(path: "labs").path
 
     @Test func labsEnhancementsAndCoursesAreWithoutDiagnostics() throws {
         let library = try Library.load(root: Self.root)

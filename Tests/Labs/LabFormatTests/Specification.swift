@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 @testable import LabFormat
 
@@ -8,8 +9,7 @@ struct Specification {
     /// Ends with the table of rules.
     static let rulesPage = "Lint.md"
 
-    private static let docs = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent().appending(path: "Docs")
+    private static let docs = Checkout.root.appending(path: "Docs")
 
     let page: String
     let lines: [String]

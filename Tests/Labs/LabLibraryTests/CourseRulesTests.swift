@@ -2,7 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
+import Storage
 import Testing
 
 @Suite("Work counts for every course whose rules it meets")

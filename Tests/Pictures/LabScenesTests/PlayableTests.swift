@@ -3,6 +3,7 @@ import LabEngine
 import LabFormat
 import LabScenes
 import Scenes
+import TestSupport
 import Testing
 
 @Suite struct PlayableTests {
@@ -58,8 +59,7 @@ import Testing
         #expect(Playable.handle(.command("sh.addShard('c'); wait('1m')"), in: &session).playable == nil)
     }
 
-    private static let labs = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent().appending(path: "labs")
+    private static let labs = Checkout.root.appending(path: "labs")
 
     private static let shipped = ((try? Library.load(root: labs.path))?.labs ?? []).compactMap(\.lab)
 

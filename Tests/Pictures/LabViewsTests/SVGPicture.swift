@@ -123,15 +123,3 @@ struct SVGPicture {
         }
     }
 }
-
-/// Expected pictures. With SHARDLAB_RECORD=1 in the environment they are written again, for review.
-enum Golden {
-    static func text(_ name: String, is text: String) throws -> Bool {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Golden/\(name)")
-        if ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] == "1" {
-            try Data(text.utf8).write(to: file)
-            return true
-        }
-        return try String(contentsOf: file, encoding: .utf8) == text
-    }
-}

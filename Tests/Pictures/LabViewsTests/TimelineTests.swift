@@ -3,6 +3,7 @@ import CloudPlatform
 import LabSandbox
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import LabViews

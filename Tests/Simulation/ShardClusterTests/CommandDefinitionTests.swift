@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import ShardCluster
@@ -26,9 +27,7 @@ import Testing
 
     /// A list of names forgets an alias, or the next command; a trait doesn't.
     @Test func noListOfCommandsStandsElsewhere() throws {
-        let sources = URL(filePath: #filePath)
-            .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-            .appending(path: "Sources")
+        let sources = Checkout.root.appending(path: "Sources")
         let paths = try FileManager.default.subpathsOfDirectory(atPath: sources.path)
         // Many actions are called as the commands that they allow.
         for path in paths where path.hasSuffix(".swift") && !path.hasSuffix("BuiltInRoles.swift") {

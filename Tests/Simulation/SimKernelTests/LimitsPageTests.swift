@@ -1,10 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Docs/Limits.md against the constants that it names.
 @Suite struct LimitsPageTests {
-    private static let root = URL(filePath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+    private static let root = Checkout.root
 
     private struct Row: CustomStringConvertible {
         let constant: String
@@ -76,7 +76,7 @@ import Testing
     /// The shell's limits stand in initialisers.
     @Test func theShellsNumbersStandInItsLimits() throws {
         let text = try String(
-            contentsOf: Self.root.appending(path: "Sources/LabShell/Running/ShellLimits.swift"), encoding: .utf8)
+            contentsOf: Self.root.appending(path: "Sources/Labs/LabShell/Running/ShellLimits.swift"), encoding: .utf8)
         #expect(text.contains("command = ShellLimits(steps: 5_000_000, outputBytes: 1 << 20, objects: 2_000_000"))
         #expect(text.contains("check = ShellLimits(steps: 5_000_000, outputBytes: 1 << 16"))
     }

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Archives
+@testable import SystemIO
 
 @Suite struct ZipWriterTests {
     @Test("Names and contents are read back, and names are marked as UTF-8")

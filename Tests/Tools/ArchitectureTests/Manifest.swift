@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// The targets of Package.swift, as the package manager reads them.
 struct Manifest: Decodable {
@@ -21,8 +22,7 @@ struct Manifest: Decodable {
 
     private let targets: [Target]
 
-    static let root = URL(filePath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+    static let root = Checkout.root
 
     static let loaded = Result { try JSONDecoder().decode(Manifest.self, from: dump()) }
 

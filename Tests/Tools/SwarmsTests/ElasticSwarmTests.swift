@@ -1,4 +1,4 @@
-import ElasticSwarm
+import Swarms
 import Testing
 
 struct ElasticSwarmTests {

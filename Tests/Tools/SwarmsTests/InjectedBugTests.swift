@@ -1,7 +1,7 @@
 import ShardCluster
 import Testing
 
-@testable import ClusterSwarm
+@testable import Swarms
 
 /// Shows that the swarm can find faults: it must find each injected bug.
 struct InjectedBugTests {

@@ -1,8 +1,8 @@
 import BSON
 import CloudPlatform
-import ElasticSwarm
 import ShardCluster
 import SimKernel
+import Swarms
 import Testing
 
 @Suite struct KeyTrafficTests {

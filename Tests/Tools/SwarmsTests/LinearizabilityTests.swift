@@ -2,7 +2,7 @@ import ShardCluster
 import SimKernel
 import Testing
 
-@testable import ClusterSwarm
+@testable import Swarms
 
 struct LinearizabilityTests {
     private func operation(_ kind: RegisterOperation.Kind, _ call: Micros, _ end: Micros) -> RegisterOperation {

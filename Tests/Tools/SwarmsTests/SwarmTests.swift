@@ -1,8 +1,9 @@
 import Foundation
 import ShardCluster
+import TestSupport
 import Testing
 
-@testable import ClusterSwarm
+@testable import Swarms
 
 /// What the cluster guarantees, under clients, administrators and faults that seeds choose.
 struct SwarmTests {
@@ -21,8 +22,7 @@ struct SwarmTests {
         }
     }
 
-    private static let scripts = URL(filePath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().appending(path: "ShardClusterTests/Scripts")
+    private static let scripts = Checkout.root.appending(path: "Tests/Simulation/ShardClusterTests/Scripts")
 
     /// Seeds that once failed with single writes, each with the script of the fault that it found.
     @Test(

@@ -1,7 +1,7 @@
 package import Classroom
 package import LabEngine
 package import LabFormat
-import Progress
+import Storage
 
 /// Identifies a learner's current attempt at a lab in a mode.
 package struct AttemptKey: Sendable, Hashable {

@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 import Synchronization
 
 /// What a server holds in memory of a learner's current attempt at a lab.

@@ -1,6 +1,6 @@
 import LabEngine
 import LabShell
-import Progress
+import Storage
 import Synchronization
 
 /// Any other server, or a terminal, may have changed the attempt. So each request compares it with the store.

@@ -2,7 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabShell
-import Progress
+import Storage
 import Synchronization
 
 extension HostedAttempt {

@@ -1,6 +1,6 @@
 import LabEngine
 import LabShell
-import Progress
+import Storage
 
 /// Demonstrations, free sandboxes and copies are stored as scratch work, so that any process can continue them.
 extension HostedAttempt {

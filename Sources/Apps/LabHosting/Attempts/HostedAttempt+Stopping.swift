@@ -1,4 +1,4 @@
-import Progress
+import Storage
 import Synchronization
 
 /// Stop, and the page's "Running", for an input on any server.

@@ -1,5 +1,5 @@
 import LabEngine
-import Progress
+import Storage
 
 /// Starting over and resuming. If the same form arrives twice, on any servers, the second one finds it done.
 extension HostedAttempt {

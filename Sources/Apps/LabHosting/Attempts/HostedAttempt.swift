@@ -1,7 +1,7 @@
 package import LabEngine
 import LabFormat
 import LabShell
-import Progress
+import Storage
 import Synchronization
 
 /// A learner's attempt on a server. It takes one input at a time, and stores each before it is acknowledged.

@@ -1,7 +1,7 @@
 package import LabEngine
 package import LabScenes
-import Progress
 import SimKernel
+import Storage
 
 /// A snapshot of an attempt with everything that its page shows. A page can be rendered while the next input runs.
 package struct LiveAttempt: Sendable {

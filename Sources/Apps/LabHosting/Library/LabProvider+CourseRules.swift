@@ -1,6 +1,6 @@
 package import LabFormat
 package import LabLibrary
-package import Progress
+package import Storage
 
 extension LabProvider {
     /// All attempts of a learner, and the progress that they make in each of the courses.

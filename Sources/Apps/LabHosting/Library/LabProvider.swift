@@ -3,7 +3,7 @@ import Foundation
 package import LabEngine
 import LabFormat
 package import LabLibrary
-package import Progress
+package import Storage
 import Synchronization
 import SystemIO
 

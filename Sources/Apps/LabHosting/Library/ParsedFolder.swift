@@ -1,7 +1,7 @@
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
+import Storage
 import Synchronization
 import SystemIO
 

@@ -2,7 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
+import Storage
 import Synchronization
 
 /// The parsed folders of a search path, and of its extensions with uploaded packs.

@@ -1,7 +1,7 @@
 package import Classroom
 import LabEngine
 import LabShell
-package import Progress
+package import Storage
 import Synchronization
 
 /// A stored attempt after one of its inputs.

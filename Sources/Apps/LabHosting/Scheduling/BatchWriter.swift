@@ -1,5 +1,5 @@
 import Dispatch
-import Progress
+import Storage
 import Synchronization
 
 /// Stores the inputs of many learners: those that arrive while the disk is busy share the next transaction.

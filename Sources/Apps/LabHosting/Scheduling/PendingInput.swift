@@ -1,4 +1,4 @@
-import Progress
+import Storage
 import Synchronization
 
 /// A form's inputs, from their arrival until they are answered.

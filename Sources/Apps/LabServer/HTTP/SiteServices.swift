@@ -1,6 +1,6 @@
 import Classroom
 import LabHosting
-import Progress
+import Storage
 
 /// What the routes of a site share.
 struct SiteServices: Sendable {

@@ -4,7 +4,7 @@ import HTTPTypes
 import Hummingbird
 import LTI
 import LabHosting
-import Progress
+import Storage
 
 /// The routes that learning platforms use. An `LTIError` that one of them throws is shown and logged as a refusal.
 struct LTIRoutes: Sendable {

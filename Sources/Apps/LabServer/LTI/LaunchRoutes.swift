@@ -3,7 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LTI
 import LabHosting
-import Progress
+import Storage
 
 /// The second step of a launch: verifies the platform's token, and signs the person in.
 struct LaunchRoutes: Sendable {

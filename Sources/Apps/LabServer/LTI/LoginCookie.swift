@@ -1,7 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import LTI
-import Progress
+import Storage
 
 /// Binds a login to the browser that started it, so that an attacker cannot sign a victim in to another account.
 ///

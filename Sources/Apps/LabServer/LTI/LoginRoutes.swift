@@ -2,7 +2,7 @@ import Classroom
 import HTTPTypes
 import Hummingbird
 import LTI
-import Progress
+import Storage
 
 /// The first step of a launch: sends the browser back to the platform with a state and a nonce.
 struct LoginRoutes: Sendable {

@@ -3,7 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LTI
 import LabViews
-import Progress
+import Storage
 
 /// Dynamic registration. The platform opens it in a frame without our cookies, so a one-time code authorizes it.
 struct RegistrationRoutes: Sendable {
@@ -41,8 +41,8 @@ struct RegistrationRoutes: Sendable {
         }
     }
 
-    private func perform(_ registration: DynamicRegistration) async throws -> Platform {
-        let platform: Platform = try await PlatformThreads.shared.run(for: "registration") {
+    private func perform(_ registration: DynamicRegistration) async throws -> LearningPlatform {
+        let platform: LearningPlatform = try await PlatformThreads.shared.run(for: "registration") {
             try registration.perform()
         }
         do {
@@ -52,7 +52,7 @@ struct RegistrationRoutes: Sendable {
         }
     }
 
-    private static func finished(_ platform: Platform) -> Response {
+    private static func finished(_ platform: LearningPlatform) -> Response {
         let deployment: Markup = """
             <p class="notice">The platform has not sent a deployment ID. After you have installed the tool, add the ID on
               ShardLab's "Learning platforms" page. Launches are refused until then.</p>

@@ -6,7 +6,7 @@ import LabFormat
 import LabHosting
 import LabViews
 import Logging
-import Progress
+import Storage
 
 /// A launch that has been accepted, with the person, the class and the labs that it stands for.
 struct VerifiedLaunch: Sendable {

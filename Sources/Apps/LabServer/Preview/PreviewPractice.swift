@@ -1,6 +1,6 @@
 import LabEngine
 import LabHosting
-import Progress
+import Storage
 import Synchronization
 
 /// The attempts that a preview shows. Each starts at its step. When the lab changes, it restarts and

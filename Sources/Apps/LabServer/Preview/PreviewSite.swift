@@ -3,8 +3,8 @@ package import Hummingbird
 import LabEngine
 import LabHosting
 package import LabLibrary
-package import Progress
 import ServiceLifecycle
+package import Storage
 
 /// Shows a lab to its author as learners see it, and follows its file. Nothing is stored.
 package struct PreviewSite: Sendable {

@@ -4,7 +4,7 @@ import Hummingbird
 package import LabHosting
 import Logging
 import NIOCore
-import Progress
+import Storage
 
 /// A worker process: it answers the requests for `SandboxRoutes` that arrive on its standard input.
 package struct SiteWorker: Sendable {

@@ -3,7 +3,7 @@ import HTTPTypes
 import Hummingbird
 import Logging
 import NIOCore
-import Progress
+import Storage
 
 /// Sends a request to a worker instead of its handler.
 struct WorkerMiddleware: RouterMiddleware {

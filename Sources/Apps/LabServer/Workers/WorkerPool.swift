@@ -1,7 +1,7 @@
 import Foundation
 import Logging
 import NIOCore
-import Progress
+import Storage
 import Synchronization
 
 /// The server's worker processes. It carries out what `WorkerSchedule` decides, and enforces the memory cap.

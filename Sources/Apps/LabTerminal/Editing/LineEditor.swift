@@ -1,7 +1,7 @@
 import CEditLine
 import Foundation
 import LabViews
-import Progress
+import Storage
 import SystemIO
 
 /// A learner's line, edited with libedit: arrows, history kept over runs, completion with Tab.

@@ -1,7 +1,7 @@
 package import LabEngine
 package import LabFormat
 import LabViews
-package import Progress
+package import Storage
 import SystemIO
 
 /// Opens a learner's attempt. If it was recorded under another behaviour of the engine, a replay is offered.

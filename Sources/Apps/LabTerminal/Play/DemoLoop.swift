@@ -1,7 +1,7 @@
 import Foundation
 import LabEngine
 import LabViews
-package import Progress
+package import Storage
 
 /// Plays each step's first solution, checks it and continues, pausing before each command for the viewer.
 package struct DemoLoop {

@@ -4,8 +4,8 @@ import LabFormat
 import LabLibrary
 import LabShell
 import LabViews
-import Progress
 import SimKernel
+import Storage
 import SystemIO
 
 /// The loop of a session at a terminal or in a script: reads a line, handles it, shows its effects.

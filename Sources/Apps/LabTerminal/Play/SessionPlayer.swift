@@ -2,7 +2,7 @@ import Foundation
 package import LabDrivers
 package import LabLibrary
 package import LabViews
-package import Progress
+package import Storage
 
 /// Plays a session with a learner at a terminal, or with the lines of a script.
 package struct SessionPlayer {

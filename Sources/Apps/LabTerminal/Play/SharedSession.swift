@@ -1,7 +1,7 @@
 import Foundation
 import LabEngine
 import LabShell
-import Progress
+import Storage
 
 /// The session of a terminal, which the prompt and the driver port use in turn.
 final class SharedSession: @unchecked Sendable {

@@ -1,6 +1,6 @@
 package import LabEngine
 package import LabFormat
-package import Progress
+package import Storage
 
 /// A session that is not stored: a demonstration, or practice that begins at a later step.
 package enum UnstoredSession {

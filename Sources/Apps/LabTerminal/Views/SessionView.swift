@@ -2,8 +2,8 @@ package import LabEngine
 import LabFormat
 package import LabLibrary
 package import LabViews
-import Progress
 import SimKernel
+import Storage
 import SystemIO
 
 /// Answers words that only show something; they are not inputs and change nothing.

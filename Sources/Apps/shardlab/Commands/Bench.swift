@@ -1,14 +1,13 @@
 import ArgumentParser
 import Benchmarks
 import CloudPlatform
-import ClusterSwarm
-import ElasticSwarm
 import Foundation
 import LabLibrary
 import LabTerminal
 import LabViews
 import ShardCluster
 import ShellSyntax
+import Swarms
 import SystemIO
 
 /// Measures this program on this machine.

@@ -1,12 +1,12 @@
 import ArgumentParser
-import Handouts
 import LabEngine
 import LabFormat
 import LabLibrary
 import LabServer
 import LabTerminal
 import LabViews
-import Progress
+import StaticPages
+import Storage
 import SystemIO
 import Wording
 

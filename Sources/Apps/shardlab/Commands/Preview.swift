@@ -1,7 +1,7 @@
 import ArgumentParser
 import LabLibrary
 import LabServer
-import Progress
+import Storage
 import SystemIO
 
 /// Shows a lab in a browser while it is written.

@@ -3,7 +3,7 @@ import Classroom
 import LabLibrary
 import LabTerminal
 import LabViews
-import Progress
+import Storage
 import SystemIO
 
 /// Shows the progress of learners.

@@ -1,8 +1,8 @@
 import ArgumentParser
-import Evidence
 import Grading
 import LabLibrary
 import LabViews
+import StaticPages
 import SystemIO
 
 /// Writes an evidence page of a learner's work, with the measured series beside it.

@@ -5,7 +5,7 @@ import LabFormat
 import LabLibrary
 import LabTerminal
 import LabViews
-import Progress
+import Storage
 import SystemIO
 import Wording
 

@@ -1,11 +1,11 @@
 import ArgumentParser
 import Classroom
+import Grading
 import LabDrivers
 import LabHosting
 import LabLibrary
 import LabServer
-import Passback
-import Progress
+import Storage
 import SystemIO
 
 /// Opens the labs in a browser.

@@ -3,8 +3,8 @@ import Foundation
 import LabLibrary
 import LabShell
 import LabTerminal
-import MongoDriver
-import Progress
+import RemoteCluster
+import Storage
 import SystemIO
 
 /// A cluster to try commands on, without a lab.

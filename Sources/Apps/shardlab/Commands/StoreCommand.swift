@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import LabLibrary
 import LabViews
-import Progress
+import Storage
 import SystemIO
 import Wording
 

@@ -6,7 +6,7 @@ import LabFormat
 import LabLibrary
 import LabTerminal
 import LabViews
-import Progress
+import Storage
 import SystemIO
 import Wording
 

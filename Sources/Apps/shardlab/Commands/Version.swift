@@ -3,7 +3,7 @@ import CBuildInfo
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
+import Storage
 import SystemIO
 
 struct Version: ParsableCommand {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Foundation
 import LabLibrary
-import Postgres
-import Progress
+import SQL
+import Storage
 import SystemIO
 
 /// The options `--data-dir` and `--store` of all commands that use stored progress.

@@ -1,6 +1,6 @@
 import Classroom
 import LabLibrary
-import Progress
+import Storage
 
 extension LabSearchPath {
     /// With the packs that were uploaded to the classes of a store, for the commands that read stored work.

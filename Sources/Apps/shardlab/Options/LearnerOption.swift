@@ -1,6 +1,6 @@
 import ArgumentParser
 import LabEngine
-import Progress
+import Storage
 import SystemIO
 
 /// The option `--learner`: names are normalized, so that two ways to type it are one learner.

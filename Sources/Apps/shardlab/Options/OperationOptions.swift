@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 import LabServer
-import Progress
+import Storage
 
 extension LogSettings.Level: ExpressibleByArgument {}
 extension LogSettings.Format: ExpressibleByArgument {}

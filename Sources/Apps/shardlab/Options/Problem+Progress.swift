@@ -1,4 +1,4 @@
-import Progress
+import Storage
 import SystemIO
 
 extension Problem {

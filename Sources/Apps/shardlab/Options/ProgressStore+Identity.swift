@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 
 extension ProgressStore {
     /// In a server's folder, members of a class get the same values as in the browser.

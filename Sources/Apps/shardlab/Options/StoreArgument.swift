@@ -1,6 +1,6 @@
 import Foundation
-import Postgres
-import Progress
+import SQL
+import Storage
 import Synchronization
 import SystemIO
 

@@ -4,8 +4,8 @@ import Foundation
 import Grading
 import LabLibrary
 import LabTerminal
-import Postgres
-import Progress
+import SQL
+import Storage
 import Synchronization
 import SystemIO
 

@@ -3,7 +3,7 @@ import Foundation
 import LabHosting
 import LabLibrary
 import LabServer
-import Progress
+import Storage
 
 /// The options of `serve` for its worker processes.
 struct WorkerOptions: ParsableArguments {

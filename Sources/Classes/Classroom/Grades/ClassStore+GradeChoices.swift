@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// Where the instructor wants a lab's points in the platform's gradebook.
 package struct ColumnChoice: Sendable, Hashable {

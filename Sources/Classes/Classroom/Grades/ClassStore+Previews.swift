@@ -1,7 +1,7 @@
 import Foundation
 import LabEngine
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The grade files that were previewed last. Learners keep working, and a download must still be what its preview
 /// showed, on any server.

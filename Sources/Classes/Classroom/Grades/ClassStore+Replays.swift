@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// What the last replay of a stored attempt found.
 package struct AttemptCheck: Sendable, Hashable {

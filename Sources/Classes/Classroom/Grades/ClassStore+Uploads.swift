@@ -1,8 +1,8 @@
 package import Foundation
 import Hashing
 import LabEngine
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// A file that is to be stored as an upload.
 package struct NewUpload: Sendable {

@@ -1,6 +1,6 @@
 import LabEngine
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The queue of checks is in the store, so that it continues after a restart.
 extension ClassStore {

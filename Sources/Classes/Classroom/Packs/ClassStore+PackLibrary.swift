@@ -1,6 +1,6 @@
 package import LabLibrary
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The labs of classes' packs as part of a search path.
 extension ClassStore {

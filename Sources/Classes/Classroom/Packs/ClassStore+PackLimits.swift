@@ -1,5 +1,5 @@
-import Progress
-import SQLCore
+import SQL
+import Storage
 
 /// Storage limits for a class's packs, and cleanup of unused versions.
 extension ClassStore {

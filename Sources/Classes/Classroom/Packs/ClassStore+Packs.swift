@@ -1,8 +1,8 @@
 import Foundation
 import Hashing
 import LabLibrary
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// Reading, adding and removing the packs of a class.
 extension ClassStore {

@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// Uploaded labs are private: a class that includes all labs does not get other classes' uploads.
 extension ClassStore {

@@ -1,6 +1,6 @@
 package import LTI
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The delay before a retry: 2 s after the first failure, and twice as long after each further one.
 enum Backoff {

@@ -1,6 +1,6 @@
 package import LTI
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 extension ClassStore {
     /// Keeps the write lock short.

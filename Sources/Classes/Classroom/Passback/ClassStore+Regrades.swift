@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The learners of a class whose grades must be compared with their queued scores.
 package struct Regrade: Sendable {

@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 extension ClassStore {
     /// For each class.

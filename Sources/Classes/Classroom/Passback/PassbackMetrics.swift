@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The queue of scores in all classes, for monitoring.
 package struct PassbackMetrics: Sendable, Hashable {

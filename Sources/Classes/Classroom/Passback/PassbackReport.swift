@@ -1,6 +1,6 @@
 package import LTI
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The state of a class's connection to its platform.
 package struct PassbackReport: Sendable {

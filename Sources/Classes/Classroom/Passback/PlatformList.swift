@@ -1,6 +1,6 @@
 package import LTI
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// A list that is fetched from a class's platform in the background.
 package struct PlatformList: Sendable {

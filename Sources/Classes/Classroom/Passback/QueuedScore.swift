@@ -1,5 +1,5 @@
 package import LTI
-import SQLCore
+import SQL
 
 package enum ScoreState: String, Sendable, CaseIterable {
     case waiting

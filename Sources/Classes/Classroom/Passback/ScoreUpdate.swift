@@ -1,4 +1,4 @@
-import SQLCore
+import SQL
 
 /// A difference between the gradebook and the queue.
 struct ScoreUpdate {

@@ -1,7 +1,7 @@
 import Foundation
 package import LTI
-import Progress
-import SQLCore
+import SQL
+import Storage
 
 extension ClassStore {
     private static let newestKeys = "SELECT private_key FROM tool_key ORDER BY created DESC, id"

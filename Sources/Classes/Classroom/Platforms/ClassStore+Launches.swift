@@ -1,6 +1,6 @@
 package import LTI
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// Who has launched, and into which class.
 package struct AcceptedLaunch: Sendable {

@@ -1,6 +1,6 @@
 package import LTI
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// People who come from a platform. They are identified only by the platform's user id, never by name.
 extension ClassStore {

@@ -1,11 +1,11 @@
 package import LTI
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// A platform as it is stored.
 package struct RegisteredPlatform: Sendable, Hashable {
     package let id: Int64
-    package var platform: Platform
+    package var platform: LearningPlatform
     /// Its secret is the same on all servers.
     package let tickets: TicketSigner
 
@@ -14,7 +14,7 @@ package struct RegisteredPlatform: Sendable, Hashable {
             try row.decode(String.self, forColumn: $0).split(separator: "\n").map(String.init)
         }
         id = try row.decode(forColumn: "id")
-        platform = Platform(
+        platform = LearningPlatform(
             name: try row.decode(forColumn: "name"), issuer: try row.decode(forColumn: "issuer"),
             clientID: try row.decode(forColumn: "client_id"), authURL: try row.decode(forColumn: "auth_url"),
             tokenURL: try row.decode(forColumn: "token_url"), jwksURL: try row.decode(forColumn: "jwks_url"),
@@ -58,8 +58,8 @@ extension ClassStore {
     /// - Throws: `ProgressError.rejected` if a setting is not valid, or the issuer and client id are registered
     ///   already.
     @discardableResult
-    package func register(_ platform: Platform, clock: Int64) throws(ProgressError) -> RegisteredPlatform {
-        let platform: Platform = try Self.validated(platform)
+    package func register(_ platform: LearningPlatform, clock: Int64) throws(ProgressError) -> RegisteredPlatform {
+        let platform: LearningPlatform = try Self.validated(platform)
         return try progress.write { db in
             let key: StatementArguments = [platform.issuer, platform.clientID]
             let existing = "SELECT id FROM platform WHERE issuer = ? AND client_id = ?"
@@ -86,12 +86,12 @@ extension ClassStore {
     /// Changes any setting except the issuer and the client id, which people's identities depend on.
     @discardableResult
     package func changePlatform(
-        _ id: Int64, _ change: (inout Platform) -> Void
+        _ id: Int64, _ change: (inout LearningPlatform) -> Void
     ) throws(ProgressError) -> RegisteredPlatform {
         try progress.write { db in
             guard var stored = try Self.platform(id: id, db) else { throw Self.unknownPlatform(id) }
             change(&stored.platform)
-            let platform: Platform = try Self.validated(stored.platform)
+            let platform: LearningPlatform = try Self.validated(stored.platform)
             let rows: [Row] = try Row.fetchAll(
                 db,
                 sql: """
@@ -129,7 +129,7 @@ extension ClassStore {
         try Row.fetchOne(db, sql: "SELECT * FROM platform WHERE id = ?", arguments: [id]).map(RegisteredPlatform.init)
     }
 
-    private static func validated(_ platform: Platform) throws(ProgressError) -> Platform {
+    private static func validated(_ platform: LearningPlatform) throws(ProgressError) -> LearningPlatform {
         do {
             return try platform.validated()
         } catch {

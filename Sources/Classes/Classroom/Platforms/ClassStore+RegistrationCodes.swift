@@ -1,5 +1,5 @@
-package import Progress
-import SQLCore
+import SQL
+package import Storage
 
 /// The codes that allow one dynamic registration each. Only their hashes are stored.
 extension ClassStore {

@@ -1,5 +1,5 @@
 import LabEngine
-import Progress
+import Storage
 
 /// How a class got on with its labs, from its submissions.
 package struct ClassReport: Encodable {

@@ -1,5 +1,5 @@
 import LabEngine
-import Progress
+import Storage
 
 /// The step in which an unfinished attempt ends, as of its last input.
 package struct OpenStep: Codable, Sendable, Hashable {

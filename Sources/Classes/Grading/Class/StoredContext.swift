@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 
 /// What a data folder knows about an attempt besides its journal, so that `class` agrees with the dashboard.
 struct StoredContext: Sendable {

@@ -2,7 +2,7 @@ package import Classroom
 import LabEngine
 package import LabFormat
 package import LabLibrary
-package import Progress
+package import Storage
 
 /// The grades of a class, from the stored status of its attempts and the results of its uploads. Nothing is replayed.
 package struct ClassGrades: Sendable {

@@ -1,5 +1,5 @@
 package import Classroom
-package import Progress
+package import Storage
 
 /// The grades of a class in the form of its roster, with the choices that its instructors have saved.
 package struct ClassImport: Sendable {

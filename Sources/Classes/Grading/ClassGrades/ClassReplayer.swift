@@ -1,6 +1,6 @@
 package import Classroom
 import Foundation
-import Progress
+import Storage
 import Synchronization
 
 /// Works through the queued replays of classes in the background, on one thread for each class that has any.

@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 
 /// Collects one learner's attempts and uploads on one lab, and picks the one that counts.
 struct GradeCandidates {

@@ -1,5 +1,5 @@
 package import Classroom
-package import Progress
+package import Storage
 
 /// One learner's result in one lab.
 package struct LabGrade: Sendable, Hashable {

@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 import Synchronization
 
 /// The replays that a class is waiting for, uploads first.

@@ -1,7 +1,7 @@
 package import Classroom
 import Foundation
 import LabEngine
-package import Progress
+package import Storage
 
 /// A stored attempt or an upload that `Grader` can replay.
 package enum ReplayItem: Sendable {

@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 
 /// Finds the learner whose work an upload is, in constant time for each file.
 struct UploadMatching: Sendable {

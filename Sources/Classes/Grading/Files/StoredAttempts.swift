@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 
 /// The work in a store without classes, which was used only from a terminal or by an earlier version.
 struct StoredAttempts: WorkSource {

@@ -1,7 +1,7 @@
 import Classroom
 import LabEngine
 import LabLibrary
-import Progress
+import Storage
 
 /// A class in a store. Its grades are those that the browser shows, and reading it changes nothing.
 struct StoredClass: WorkSource {

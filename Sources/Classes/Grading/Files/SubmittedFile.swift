@@ -1,4 +1,3 @@
-import Archives
 import Foundation
 import LabEngine
 import SystemIO

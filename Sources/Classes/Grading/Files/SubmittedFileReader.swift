@@ -1,6 +1,6 @@
-import Archives
 import Foundation
 import LabEngine
+import SystemIO
 
 /// Reads the files to grade, those of an archive in one pass.
 package final class SubmittedFileReader {

@@ -1,6 +1,6 @@
-import Archives
 package import Classroom
 import Foundation
+import SystemIO
 
 /// Takes the files out of what an instructor has uploaded: single files and archives, also archives in an archive.
 package struct UploadUnpacker {

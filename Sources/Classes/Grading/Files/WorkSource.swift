@@ -2,7 +2,7 @@ import Classroom
 import Foundation
 import LabEngine
 package import LabLibrary
-package import Progress
+package import Storage
 import SystemIO
 import Wording
 

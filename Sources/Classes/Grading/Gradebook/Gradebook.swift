@@ -1,3 +1,4 @@
+import DataFiles
 import LabViews
 
 /// The points of learners, wherever they come from: a row for each learner, and a column for each lab.

@@ -1,7 +1,6 @@
 package import Classroom
-package import Grading
 package import LTI
-import Progress
+import Storage
 import Synchronization
 
 /// The jobs that send grades to platforms and fetch their lists. They block, and are safe to run on several servers at
@@ -72,14 +71,14 @@ package final class PassbackJobs: Sendable {
 
     /// Nil if the platform has been removed.
     func client(for id: Int64) throws -> ServiceClient? {
-        let platform: Platform? = try classes.platform(id: id)?.platform
+        let platform: LearningPlatform? = try classes.platform(id: id)?.platform
         return clients.withLock { clients in
             if clients[id]?.platform != platform { clients[id] = platform.map(makeClient) }
             return clients[id]
         }
     }
 
-    private func makeClient(_ platform: Platform) -> ServiceClient {
+    private func makeClient(_ platform: LearningPlatform) -> ServiceClient {
         let time: @Sendable () -> Int64 = { [weak self] in self?.lastTime.load(ordering: .relaxed) ?? 0 }
         return ServiceClient(
             platform, transport: transport, key: { [classes] in try classes.signingKey(clock: time()) }, now: time)

@@ -1,7 +1,7 @@
 import Classroom
 import Dispatch
 import Foundation
-import Progress
+import Storage
 import Synchronization
 
 /// Runs the jobs of `PassbackJobs` in the background, each on its own thread, so that a slow platform delays nothing

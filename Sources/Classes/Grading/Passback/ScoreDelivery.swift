@@ -1,5 +1,4 @@
 import Classroom
-import Grading
 import LTI
 import Synchronization
 

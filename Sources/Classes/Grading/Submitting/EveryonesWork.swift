@@ -1,7 +1,7 @@
 import LabEngine
 package import LabFormat
 package import LabLibrary
-package import Progress
+package import Storage
 
 /// The work of all learners in a data folder, for `submit --all`.
 package enum EveryonesWork {

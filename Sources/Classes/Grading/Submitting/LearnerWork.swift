@@ -1,7 +1,7 @@
 import LabEngine
 package import LabFormat
 package import LabLibrary
-package import Progress
+package import Storage
 import SystemIO
 import Wording
 

@@ -2,7 +2,7 @@ import Classroom
 package import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
+import Storage
 import SystemIO
 import Wording
 

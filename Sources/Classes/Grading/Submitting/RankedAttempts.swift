@@ -1,5 +1,5 @@
 package import LabEngine
-package import Progress
+package import Storage
 
 /// A stored attempt with its journal.
 package struct RecordedAttempt {

@@ -1,6 +1,6 @@
 package import Foundation
 import LabEngine
-import Progress
+import Storage
 
 /// The deadlines of `--due`, and the extensions of `--extension`.
 package struct Deadlines: Sendable {

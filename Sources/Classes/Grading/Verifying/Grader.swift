@@ -1,7 +1,7 @@
 import Classroom
 import Foundation
 package import LabLibrary
-import Progress
+import Storage
 import Synchronization
 
 /// Replays submissions.

@@ -1,8 +1,8 @@
-import Archives
 import Foundation
 package import LabEngine
 import LabLibrary
-import Progress
+import Storage
+import SystemIO
 
 /// A submission's file and its verdict.
 package struct VerifiedFile: Codable, Sendable {

@@ -1,7 +1,7 @@
 import Foundation
 import LabEngine
 package import LabLibrary
-package import Progress
+package import Storage
 
 /// The side of a worker process: it gets a line for each file, and answers with a line.
 package struct WorkerService {

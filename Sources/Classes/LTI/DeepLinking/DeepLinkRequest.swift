@@ -38,7 +38,7 @@ package struct DeepLinkRequest: Sendable {
     package var acceptsLineItem: Bool { flag("accept_lineitem") ?? true }
 
     /// The claims to sign. A response without links cancels the request.
-    package func response(with links: [DeepLink], to platform: Platform, nonce: String, clock: Int64) -> JSON {
+    package func response(with links: [DeepLink], to platform: LearningPlatform, nonce: String, clock: Int64) -> JSON {
         let core = "https://purl.imsglobal.org/spec/lti/claim/"
         let acceptsWindow: Bool = settings["accept_presentation_document_targets"].elements.contains("window")
         let items: [JSON] = links.map { $0.item(hasLineItem: acceptsLineItem, opensWindow: acceptsWindow) }

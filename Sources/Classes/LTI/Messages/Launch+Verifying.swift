@@ -7,7 +7,7 @@ extension Launch {
     /// - Parameters:
     ///   - key: The platform's key with the token's key id; nil if it has none.
     ///   - nonce: The one that was sent to the platform at login.
-    package init(_ token: JWT, key: JSON?, from platform: Platform, nonce: String, clock: Int64) throws(LTIError) {
+    package init(_ token: JWT, key: JSON?, from platform: LearningPlatform, nonce: String, clock: Int64) throws(LTIError) {
         try token.checkAlgorithm()
         guard let key else {
             let id: String = token.header["kid"].string ?? ""
@@ -21,7 +21,7 @@ extension Launch {
         try checkMessage()
     }
 
-    private func checkParties(_ platform: Platform) throws(LTIError) {
+    private func checkParties(_ platform: LearningPlatform) throws(LTIError) {
         let issuer: String = claims["iss"].string ?? ""
         guard issuer == platform.issuer else {
             throw LTIError("The token's issuer is \(issuer.quoted), not \(platform.issuer.quoted).")

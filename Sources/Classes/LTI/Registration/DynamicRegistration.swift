@@ -27,17 +27,17 @@ package struct DynamicRegistration: Sendable {
         tool = ToolConfiguration(urls)
     }
 
-    package func perform() throws -> Platform {
+    package func perform() throws -> LearningPlatform {
         try perform { origins, url, headers, body in
             let response = try HTTPClient(origins: origins).send(to: url, headers: headers, body: body)
             return (response.status, response.json)
         }
     }
 
-    func perform(_ send: Send) throws -> Platform {
+    func perform(_ send: Send) throws -> LearningPlatform {
         let configuration: JSON = try Self.accepted(send([origin], configurationURL, headers, nil), "configuration")
         // Everything is checked before the platform is changed.
-        var platform: Platform = try platform(in: configuration)
+        var platform: LearningPlatform = try platform(in: configuration)
         let isCanvas: Bool = configuration[Self.platformClaim]["product_family_code"].string == "canvas"
         let request: JSON = tool.registration(
             supportedScopes: configuration["scopes_supported"].elements.compactMap(\.string), isCanvas: isCanvas)
@@ -51,14 +51,14 @@ package struct DynamicRegistration: Sendable {
     }
 
     /// Its client ID is a placeholder.
-    private func platform(in configuration: JSON) throws(LTIError) -> Platform {
+    private func platform(in configuration: JSON) throws(LTIError) -> LearningPlatform {
         let text: (String) -> String = { configuration[$0].string ?? "" }
         let issuer: String = text("issuer")
         guard Origin(issuer) == origin || Self.canvasIssuers.contains(issuer) else {
             throw LTIError("The configuration at \(origin) is for another issuer, \(issuer.quoted).")
         }
         let account: JSON = configuration[Self.platformClaim]["https://canvas.instructure.com/lti/account_name"]
-        var platform = Platform(
+        var platform = LearningPlatform(
             name: account.string.flatMap { $0.isPlainLine(maxBytes: 200) ? $0 : nil } ?? origin.host, issuer: issuer,
             clientID: "-", authURL: text("authorization_endpoint"), tokenURL: text("token_endpoint"),
             jwksURL: text("jwks_uri"), deployments: [],

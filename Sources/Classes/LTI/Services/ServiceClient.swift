@@ -19,7 +19,7 @@ package final class ServiceClient: Sendable {
     /// Short, so that "Send again" works right after an administrator has granted the scope.
     private static let withheldSeconds: Int64 = 3
 
-    package let platform: Platform
+    package let platform: LearningPlatform
     private let transport: Transport
     private let key: @Sendable () throws -> SigningKey
     let now: @Sendable () -> Int64
@@ -27,7 +27,7 @@ package final class ServiceClient: Sendable {
     private let grants = Mutex<[ServiceScope: Grant]>([:])
 
     package init(
-        _ platform: Platform, transport: Transport? = nil, key: @escaping @Sendable () throws -> SigningKey,
+        _ platform: LearningPlatform, transport: Transport? = nil, key: @escaping @Sendable () throws -> SigningKey,
         now: @escaping @Sendable () -> Int64
     ) {
         let client: HTTPClient = platform.client

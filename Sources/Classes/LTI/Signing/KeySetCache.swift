@@ -1,6 +1,6 @@
 /// The public keys of platforms. Launches that need the same key set at the same time share one request.
 package actor KeySetCache {
-    package typealias Fetch = @Sendable (Platform) async throws -> JSON
+    package typealias Fetch = @Sendable (LearningPlatform) async throws -> JSON
 
     private struct Entry {
         var keys: [JSON] = []
@@ -30,7 +30,7 @@ package actor KeySetCache {
     /// Nil if the platform has no such key. Without an id, it must have exactly one.
     ///
     /// - Throws: `LTIError` if the key is not known and the key set cannot be fetched.
-    package func key(_ id: String?, of platform: Platform, clock: Int64) async throws -> JSON? {
+    package func key(_ id: String?, of platform: LearningPlatform, clock: Int64) async throws -> JSON? {
         let url: String = platform.jwksURL
         if let key = cachedKey(id, at: url, since: clock - Self.freshSeconds) { return key }
         await refresh(platform, clock: clock)?.value
@@ -46,7 +46,7 @@ package actor KeySetCache {
     }
 
     /// Nil if the rate limit is reached.
-    private func refresh(_ platform: Platform, clock: Int64) -> Task<Void, Never>? {
+    private func refresh(_ platform: LearningPlatform, clock: Int64) -> Task<Void, Never>? {
         var entry: Entry = entries[platform.jwksURL] ?? Entry()
         if let running = entry.running { return running }
         entry.requests.removeAll { abs(clock - $0) >= Self.windowSeconds }
@@ -57,7 +57,7 @@ package actor KeySetCache {
         return entry.running
     }
 
-    private func load(_ platform: Platform, clock: Int64) async {
+    private func load(_ platform: LearningPlatform, clock: Int64) async {
         let url: String = platform.jwksURL
         do {
             let keys: [JSON] = try await fetch(platform)["keys"].elements
@@ -71,7 +71,7 @@ package actor KeySetCache {
         entries[url]?.running = nil
     }
 
-    @Sendable private static func download(_ platform: Platform) async throws -> JSON {
+    @Sendable private static func download(_ platform: LearningPlatform) async throws -> JSON {
         try await PlatformThreads.shared.run(for: "keys \(platform.jwksURL)") {
             let response = try platform.client.send(to: platform.jwksURL, headers: ["Accept": "application/json"])
             guard response.status == 200 else {

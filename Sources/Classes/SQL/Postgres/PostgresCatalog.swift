@@ -1,5 +1,3 @@
-import SQLCore
-
 /// Describes the tables of the current schema.
 package enum PostgresCatalog {
     /// Has a row for each migration. Like SQLite's counterpart, it is not listed.

@@ -1,5 +1,3 @@
-package import SQLCore
-
 /// A session in PostgreSQL, with its settings and prepared statements. Its methods block.
 ///
 /// One thread uses it at a time. Its first error closes it.

@@ -1,5 +1,4 @@
 import Dispatch
-package import SQLCore
 import Synchronization
 
 /// Runs transactions on a bounded number of connections, which are opened when they are needed.

@@ -1,6 +1,5 @@
 import CPostgres
 import Foundation
-import SQLCore
 
 /// The server's answer to one statement, in the text format.
 struct PostgresResult {

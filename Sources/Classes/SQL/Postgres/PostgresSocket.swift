@@ -1,6 +1,5 @@
 import CPostgres
 import Foundation
-import SQLCore
 
 /// A libpq connection in pipeline mode: statements are buffered, and sent together. No call waits without a deadline.
 ///

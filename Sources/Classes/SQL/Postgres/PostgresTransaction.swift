@@ -1,5 +1,4 @@
 import Foundation
-import SQLCore
 
 /// A transaction that sends its statements in as few round trips as possible: only when an answer is needed.
 final class PostgresTransaction: SQLConnection {

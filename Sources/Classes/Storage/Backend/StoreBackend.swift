@@ -1,4 +1,4 @@
-import SQLCore
+import SQL
 
 /// What a `ProgressStore` needs from a database. Its queries are the same for all of them.
 protocol StoreBackend: Sendable {

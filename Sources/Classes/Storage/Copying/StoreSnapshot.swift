@@ -1,7 +1,6 @@
 import Foundation
 import GRDB
-import Postgres
-import SQLCore
+import SQL
 
 /// A consistent view of a store, with the tables of this version. Reading it does not block running servers.
 struct StoreSnapshot {
@@ -27,11 +26,11 @@ struct StoreSnapshot {
         }
     }
 
-    func read<T>(_ body: (SQLCore.Database) throws -> T) throws(ProgressError) -> T {
+    func read<T>(_ body: (SQL.Database) throws -> T) throws(ProgressError) -> T {
         do {
             switch source {
-            case .sqlite(let queue): return try queue.inDatabase { try body(SQLCore.Database(SQLiteConnection($0))) }
-            case .postgres(let connection): return try body(SQLCore.Database(connection))
+            case .sqlite(let queue): return try queue.inDatabase { try body(SQL.Database(SQLiteConnection($0))) }
+            case .postgres(let connection): return try body(SQL.Database(connection))
             }
         } catch {
             throw location.translated(error)
@@ -61,7 +60,7 @@ struct StoreSnapshot {
 
     private static func transaction(in url: PostgresURL) throws -> PostgresConnection {
         let connection = try PostgresConnection(url)
-        let db = SQLCore.Database(connection)
+        let db = SQL.Database(connection)
         try db.execute(sql: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
         try db.removeTimeLimits()
         let version: Int = try Int.fetchOne(db, sql: "SELECT MAX(version) FROM \(PostgresSchema.versionTable)") ?? 0

@@ -1,4 +1,4 @@
-import SQLCore
+import SQL
 
 /// Inserts rows, many with one statement.
 struct TableWriter {

@@ -1,4 +1,4 @@
-package import SQLCore
+package import SQL
 
 /// A learner or a member of staff.
 package struct Person: Sendable, Hashable, Codable {

@@ -1,5 +1,5 @@
 import LabEngine
-import SQLCore
+import SQL
 
 extension ProgressStore {
     /// Gives everything of `source` to `target`, and deletes `source`. The links and sessions of both then sign in as

@@ -1,5 +1,5 @@
 import LabEngine
-import SQLCore
+import SQL
 import Wording
 
 /// Finds people by the names that are typed on the command line.

@@ -1,4 +1,4 @@
-package import SQLCore
+package import SQL
 
 extension ProgressStore {
     package func person(id: Int64) throws(ProgressError) -> Person? {

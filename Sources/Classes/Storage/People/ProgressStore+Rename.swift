@@ -1,4 +1,4 @@
-package import SQLCore
+package import SQL
 
 extension ProgressStore {
     static let maxFormerNames = 20

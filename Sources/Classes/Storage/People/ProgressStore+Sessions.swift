@@ -1,5 +1,5 @@
 import Hashing
-import SQLCore
+import SQL
 
 /// What a browser's cookie stands for.
 package struct BrowserSession: Sendable, Hashable {

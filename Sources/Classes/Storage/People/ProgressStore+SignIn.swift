@@ -1,4 +1,4 @@
-import SQLCore
+import SQL
 
 /// Personal links, and the sessions that they start. Each returned token is known only to the caller.
 extension ProgressStore {

@@ -1,7 +1,6 @@
 import Foundation
 import LabEngine
-import Postgres
-import SQLCore
+import SQL
 import Synchronization
 
 /// Locks an attempt for one run with an advisory lock, which the database releases when the run's connection ends.

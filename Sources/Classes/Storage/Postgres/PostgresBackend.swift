@@ -1,5 +1,4 @@
-import Postgres
-import SQLCore
+import SQL
 
 /// A store in PostgreSQL, which several servers can share.
 final class PostgresBackend: StoreBackend {

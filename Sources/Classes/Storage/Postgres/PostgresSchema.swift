@@ -1,6 +1,5 @@
 import Foundation
-import Postgres
-import SQLCore
+import SQL
 
 /// Creates and migrates the tables in PostgreSQL.
 enum PostgresSchema {

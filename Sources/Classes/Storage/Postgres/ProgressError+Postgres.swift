@@ -1,4 +1,4 @@
-package import Postgres
+package import SQL
 
 extension ProgressError {
     /// Translates an error from a transaction.

@@ -1,5 +1,4 @@
-import Postgres
-import SQLCore
+import SQL
 
 /// The advisory lock that every writing transaction takes. Each schema has its own.
 struct WriteLock {

@@ -1,5 +1,5 @@
 import LabEngine
-package import SQLCore
+package import SQL
 
 extension ProgressStore {
     /// Deletes a person with everything that is stored about them.

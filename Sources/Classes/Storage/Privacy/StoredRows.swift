@@ -1,5 +1,5 @@
 import Foundation
-package import SQLCore
+package import SQL
 
 /// Some rows and all that would be deleted with them, by table, for an export.
 ///

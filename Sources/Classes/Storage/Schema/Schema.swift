@@ -1,4 +1,4 @@
-import SQLCore
+import SQL
 
 /// Changes to the tables, for both databases. Each change is a new migration; a released one is never edited.
 ///

@@ -1,6 +1,6 @@
 import LabEngine
 import LabFormat
-import SQLCore
+import SQL
 
 extension ProgressStore {
     /// Reads one row for each attempt of the series, however long the journals are.

@@ -1,4 +1,4 @@
-import SQLCore
+import SQL
 
 extension ProgressStore {
     /// Lets `update` read and change the expiry times of some names, atomically across all servers.

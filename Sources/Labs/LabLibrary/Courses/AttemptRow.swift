@@ -1,6 +1,6 @@
 import LabEngine
 import LabFormat
-import Progress
+import Storage
 
 /// One attempt as `progress` shows it, with the points that were recorded on this machine.
 package struct AttemptRow: Encodable {

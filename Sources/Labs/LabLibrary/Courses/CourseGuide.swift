@@ -1,6 +1,6 @@
 package import LabEngine
 package import LabFormat
-package import Progress
+package import Storage
 import Wording
 
 /// Guides a learner through a course on the command line: which lab is next, and why a lab cannot be opened yet.

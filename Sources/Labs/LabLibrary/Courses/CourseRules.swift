@@ -1,7 +1,7 @@
 package import LabEngine
 package import LabFormat
 import LabShell
-package import Progress
+package import Storage
 import Synchronization
 
 /// Decides which attempts count for a course. How a lab was opened does not matter.

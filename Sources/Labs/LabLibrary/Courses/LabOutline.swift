@@ -1,6 +1,6 @@
 import LabEngine
 package import LabFormat
-package import Progress
+package import Storage
 
 /// The steps and tasks of a lab in one mode, for reports that do not replay an attempt.
 ///

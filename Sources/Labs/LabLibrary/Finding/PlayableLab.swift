@@ -1,6 +1,6 @@
 package import LabEngine
 import LabFormat
-import Progress
+import Storage
 
 /// Parses a lab that is to be played; an error in it ends the command.
 package enum PlayableLab {

@@ -1,5 +1,5 @@
-import Archives
 import Foundation
+import SystemIO
 
 /// Unpacks a zip file in memory, within the limits of a pack.
 enum PackEntries {

@@ -1,4 +1,4 @@
-import Archives
+import SystemIO
 
 /// The rules for the paths in a pack's labs folder. They let a pack be unpacked on any file system.
 enum PackPaths {

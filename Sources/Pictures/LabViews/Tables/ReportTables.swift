@@ -1,16 +1,16 @@
 /// Tables and lists of facts as HTML.
 package enum ReportTables {
-    struct Cell {
+    package struct Cell {
         let content: Markup
         /// Classes, such as `number`; `broad` takes a line of its own on a narrow page.
         let style: String
 
-        init(markup: Markup, style: String = "") {
+        package init(markup: Markup, style: String = "") {
             content = markup
             self.style = style
         }
 
-        init(_ text: String, style: String = "") {
+        package init(_ text: String, style: String = "") {
             self.init(markup: .code(text), style: style)
         }
     }
@@ -26,7 +26,7 @@ package enum ReportTables {
     }
 
     /// On a narrow page each row becomes a list of its cells with their columns' titles.
-    static func grid(_ caption: String, _ columns: [TextTable.Column], _ rows: [[Cell]], style: String) -> Markup {
+    package static func grid(_ caption: String, _ columns: [TextTable.Column], _ rows: [[Cell]], style: String) -> Markup {
         let head: [Markup] = columns.map { "<th scope=\"col\"\(class: $0.isNumeric ? "number" : "")>\($0.title)</th>" }
         let body: [Markup] = rows.map { "<tr>\(zip(columns, $0).map(cell))</tr>" }
         return wide(
@@ -43,34 +43,10 @@ package enum ReportTables {
         "<td\(class: cell.style) data-title=\"\(column.title)\">\(cell.content)</td>"
     }
 
-    static func facts(_ facts: [EvidenceReport.Fact]) -> Markup {
-        let rows = facts.map { fact -> Markup in
-            let value: Markup = fact.isExact ? "<code>\(fact.value)</code>" : "\(fact.value)"
-            return "<div><dt>\(fact.name)</dt><dd>\(value)</dd></div>"
-        }
-        return "<dl>\(rows)</dl>"
-    }
-
     /// Wide content scrolls on its own, also with the keyboard. A screen reader says the name when it gets the focus.
-    static func wide(_ content: Markup, named name: String) -> Markup {
+    package static func wide(_ content: Markup, named name: String) -> Markup {
         """
         <div class="wide" tabindex="0" role="region" aria-label="\(name)">\(content)</div>
         """
-    }
-
-    /// A drawing and the same as text: a narrow page shows the text, any other the drawing.
-    static func figure(_ drawing: Markup, named name: String, caption: String = "", lines: [String]) -> Markup {
-        """
-        <figure class="drawn">
-          \(if: !caption.isEmpty, "<figcaption><strong>\(name)</strong><div>\(caption)</div></figcaption>")
-          \(wide(drawing, named: name))
-          <ul class="words">\(lines.map { "<li>\(Markup.code($0))</li>" })</ul>
-        </figure>
-        """
-    }
-
-    /// A coloured mark with its meaning in words.
-    static func verdict(_ holds: Bool, yes: String, no: String) -> Markup {
-        holds ? "<span class=\"yes\">\u{2713} \(yes)</span>" : "<span class=\"no\">\u{2717} \(no)</span>"
     }
 }

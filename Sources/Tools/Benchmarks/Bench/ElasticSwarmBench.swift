@@ -1,5 +1,5 @@
 import CloudPlatform
-import ElasticSwarm
+import Swarms
 
 extension ElasticReport: SeedReport {
     var counts: [(name: String, count: Int)] {

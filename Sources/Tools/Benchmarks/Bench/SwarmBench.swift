@@ -1,7 +1,7 @@
-import ClusterSwarm
 import LabViews
 import ShardCluster
 import SimKernel
+import Swarms
 
 extension Benchmark {
     /// Ten virtual minutes of clients, administrators and faults on 3 shards of 3 members, with all checks on.

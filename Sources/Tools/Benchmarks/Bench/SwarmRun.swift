@@ -1,7 +1,7 @@
-import ClusterSwarm
 import Foundation
 import LabViews
 import ShardCluster
+import Swarms
 import Synchronization
 import SystemIO
 

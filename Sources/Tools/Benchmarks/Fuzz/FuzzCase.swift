@@ -5,8 +5,8 @@ import LabLibrary
 import LabSandbox
 import LabShell
 import LabTerminal
-import Progress
 import SimKernel
+import Storage
 
 /// A seeded input of one kind. Any answer is right, as long as the program gives it, in bounded time and memory, and gives
 /// it again.

@@ -1,6 +1,6 @@
 import Classroom
-import Progress
 import SimKernel
+import Storage
 import Testing
 
 @testable import LabServer

@@ -4,7 +4,7 @@ import HTTPTypes
 import Hummingbird
 import LabHosting
 import NIOCore
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

@@ -1,9 +1,9 @@
-import Archives
 import Classroom
 import Grading
 import HTTPTypes
 import Hummingbird
 import NIOCore
+import SystemIO
 import Testing
 
 @testable import LabServer

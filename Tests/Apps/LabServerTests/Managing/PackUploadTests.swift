@@ -4,7 +4,7 @@ import Grading
 import HTTPTypes
 import LabHosting
 import LabLibrary
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

@@ -1,7 +1,7 @@
 import Classroom
 import Grading
 import HTTPTypes
-import Progress
+import Storage
 import Testing
 
 @testable import LabServer

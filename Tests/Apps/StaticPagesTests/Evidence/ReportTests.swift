@@ -1,6 +1,8 @@
+import TestSupport
 import Testing
 
 @testable import LabViews
+@testable import StaticPages
 
 /// The evidence page: what stands in it, that nothing of it can do harm, that it is well formed.
 @Suite struct ReportTests {

@@ -1,11 +1,11 @@
-import Evidence
 import Foundation
 import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
 import LabViews
-import Progress
+import StaticPages
+import Storage
 import Testing
 
 @Suite("Evidence of stored and submitted work")

@@ -7,7 +7,7 @@ import LabViews
 import Scenes
 import Testing
 
-@testable import Handouts
+@testable import StaticPages
 
 @Suite("Answers in handouts")
 struct AnswerTests {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Handouts
+@testable import StaticPages
 
 @Suite("The folder of an export")
 final class HandoutFolderTests {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Handouts
+@testable import StaticPages
 
 @Suite("The pages of a handout")
 struct PageTests {

@@ -1,7 +1,7 @@
-import Handouts
 import LabEngine
 import LabFormat
 import LabLibrary
+import StaticPages
 
 /// A course that uses every kind of block. Its two variants differ in everything that a learner has to find out.
 struct SampleCourse {

@@ -1,9 +1,9 @@
 import Classroom
 import Dispatch
 import Foundation
+import Grading
 import LTI
-import Passback
-import Progress
+import Storage
 import Synchronization
 import Testing
 

@@ -1,8 +1,8 @@
 import Classroom
+import Grading
 import LTI
 import LabEngine
-import Passback
-import Progress
+import Storage
 import Synchronization
 import Testing
 

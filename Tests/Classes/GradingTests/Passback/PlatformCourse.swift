@@ -5,11 +5,10 @@ import LTI
 import LabEngine
 import LabFormat
 import LabLibrary
-import Passback
-import Progress
-import SQLCore
+import SQL
+import Storage
 import Synchronization
-import TestStores
+import TestSupport
 import Testing
 
 /// A class that belongs to a simulated platform, whose clock it uses. Its labs have four checks of one point each.
@@ -65,7 +64,7 @@ final class PlatformCourse: Sendable {
         library = LabSearchPath(from: root)
         let origin: String = platform.origin
         platformID = try classes.register(
-            Platform(
+            LearningPlatform(
                 name: "Campus", issuer: origin, clientID: "tool", authURL: "\(origin)/auth",
                 tokenURL: "\(origin)/token",
                 jwksURL: "\(origin)/jwks", deployments: ["1"]), clock: 0

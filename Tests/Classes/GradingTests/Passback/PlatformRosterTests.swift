@@ -1,7 +1,7 @@
 import Classroom
 import Foundation
 import LTI
-import Progress
+import Storage
 import Synchronization
 import Testing
 

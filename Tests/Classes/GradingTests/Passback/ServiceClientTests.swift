@@ -1,6 +1,6 @@
 import Classroom
 import LTI
-import Progress
+import Storage
 import Synchronization
 import Testing
 
@@ -8,7 +8,7 @@ import Testing
 struct ServiceClientTests {
     private func client(of simulated: SimulatedPlatform) -> ServiceClient {
         let origin: String = simulated.origin
-        let platform = Platform(
+        let platform = LearningPlatform(
             name: "", issuer: origin, clientID: "tool", authURL: origin, tokenURL: "\(origin)/token", jwksURL: origin,
             deployments: [], serviceOrigins: ["https://second.example"])
         return ServiceClient(

@@ -1,11 +1,10 @@
 import Foundation
-import Postgres
-import SQLCore
+import SQL
 import Synchronization
-import TestStores
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Connections to PostgreSQL fail and recover", .needsPostgres)
 final class PostgresOutageTests: Sendable {

@@ -1,12 +1,11 @@
 import Foundation
 import LabEngine
-import Postgres
-import SQLCore
+import SQL
 import Synchronization
-import TestStores
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 @Suite("Sharing PostgreSQL", .needsPostgres)
 struct PostgresPoolTests {

@@ -1,10 +1,9 @@
 import Foundation
-import Postgres
-import SQLCore
-import TestStores
+import SQL
+import TestSupport
 import Testing
 
-@testable import Progress
+@testable import Storage
 
 extension Trait where Self == ConditionTrait {
     static var needsPostgres: Self { .enabled(if: TestStore.isPostgres, "It runs in the suite postgres.") }

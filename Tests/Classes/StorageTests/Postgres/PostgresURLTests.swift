@@ -1,5 +1,5 @@
-import Postgres
-import Progress
+import SQL
+import Storage
 import Testing
 
 @Suite("A password is never printed")

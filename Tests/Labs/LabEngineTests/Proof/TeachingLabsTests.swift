@@ -1,5 +1,6 @@
 import Foundation
 import LabFormat
+import TestSupport
 import Testing
 
 @testable import LabEngine
@@ -8,7 +9,7 @@ import Testing
 @Suite("The labs leave their decisions to learners")
 struct TeachingLabsTests {
     private static let labs: [Lab] = {
-        let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../labs")
+        let folder = Checkout.root.appending(path: "labs")
         let files = FileManager.default.enumerator(atPath: folder.path)?.compactMap { $0 as? String } ?? []
         return files.sorted().filter {
             $0.hasSuffix(".md") && !$0.hasPrefix("courses/") && !$0.hasSuffix("/enhancements.md")

@@ -4,7 +4,7 @@ import SimKernel
 import Testing
 
 @testable import CloudPlatform
-@testable import ElasticSwarm
+@testable import Swarms
 
 /// Who owns a key while the ring changes: what the events say, and what the map says.
 @Suite struct OwnershipTests {

@@ -1,7 +1,7 @@
 import Classroom
 import HTTPTypes
 import Hummingbird
-import Progress
+import Storage
 
 /// Finds out who has sent a request, and refuses it unless the route table allows it.
 struct AccessMiddleware: RouterMiddleware {

@@ -1,5 +1,5 @@
 import Classroom
-import Progress
+import Storage
 
 extension Authenticator {
     /// The class for which a visitor works on a lab, and the packs that they have. Both come from cached schedules.

@@ -3,7 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabEngine
 import LabHosting
-import Progress
+import Storage
 
 /// A person who is signed in, with their classes.
 struct Account: Sendable {

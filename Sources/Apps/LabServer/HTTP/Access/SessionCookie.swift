@@ -1,6 +1,6 @@
 import HTTPTypes
 import Hummingbird
-import Progress
+import Storage
 
 /// The cookie that holds the token of a session.
 enum SessionCookie {

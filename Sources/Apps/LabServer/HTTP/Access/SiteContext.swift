@@ -2,7 +2,7 @@ import Classroom
 import HTTPTypes
 package import Hummingbird
 import NIOCore
-import Progress
+import Storage
 
 /// Who has sent a request.
 struct Visitor: Sendable, Codable {

@@ -1,5 +1,5 @@
-import Archives
 import HTTPTypes
+import SystemIO
 
 extension ZipWriter {
     /// - Parameter advice: What the visitor can do if the server has no libarchive.

@@ -1,7 +1,7 @@
 import Classroom
 import LabHosting
-import Postgres
-import Progress
+import SQL
+import Storage
 
 /// The values of metrics without labels. Values from several processes are summed.
 struct MetricValues: Sendable, Codable, Equatable {

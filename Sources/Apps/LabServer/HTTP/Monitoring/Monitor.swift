@@ -3,7 +3,7 @@ import Foundation
 import LabEngine
 import LabHosting
 import Logging
-import Progress
+import Storage
 import Synchronization
 
 /// What a server knows about its own state, for load balancers and for Prometheus.

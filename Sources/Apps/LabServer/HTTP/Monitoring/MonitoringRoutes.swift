@@ -1,6 +1,6 @@
 import HTTPTypes
 import Hummingbird
-import Progress
+import Storage
 
 /// The secret with which a scraper reads `/metrics`, and nothing else. It is not stored, so it works without a database.
 package struct MetricsToken: Sendable {

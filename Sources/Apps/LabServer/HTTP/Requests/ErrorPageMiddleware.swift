@@ -3,7 +3,7 @@ import Hummingbird
 import LTI
 import LabHosting
 import Logging
-import Progress
+import Storage
 
 /// Turns errors into pages, and logs those that the server's operator should know about.
 struct ErrorPageMiddleware: RouterMiddleware {

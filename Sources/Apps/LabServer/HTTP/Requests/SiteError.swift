@@ -2,7 +2,7 @@ import Hummingbird
 import LabEngine
 import LabHosting
 import Logging
-import Progress
+import Storage
 
 /// A failed request: its status, what the learner reads, and what the server logs.
 struct SiteError: Error {

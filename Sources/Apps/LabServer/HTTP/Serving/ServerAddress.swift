@@ -1,5 +1,5 @@
 import Classroom
-package import Progress
+package import Storage
 
 /// Where a server listens, and the addresses that it is known by. These decide who may use it.
 package struct ServerAddress: Sendable {

@@ -5,7 +5,7 @@ import LTI
 import LabFormat
 import LabHosting
 import LabViews
-import Progress
+import Storage
 
 /// Deep linking: shows an instructor the labs, and returns links to the chosen ones to the platform.
 struct DeepLinkRoutes: Sendable {

@@ -1,7 +1,7 @@
 import Classroom
 import Hummingbird
 import LTI
-import Progress
+import Storage
 
 /// A deep linking request that an instructor has yet to answer.
 ///

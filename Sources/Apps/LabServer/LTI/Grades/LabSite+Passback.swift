@@ -1,8 +1,7 @@
 import Classroom
-import Grading
+package import Grading
 import LabHosting
 import Logging
-package import Passback
 
 extension LabSite {
     /// Sends the grades of this site's classes to their platforms, once it is started.

@@ -2,7 +2,7 @@ import Classroom
 import LTI
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// What has been sent to a class's platform, what has not and why, and the state of the roster.

@@ -3,7 +3,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import LabHosting
-import Progress
+import Storage
 
 /// The page on which an instructor follows what is sent to the class's platform, and its buttons.
 struct PassbackRoutes: Sendable {

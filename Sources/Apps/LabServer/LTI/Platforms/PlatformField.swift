@@ -41,7 +41,7 @@ enum PlatformField: String, CaseIterable {
         }
     }
 
-    func value(in platform: Platform) -> String {
+    func value(in platform: LearningPlatform) -> String {
         switch self {
         case .name: platform.name
         case .issuer: platform.issuer
@@ -56,7 +56,7 @@ enum PlatformField: String, CaseIterable {
     }
 
     /// Pasted values often have spaces around them.
-    func read(from fields: FormFields, into platform: inout Platform) {
+    func read(from fields: FormFields, into platform: inout LearningPlatform) {
         let lines: [String] = (fields[rawValue] ?? "").split(whereSeparator: \.isNewline)
             .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
         let text: String = lines.joined(separator: "\n")

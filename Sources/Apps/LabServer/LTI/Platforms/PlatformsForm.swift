@@ -3,7 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LTI
 import LabViews
-import Progress
+import Storage
 
 /// What an administrator does on the list of platforms.
 struct PlatformsForm {
@@ -18,7 +18,7 @@ struct PlatformsForm {
     func perform() throws -> Response {
         switch try request.action(Action.self) {
         case .add:
-            var platform = Platform(
+            var platform = LearningPlatform(
                 name: "", issuer: "", clientID: "", authURL: "", tokenURL: "", jwksURL: "", deployments: [])
             for field in PlatformField.ofNewPlatform { field.read(from: request.fields, into: &platform) }
             try classes.register(platform, clock: request.now)

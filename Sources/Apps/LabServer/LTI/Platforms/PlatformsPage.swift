@@ -31,7 +31,7 @@ struct PlatformsPage {
     }
 
     private func card(_ stored: RegisteredPlatform, classCount: Int) -> Markup {
-        let platform: Platform = stored.platform
+        let platform: LearningPlatform = stored.platform
         let isRefused: Bool = request.fields["do"] == Action.save.rawValue && request.id("platform") == stored.id
         let inputs: [Markup] = PlatformField.changeable.map {
             $0.input(isRefused ? request.fields[$0.rawValue] ?? "" : $0.value(in: platform))

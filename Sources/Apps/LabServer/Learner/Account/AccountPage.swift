@@ -1,6 +1,6 @@
 import Classroom
 import LabViews
-import Progress
+import Storage
 
 /// A person's name, classes and personal link, and the questions before signing out or replacing the link.
 struct AccountPage {

@@ -1,7 +1,7 @@
 import Classroom
 import Hummingbird
 import LabViews
-import Progress
+import Storage
 
 /// Signing in with a personal link, signing out, and a person's own settings.
 struct AccountRoutes: Sendable {

@@ -3,7 +3,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabLibrary
-import Progress
+import Storage
 
 /// The courses with one learner's progress, and what to do next.
 struct CatalogueOverview {

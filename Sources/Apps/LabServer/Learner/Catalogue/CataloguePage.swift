@@ -2,7 +2,7 @@ import Classroom
 import LabFormat
 import LabMarkup
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The home page: the lab to do next, the labs of the learner's classes, and the courses.

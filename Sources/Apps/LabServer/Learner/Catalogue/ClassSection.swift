@@ -1,7 +1,7 @@
 import Classroom
 import LabFormat
 import LabHosting
-import Progress
+import Storage
 
 /// The labs that a class has chosen or given a deadline, with one learner's progress.
 struct ClassSection {

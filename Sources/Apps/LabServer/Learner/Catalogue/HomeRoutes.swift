@@ -3,7 +3,7 @@ import Foundation
 import Hummingbird
 import LabFormat
 import LabHosting
-import Progress
+import Storage
 
 /// The catalogue and its courses, and signing in and out.
 struct HomeRoutes: Sendable {

@@ -2,7 +2,7 @@ import LabEngine
 import LabFormat
 import LabMarkup
 import LabViews
-import Progress
+import Storage
 
 /// A lab in the catalogue, with one learner's progress.
 struct ListedLab {

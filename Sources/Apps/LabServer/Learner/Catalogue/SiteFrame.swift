@@ -1,5 +1,5 @@
 import LabViews
-import Progress
+import Storage
 
 /// What the pages outside a lab have in common.
 enum SiteFrame {

@@ -3,7 +3,7 @@ import Hummingbird
 import LabEngine
 import LabHosting
 import NIOCore
-import Progress
+import Storage
 
 /// A worker's route for the batches of `DriverGateway`. It is not in the route table, so no browser can call it.
 struct DriverRoutes: Sendable {

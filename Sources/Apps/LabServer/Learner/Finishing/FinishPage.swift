@@ -5,8 +5,8 @@ import LabHosting
 import LabMarkup
 import LabScenes
 import LabViews
-import Progress
 import Scenes
+import Storage
 import Wording
 
 /// The closing view of a lab: points, the final scene, what was learned, the submission and the next lab.

@@ -1,6 +1,6 @@
 import Hummingbird
 import LabHosting
-import Progress
+import Storage
 
 /// The closing view of a lab.
 struct FinishRoutes: Sendable {

@@ -1,7 +1,7 @@
 import Classroom
 import HTTPTypes
 import Hummingbird
-import Progress
+import Storage
 
 /// Adds a learner's help request to the visitor when a lab's page is loaded as a whole.
 ///

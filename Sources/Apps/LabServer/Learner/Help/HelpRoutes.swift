@@ -5,7 +5,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// Asking for help from a lab's page, and the staff's replies.

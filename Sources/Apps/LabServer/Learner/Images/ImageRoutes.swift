@@ -2,7 +2,7 @@ import HTTPTypes
 import Hummingbird
 import LabHosting
 import LabLibrary
-import Progress
+import Storage
 
 /// The images of labs and courses. A URL contains the hash of a referenced image, never a path.
 struct ImageRoutes: Sendable {

@@ -1,7 +1,7 @@
 import Classroom
 import Grading
 import Hummingbird
-import Progress
+import Storage
 
 /// Somebody who wants to join a class.
 struct Applicant: Sendable {

@@ -1,6 +1,6 @@
 import Classroom
 import Foundation
-import Progress
+import Storage
 
 /// Limits wrong join codes for each browser, for each network address and in total.
 ///

@@ -2,7 +2,7 @@ import Classroom
 import LabFormat
 import LabHosting
 import LabViews
-import Progress
+import Storage
 
 /// The steps of joining: the code, the name, and who that is on the roster.
 struct JoinPage: Sendable {

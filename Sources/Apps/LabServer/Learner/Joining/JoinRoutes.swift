@@ -3,7 +3,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import LabHosting
-import Progress
+import Storage
 
 /// Joining by name or with a join code.
 struct JoinRoutes: Sendable {

@@ -1,5 +1,5 @@
 import Classroom
-import Progress
+import Storage
 
 extension Enrolment {
     /// In the time zone of the class.

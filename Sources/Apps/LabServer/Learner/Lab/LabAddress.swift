@@ -2,8 +2,8 @@ import Classroom
 import Hummingbird
 import LabFormat
 import LabHosting
-import Progress
 import Scenes
+import Storage
 
 /// The address of a lab's page: `/labs/topic/name`, with `mode`, `course`, `seed` and `scene` unless they have their default values.
 struct LabAddress: Sendable, Hashable {

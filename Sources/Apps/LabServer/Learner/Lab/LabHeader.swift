@@ -4,7 +4,7 @@ import LabFormat
 import LabHosting
 import LabMarkup
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The bar at the top of a lab's page: course, title, steps, points, and the learner's menu.

@@ -2,7 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The menu of a lab's page: results, other modes and attempts, shortcuts.

@@ -5,8 +5,8 @@ import LabHosting
 import LabMarkup
 import LabScenes
 import LabViews
-import Progress
 import Scenes
+import Storage
 
 /// The page on which a learner works: the step's text and tasks beside the scene and the shell.
 ///

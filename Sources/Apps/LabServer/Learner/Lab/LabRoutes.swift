@@ -5,7 +5,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabScenes
-import Progress
+import Storage
 
 /// A lab's page, its forms, and what its script loads.
 struct LabRoutes: Sendable {

@@ -2,8 +2,8 @@ import Hummingbird
 import LabFormat
 import LabHosting
 import LabScenes
-import Progress
 import Scenes
+import Storage
 
 /// The catalogue's pictures. They are separate requests, so that the catalogue does not wait for a lab to be played.
 struct PictureRoutes: Sendable {

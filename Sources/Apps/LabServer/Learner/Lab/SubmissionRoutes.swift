@@ -1,11 +1,10 @@
-import Archives
 import Grading
 import HTTPTypes
 import Hummingbird
 import LabFormat
 import LabHosting
 import LabLibrary
-import Progress
+import Storage
 import SystemIO
 
 /// Downloads of the signed-in learner's work, as `shardlab submit` writes it.

@@ -2,7 +2,7 @@ import LabEngine
 import LabLibrary
 import LabTerminal
 import LabViews
-import Progress
+import Storage
 import SystemIO
 
 /// Shell output that is not part of the attempt: that of a view command, or why a line was rejected.

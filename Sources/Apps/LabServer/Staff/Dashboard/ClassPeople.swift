@@ -1,7 +1,7 @@
 import Classroom
 import Foundation
 import Grading
-import Progress
+import Storage
 import Synchronization
 
 /// The people of a class under the names that a dashboard shows. Nothing else on the page knows their real names.

@@ -4,7 +4,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import LabViews
-import Progress
+import Storage
 
 /// The dashboard and the projector's page. Both read stored statuses, and never replay an attempt.
 struct DashboardRoutes: Sendable {

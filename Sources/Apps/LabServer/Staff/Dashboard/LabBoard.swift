@@ -2,7 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabLibrary
-import Progress
+import Storage
 
 /// A class's work on one lab, from the stored status of its attempts.
 struct LabBoard {

@@ -1,7 +1,7 @@
 import Classroom
 import LabEngine
 import LabLibrary
-import Progress
+import Storage
 
 /// Where one person stands in the lab that a dashboard shows.
 struct LearnerRow {

@@ -5,7 +5,7 @@ import LabLibrary
 import LabMarkup
 import LabTerminal
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The dashboard's table of learners by steps.

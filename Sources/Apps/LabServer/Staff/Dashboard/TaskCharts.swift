@@ -1,7 +1,7 @@
 import LabLibrary
 import LabMarkup
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The dashboard's cards on tasks: where people are, and what takes them longest.

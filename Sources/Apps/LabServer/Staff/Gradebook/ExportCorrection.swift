@@ -1,6 +1,6 @@
 import Classroom
 import Grading
-import Progress
+import Storage
 
 /// Applies a form of the preview.
 struct ExportCorrection {

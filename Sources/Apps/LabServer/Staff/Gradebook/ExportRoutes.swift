@@ -4,7 +4,7 @@ import HTTPTypes
 import Hummingbird
 import LabHosting
 import LabViews
-import Progress
+import Storage
 
 /// The preview of the grades, the corrections to it, and the download.
 struct ExportRoutes: Sendable {

@@ -1,7 +1,7 @@
 import Classroom
 import Grading
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// Learners by labs.

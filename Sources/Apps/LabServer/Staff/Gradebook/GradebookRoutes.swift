@@ -5,7 +5,7 @@ import LabFormat
 import LabHosting
 import LabViews
 import Logging
-import Progress
+import Storage
 
 /// The gradebook and its verification. It also adds the routes for uploads and for downloading grades.
 struct GradebookRoutes: Sendable {

@@ -1,7 +1,7 @@
 import Classroom
 import Grading
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// Who each learner is in the platform's export. Uncertain matches are listed first, and the rest are collapsed.

@@ -1,7 +1,7 @@
 import Classroom
 import Grading
 import LabViews
-import Progress
+import Storage
 
 /// Asks who one learner is in the platform's export. A list for every learner would make the preview grow quadratically.
 struct MatchPage {

@@ -1,6 +1,6 @@
 import Classroom
 import LabEngine
-import Progress
+import Storage
 
 /// Applies a form of an upload's page.
 struct UploadChange {

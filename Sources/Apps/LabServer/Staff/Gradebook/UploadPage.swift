@@ -3,7 +3,7 @@ import Grading
 import LabEngine
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// One upload: what its replay found, whose it is, and whether it counts.

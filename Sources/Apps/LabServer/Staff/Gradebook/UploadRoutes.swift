@@ -4,7 +4,7 @@ import Grading
 import Hummingbird
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// Submissions that were made elsewhere.

@@ -2,7 +2,7 @@ import Classroom
 import Grading
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The form for submissions that were made elsewhere, and the list of those that the class has.

@@ -3,7 +3,7 @@ import Grading
 import LabEngine
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// Starts the verification of a class, and shows its progress and what it has found.

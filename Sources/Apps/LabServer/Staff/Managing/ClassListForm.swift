@@ -3,7 +3,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import LabViews
-import Progress
+import Storage
 
 /// What an administrator does on the list of classes.
 struct ClassListForm {

@@ -1,6 +1,6 @@
 import Classroom
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The visitor's classes. An administrator also creates classes here, and sees the people who are in none.

@@ -1,7 +1,7 @@
 import Classroom
 import Hummingbird
 import LabViews
-import Progress
+import Storage
 
 /// Shows a new personal link for handing over. It answers a form directly, because the token is not stored.
 struct IssuedLink {

@@ -4,7 +4,7 @@ import Grading
 import HTTPTypes
 import Hummingbird
 import LabHosting
-import Progress
+import Storage
 import SystemIO
 
 /// The list of classes, and a class's people, labs and settings.

@@ -1,5 +1,5 @@
 import LabViews
-import Progress
+import Storage
 
 extension Markup {
     /// A card with a heading.

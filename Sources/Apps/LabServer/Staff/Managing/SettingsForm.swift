@@ -2,7 +2,7 @@ import Classroom
 import HTTPTypes
 import Hummingbird
 import LabViews
-import Progress
+import Storage
 import Wording
 
 struct SettingsForm {

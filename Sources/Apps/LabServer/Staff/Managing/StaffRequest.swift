@@ -3,7 +3,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import LabHosting
-import Progress
+import Storage
 
 /// A request to one of the pages that manage classes, with the store at hand. It is handled off the network threads.
 struct StaffRequest {

@@ -4,7 +4,7 @@ import Grading
 import LabHosting
 import LabLibrary
 import Logging
-import Progress
+import Storage
 import Synchronization
 
 /// How a server checks a pack.

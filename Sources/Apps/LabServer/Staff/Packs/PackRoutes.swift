@@ -5,7 +5,7 @@ import Hummingbird
 import LabHosting
 import LabLibrary
 import LabViews
-import Progress
+import Storage
 import SystemIO
 
 /// Uploading, downloading and removing the packs of a class.

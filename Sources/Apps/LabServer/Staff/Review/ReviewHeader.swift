@@ -4,7 +4,7 @@ import LabFormat
 import LabHosting
 import LabMarkup
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The top of the read-only page: whose work it is, its steps and points, and the learner's other attempts.

@@ -4,8 +4,8 @@ import LabEngine
 import LabHosting
 import LabScenes
 import LabViews
-import Progress
 import Scenes
+import Storage
 
 /// The read-only page of a learner's attempt, and what its script loads.
 struct ReviewRoutes: Sendable {

@@ -3,7 +3,7 @@ import Hummingbird
 import LabEngine
 import LabHosting
 import LabViews
-import Progress
+import Storage
 
 /// A learner's stored work on a lab, as a request of the staff names it.
 struct ReviewedWork: Sendable {

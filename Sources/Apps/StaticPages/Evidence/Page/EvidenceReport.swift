@@ -1,3 +1,5 @@
+import LabViews
+
 /// A learner's evidence, independent of the output format: plain text, tables and pictures.
 package struct EvidenceReport: Sendable, Hashable {
     /// A name and its value.

@@ -1,3 +1,5 @@
+import LabViews
+
 extension EvidenceReport {
     /// A step with its tasks, results and inputs.
     package struct Step: Sendable, Hashable {

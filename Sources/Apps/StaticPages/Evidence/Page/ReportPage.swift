@@ -1,3 +1,5 @@
+import LabViews
+
 /// An evidence report as one HTML page without scripts or external files, for the screen and for paper.
 package enum ReportPage {
     /// Marks pages that this program wrote. Other files are never overwritten.
@@ -32,9 +34,9 @@ package enum ReportPage {
 
     private static func sections(of report: EvidenceReport) -> [ReportSection] {
         [ResultSection.section(report)].compactMap(\.self)
-            + [ReportSection("steps", "Steps", StepSection.overview(report))]
+            + [ReportSection("steps", "Steps", EvidenceStepSection.overview(report))]
             + report.steps.map { step in
-                ReportSection("step-\(step.number)", "Step \(step.number): \(step.title)", StepSection.markup(step))
+                ReportSection("step-\(step.number)", "Step \(step.number): \(step.title)", EvidenceStepSection.markup(step))
             }
             + [TimelineSection.section(report), ChartSection.own(report), ChartSection.measured(report)].compactMap {
                 $0

@@ -1,3 +1,5 @@
+import LabViews
+
 /// The style sheet of evidence pages: light, dark, narrow and printed.
 enum ReportStyle {
     static let sheet: StaticString = """

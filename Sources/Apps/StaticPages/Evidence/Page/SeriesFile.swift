@@ -1,4 +1,6 @@
+import DataFiles
 import Foundation
+import LabViews
 
 /// Measured series for other programs: CSV with one row per sample, JSON with one object per series.
 package struct SeriesFile: Sendable, Hashable, Encodable {

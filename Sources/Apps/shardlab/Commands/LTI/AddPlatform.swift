@@ -1,7 +1,7 @@
 import ArgumentParser
 import Classroom
 import LTI
-import Progress
+import Storage
 
 struct AddPlatform: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -28,7 +28,7 @@ struct AddPlatform: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        var platform = Platform(
+        var platform = LearningPlatform(
             name: Origin(issuer)?.host ?? issuer, issuer: issuer, clientID: clientID, authURL: authURL,
             tokenURL: tokenURL, jwksURL: jwksURL, deployments: [])
         settings.apply(to: &platform)
@@ -103,7 +103,7 @@ struct PlatformOptions: ParsableArguments {
     @Option(help: "The audience for token requests, if it is not the token URL. Brightspace has one.")
     var audience: String?
 
-    func apply(to platform: inout Platform) {
+    func apply(to platform: inout LearningPlatform) {
         platform.name = name ?? platform.name
         if let audience { platform.audience = audience.isEmpty ? nil : audience }
         platform.deployments += deployments

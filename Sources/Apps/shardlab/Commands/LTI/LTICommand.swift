@@ -2,7 +2,7 @@ import ArgumentParser
 import Classroom
 import LTI
 import LabServer
-import Progress
+import Storage
 
 struct LTICommand: ParsableCommand {
     static let configuration = CommandConfiguration(

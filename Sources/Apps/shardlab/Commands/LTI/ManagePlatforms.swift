@@ -1,7 +1,7 @@
 import ArgumentParser
 import Classroom
 import LTI
-import Progress
+import Storage
 import SystemIO
 
 struct ListPlatforms: ParsableCommand {

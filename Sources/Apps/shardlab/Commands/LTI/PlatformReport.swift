@@ -25,7 +25,7 @@ struct PlatformReport {
     }
 
     static func json(_ stored: RegisteredPlatform) -> JSON {
-        let platform: Platform = stored.platform
+        let platform: LearningPlatform = stored.platform
         return [
             "id": .number(Double(stored.id)), "name": .string(platform.name), "issuer": .string(platform.issuer),
             "clientID": .string(platform.clientID), "authURL": .string(platform.authURL),
@@ -54,7 +54,7 @@ struct PlatformReport {
     }
 
     private static func lines(_ stored: RegisteredPlatform) -> [String] {
-        let platform: Platform = stored.platform
+        let platform: LearningPlatform = stored.platform
         let missing = "none; add one with shardlab lti update \(stored.id) --deployment ID"
         let rows: [(String, String)] = [
             ("Issuer", platform.issuer), ("Client ID", platform.clientID), ("Authentication URL", platform.authURL),

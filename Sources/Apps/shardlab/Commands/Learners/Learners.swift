@@ -1,7 +1,7 @@
 import ArgumentParser
 import Classroom
 import LabViews
-import Progress
+import Storage
 import SystemIO
 import Wording
 

@@ -2,7 +2,7 @@ import ArgumentParser
 import Classroom
 import Foundation
 import LabServer
-import Progress
+import Storage
 import SystemIO
 
 struct LinkLearner: ParsableCommand {

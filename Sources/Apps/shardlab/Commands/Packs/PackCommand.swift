@@ -1,4 +1,3 @@
-import Archives
 import ArgumentParser
 import Authoring
 import Foundation

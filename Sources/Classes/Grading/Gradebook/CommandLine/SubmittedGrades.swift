@@ -1,5 +1,5 @@
 import LabEngine
-import Progress
+import Storage
 
 /// A gradebook from accepted submissions, in which a learner is only a name.
 struct SubmittedGrades {

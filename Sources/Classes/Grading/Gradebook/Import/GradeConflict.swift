@@ -1,3 +1,4 @@
+import DataFiles
 import LabViews
 
 /// A grade in the roster that an import would lower or replace, or cannot copy.

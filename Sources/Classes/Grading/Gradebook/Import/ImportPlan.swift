@@ -1,3 +1,4 @@
+import DataFiles
 import LabViews
 
 /// What importing a gradebook into Canvas or Moodle would do, so that an instructor can review it first.

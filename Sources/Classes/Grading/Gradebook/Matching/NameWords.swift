@@ -1,5 +1,5 @@
 import Foundation
-import Progress
+import Storage
 
 /// Splits names into lower-case words, in the spellings by which they are compared.
 enum NameWords {

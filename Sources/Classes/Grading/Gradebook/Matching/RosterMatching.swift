@@ -1,5 +1,5 @@
 package import Classroom
-import Progress
+import Storage
 
 /// Who a person is on a roster.
 package enum RosterMatch: Sendable, Hashable {

@@ -1,5 +1,5 @@
 package import Classroom
-import Progress
+import Storage
 
 /// The people of a course and their grades, from a learning platform's gradebook export.
 package struct Roster: Sendable {

@@ -1,6 +1,6 @@
 import Foundation
-import Postgres
-import Progress
+import SQL
+import Storage
 
 /// An empty store for one measurement: a data folder, and for PostgreSQL also a schema.
 struct BenchStore: Sendable {

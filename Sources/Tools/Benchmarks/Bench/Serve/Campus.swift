@@ -1,6 +1,6 @@
 import Classroom
-import Progress
-import SQLCore
+import SQL
+import Storage
 
 /// Fills a store with classes, each with an instructor. Every learner has a link, a session and work on two labs.
 enum Campus {

@@ -1,5 +1,5 @@
 import Classroom
-import Progress
+import Storage
 
 /// Times the same requests on two servers, one with a single class and one with a whole campus.
 struct CampusPages {

@@ -2,7 +2,7 @@ import Classroom
 import Foundation
 import LabEngine
 import LabLibrary
-import Progress
+import Storage
 
 /// A class with stored work on six labs, for timing the instructor's pages.
 struct LargeClass {

@@ -1,6 +1,6 @@
 import Foundation
 import LabLibrary
-import Progress
+import Storage
 
 /// Learners solve a lab on one server. A second server shows it near the end, and again after the last inputs.
 struct MovedAttempts {

@@ -1,6 +1,6 @@
 import Classroom
 import Foundation
-import Progress
+import Storage
 import SystemIO
 
 /// `shardlab serve` with personal links, on loopback and in a process of its own.

@@ -1,5 +1,5 @@
 package import Foundation
-package import Postgres
+package import SQL
 
 /// What the benchmark `serve` measures.
 package struct ServeSetup: Sendable {

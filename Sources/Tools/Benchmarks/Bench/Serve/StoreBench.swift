@@ -1,4 +1,4 @@
-import Postgres
+import SQL
 
 /// The parts of the benchmark `serve` that concern PostgreSQL, several servers and large stores.
 extension ServeSetup {

@@ -1,7 +1,6 @@
 import Foundation
-import Postgres
-import Progress
-import SQLCore
+import SQL
+import Storage
 import SystemIO
 
 /// An empty schema in a database whose other data must stay untouched.

@@ -1,7 +1,7 @@
 import Classroom
 import LabHosting
 import LabViews
-import Progress
+import Storage
 
 /// The extensions of some people. Instructors can remove each.
 struct ExtensionTable {

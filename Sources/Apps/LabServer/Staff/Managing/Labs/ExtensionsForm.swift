@@ -1,7 +1,7 @@
 import Classroom
 import HTTPTypes
 import Hummingbird
-import Progress
+import Storage
 
 /// Gives and removes extensions.
 struct ExtensionsForm {

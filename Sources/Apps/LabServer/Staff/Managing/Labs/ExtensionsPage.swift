@@ -1,7 +1,7 @@
 import Classroom
 import LabHosting
 import LabViews
-import Progress
+import Storage
 
 /// The extensions of a class, and the form that gives one to any number of learners.
 struct ExtensionsPage {

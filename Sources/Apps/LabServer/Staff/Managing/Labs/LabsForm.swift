@@ -1,7 +1,7 @@
 import Classroom
 import Hummingbird
 import LabHosting
-import Progress
+import Storage
 
 /// Saves which labs a class has, and their deadlines.
 struct LabsForm {

@@ -2,7 +2,7 @@ import Classroom
 import LabFormat
 import LabHosting
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The labs of the server by course, to choose from and give deadlines.

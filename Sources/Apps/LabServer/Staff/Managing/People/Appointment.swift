@@ -2,7 +2,7 @@ import Classroom
 import HTTPTypes
 import Hummingbird
 import LabViews
-import Progress
+import Storage
 
 /// Gives a person who is already on the server a role in a class.
 ///

@@ -1,6 +1,6 @@
 import Classroom
 import Grading
-import Progress
+import Storage
 
 /// A class's roster, matched with its learners.
 struct ClassRoster {

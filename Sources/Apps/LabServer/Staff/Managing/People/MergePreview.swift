@@ -2,7 +2,7 @@ import Classroom
 import LabEngine
 import LabHosting
 import LabViews
-import Progress
+import Storage
 
 /// What merging one person into another will do.
 struct MergePreview {

@@ -3,7 +3,7 @@ import Grading
 import HTTPTypes
 import Hummingbird
 import LabViews
-import Progress
+import Storage
 
 /// The forms of the list of people.
 struct PeopleForm {

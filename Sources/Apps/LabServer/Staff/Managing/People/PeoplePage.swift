@@ -3,7 +3,7 @@ import Foundation
 import Grading
 import LabTerminal
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The members of a class, and how they compare with its roster.

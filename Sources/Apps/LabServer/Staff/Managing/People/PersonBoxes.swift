@@ -1,7 +1,7 @@
 import Classroom
 import Grading
 import LabViews
-import Progress
+import Storage
 import Wording
 
 /// The forms on a person's page. Only those that the visitor may use are shown.

@@ -3,7 +3,7 @@ import Grading
 import HTTPTypes
 import Hummingbird
 import LabViews
-import Progress
+import Storage
 
 /// The forms of one person's page.
 struct PersonForm {

@@ -5,7 +5,8 @@ import LabFormat
 import LabHosting
 import LabTerminal
 import LabViews
-import Progress
+import Storage
+import Wording
 
 /// One member of a class: their attempts and extensions, and for instructors the forms that change them.
 struct PersonPage {

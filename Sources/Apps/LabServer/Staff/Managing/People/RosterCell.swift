@@ -1,7 +1,7 @@
 import Classroom
 import Grading
 import LabViews
-import Progress
+import Storage
 
 /// Who a member is on the roster, or the quickest way to match them.
 struct RosterCell {

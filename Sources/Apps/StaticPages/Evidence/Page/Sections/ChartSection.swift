@@ -1,3 +1,5 @@
+import LabViews
+
 /// Charts that the learner made, and metrics of the sandbox.
 enum ChartSection {
     static func own(_ report: EvidenceReport) -> ReportSection? {

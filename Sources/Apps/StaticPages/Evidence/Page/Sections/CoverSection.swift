@@ -1,3 +1,4 @@
+import LabViews
 import Wording
 
 /// The top of the page: the learner, the points, and whether the work counts.

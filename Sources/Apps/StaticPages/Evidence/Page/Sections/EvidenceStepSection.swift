@@ -1,7 +1,8 @@
+import LabViews
 import Wording
 
 /// An overview of all steps, then each with its checks, questions and commands.
-enum StepSection {
+enum EvidenceStepSection {
     private typealias Cell = ReportTables.Cell
 
     static func overview(_ report: EvidenceReport) -> Markup {

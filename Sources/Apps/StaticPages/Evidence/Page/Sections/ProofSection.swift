@@ -1,3 +1,5 @@
+import LabViews
+
 /// What is needed to check the evidence: conditions, hashes, files.
 enum ProofSection {
     static func section(_ report: EvidenceReport) -> ReportSection {

@@ -1,3 +1,5 @@
+import LabViews
+
 /// The outcome in sentences and tables, before the steps that led to it.
 enum ResultSection {
     static func section(_ report: EvidenceReport) -> ReportSection? {

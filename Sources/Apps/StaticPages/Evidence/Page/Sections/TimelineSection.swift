@@ -1,3 +1,5 @@
+import LabViews
+
 /// Elections, faults, migrations and other events on one time axis.
 enum TimelineSection {
     static func section(_ report: EvidenceReport) -> ReportSection? {
