@@ -1,12 +1,77 @@
-/// Rules that have changed between releases. Only a replay of older work turns one off.
+/// All rules of the cluster that have changed between releases, sorted by behaviour number.
+///
+/// Only a replay of older work turns one off.
 package struct ClusterRules: Sendable, Hashable {
     /// The behaviour number under which the current input was recorded.
-    package let behaviour: Int
+    private let behaviour: Int
 
     package init(behaviour: Int = .max) { self.behaviour = behaviour }
+
+    // MARK: Behaviour 10
 
     /// Whether a router targets the shards that mongos does. Otherwise it uses the bounds of an index scan.
     var targetsLikeMongos: Bool { behaviour >= 10 }
     /// Whether `find` of `split` and `moveChunk` is read as a query. Otherwise it is read as a document.
     var readsFindAsQuery: Bool { behaviour >= 10 }
+
+    // MARK: Behaviour 12
+
+    /// Whether a run through routers creates its collection if the database does not exist.
+    package var poolRunCreatesDatabase: Bool { behaviour >= 12 }
+    /// Whether `waitForDelete` of a move, and `_waitForDelete` of the balancer, have an effect.
+    var waitsForDelete: Bool { behaviour >= 12 }
+    /// Whether dropDatabase and changes of views advance the cluster time, which their change events need.
+    var timesCatalogChanges: Bool { behaviour >= 12 }
+    /// Whether bounds of chunks and zones are refused if no shard key can have their values.
+    var checksBoundValues: Bool { behaviour >= 12 }
+    /// Whether validate refuses `full` together with `background`.
+    var refusesFullBackgroundValidation: Bool { behaviour >= 12 }
+    /// Whether `$sort` by `_id` alone compares arrays as a whole, and a pipeline update keeps `_id` in front.
+    var treatsIDLikeServer: Bool { behaviour >= 12 }
+    /// Whether listIndexes and listCollections respect `batchSize`.
+    var returnsListsInBatches: Bool { behaviour >= 12 }
+    /// Whether a `distinct` that reads only an index returns the values of orphans, too.
+    var distinctSeesOrphans: Bool { behaviour >= 12 }
+    /// Whether `$merge` matches on `_id` and the shard key by default, and refuses arrays and changes of the shard key.
+    var mergesOnShardKey: Bool { behaviour >= 12 }
+    /// Whether changing a shard key needs a transaction or a retryable write, which the shell's `runCommand` is not,
+    /// and a write that moved its document cannot be retried.
+    package var changesKeysOnlyWithTransactionNumber: Bool { behaviour >= 12 }
+    /// Whether a document that moves to another shard has its delete before its insert, the order that change streams need.
+    var deletesMovedDocumentFirst: Bool { behaviour >= 12 }
+    /// Whether a write that is sent directly to a shard may create its collection.
+    var createsOnShards: Bool { behaviour >= 12 }
+    /// Whether an update or delete of one document by `_id` runs on each targeted shard. Otherwise it ends at the first match.
+    var broadcastsWritesByID: Bool { behaviour >= 12 }
+    /// Whether the latency of explain follows from the plan that it shows. Otherwise it is that of an ordinary read.
+    var timesExplainByItsPlan: Bool { behaviour >= 12 }
+    /// Whether hidden and multikey indexes do not count as a collection's remaining shard key index.
+    var keepsUsableShardKeyIndex: Bool { behaviour >= 12 }
+    /// Whether a zone's last shard cannot be removed, and a draining shard cannot be chosen for a new database.
+    var guardsDraining: Bool { behaviour >= 12 }
+    /// Whether reconfigurations, addShard and two-phase commits follow the server's rules for arbiters.
+    var restrictsArbiters: Bool { behaviour >= 12 }
+    /// Whether one reconfiguration may add several voting members.
+    var addsSeveralVoters: Bool { behaviour >= 12 }
+    /// Whether a member that fell off the oplog stays in RECOVERING. Otherwise it copies the data again by itself.
+    var keepsStaleMembersRecovering: Bool { behaviour >= 12 }
+    /// Whether the configuration of members that were started with `--configsvr` may omit `configsvr: true`.
+    var infersConfigServerSet: Bool { behaviour >= 12 }
+    /// Whether a statement that cannot be retried is a write error. Otherwise the whole command fails.
+    var failsRetriesByStatement: Bool { behaviour >= 12 }
+    /// Whether a new collection gets the chunks of 8.0. Otherwise `numInitialChunks` applies, any hashed field divides the
+    /// key, and every zone can be presplit.
+    var createsChunksLikeServer: Bool { behaviour >= 12 }
+    /// Whether resharding chooses and places chunks as the server does, and refuses arrays in the new key.
+    var reshardsLikeServer: Bool { behaviour >= 12 }
+    /// Whether `failCommand` with an `appName` spares other clients. Otherwise it also hits the shell.
+    var failsByApplication: Bool { behaviour >= 12 }
+    /// Whether a write in a transaction fails as a whole if it cannot use a shard. Otherwise it has a write error.
+    var failsStatementsOnTransientErrors: Bool { behaviour >= 12 }
+    /// Whether a transaction refuses `$unionWith` and the stages of statistics, besides those that write.
+    var refusesUnionInTransaction: Bool { behaviour >= 12 }
+    /// Whether data on a shard of a cluster with several shards needs the role `directShardOperations`.
+    var restrictsDirectShardOperations: Bool { behaviour >= 12 }
+    /// Whether a connection string in the shell may name a replica set, and each connection has its own settings.
+    package var connectsLikeDrivers: Bool { behaviour >= 12 }
 }

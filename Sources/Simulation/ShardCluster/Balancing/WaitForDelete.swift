@@ -1,11 +1,6 @@
 import BSON
 import SimKernel
 
-extension ClusterRules {
-    /// Whether `waitForDelete` of a move, and `_waitForDelete` of the balancer, have an effect.
-    var waitsForDelete: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     /// Whether the donor deletes its copy right after the commit, instead of after `orphanCleanupDelaySecs`.
     func skipsCleanupDelay(_ migration: Migration) -> Bool {

@@ -63,11 +63,6 @@ extension Change {
     }
 }
 
-extension ClusterRules {
-    /// Whether dropDatabase and changes of views advance the cluster time, which their change events need.
-    fileprivate var timesCatalogChanges: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     func changeRecord(_ change: Change, in name: Namespace, on shard: ShardID) -> ChangeRecord {
         let stored = shards[shard.slot].collections.read(name) { ($0.uuid, $0.options?.recordsImages ?? false) }

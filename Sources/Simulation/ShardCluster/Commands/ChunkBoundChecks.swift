@@ -1,11 +1,6 @@
 import BSON
 import QueryLanguage
 
-extension ClusterRules {
-    /// Whether bounds of chunks and zones are refused if no shard key can have their values.
-    var checksBoundValues: Bool { behaviour >= 12 }
-}
-
 extension KeyBound {
     /// A shard key never contains an array.
     var hasArray: Bool { document.contains { $0.value.array != nil } }

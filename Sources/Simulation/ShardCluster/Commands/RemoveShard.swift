@@ -2,11 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-extension ClusterRules {
-    /// Whether a zone's last shard cannot be removed, and a draining shard cannot be chosen for a new database.
-    var guardsDraining: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     /// removeShard: the first call starts draining, later ones return what remains, the last one removes the shard.
     mutating func removeShard(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {

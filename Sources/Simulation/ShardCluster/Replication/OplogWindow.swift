@@ -2,11 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-extension ClusterRules {
-    /// Whether a member that fell off the oplog stays in RECOVERING. Otherwise it copies the data again by itself.
-    fileprivate var keepsStaleMembersRecovering: Bool { behaviour >= 12 }
-}
-
 extension Member {
     /// The member needs an initial sync, because no oplog reaches back to its last entry.
     var isTooStale: Bool { role == .recovering && !election.isInMaintenance }

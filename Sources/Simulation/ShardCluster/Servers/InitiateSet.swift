@@ -2,11 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-extension ClusterRules {
-    /// Whether the configuration of members that were started with `--configsvr` may omit `configsvr: true`.
-    var infersConfigServerSet: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     /// replSetInitiate on a process without a replica set. It becomes a secondary, which starts an election after the
     /// election timeout, or at once if it is the only member; the others do an initial sync from it.

@@ -1,11 +1,6 @@
 import BSON
 import QueryLanguage
 
-extension ClusterRules {
-    /// Whether a statement that cannot be retried is a write error. Otherwise the whole command fails.
-    var failsRetriesByStatement: Bool { behaviour >= 12 }
-}
-
 extension CommandError {
     /// Statements that write many documents are not retryable: how many were written would be unknown.
     static func notRetryable(_ option: String) -> CommandError {

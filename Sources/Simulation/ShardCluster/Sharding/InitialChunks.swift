@@ -1,12 +1,6 @@
 import BSON
 import QueryLanguage
 
-extension ClusterRules {
-    /// Whether a new collection gets the chunks of 8.0. Otherwise `numInitialChunks` applies, any hashed field divides the
-    /// key, and every zone can be presplit.
-    var createsChunksLikeServer: Bool { behaviour >= 12 }
-}
-
 /// The first chunks of a newly sharded collection.
 enum InitialChunks {
     /// The limit of `numInitialChunks` per shard.

@@ -105,11 +105,6 @@ extension Cluster {
     private static let maxBlockMs: Int64 = 86_400_000
 }
 
-extension ClusterRules {
-    /// Whether `failCommand` with an `appName` spares other clients. Otherwise it also hits the shell.
-    fileprivate var failsByApplication: Bool { behaviour >= 12 }
-}
-
 extension FailPoint {
     /// Names of the error codes with which drivers are tested.
     fileprivate static let codeNames: [Int32: String] = [

@@ -149,11 +149,6 @@ extension Cluster {
     }
 }
 
-extension ClusterRules {
-    /// Whether a write in a transaction fails as a whole if it cannot use a shard. Otherwise it has a write error.
-    fileprivate var failsStatementsOnTransientErrors: Bool { behaviour >= 12 }
-}
-
 extension BSONTimestamp {
     var serverText: String { "Timestamp(\(seconds), \(increment))" }
 }

@@ -1,11 +1,6 @@
 import BSON
 import QueryLanguage
 
-extension ClusterRules {
-    /// Whether a transaction refuses `$unionWith` and the stages of statistics, besides those that write.
-    var refusesUnionInTransaction: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     /// Checks a command's pipeline, and that of the view which it reads.
     ///

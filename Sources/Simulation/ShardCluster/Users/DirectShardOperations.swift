@@ -30,8 +30,3 @@ extension Cluster {
                 + "the cluster via a router (mongos). Command: \(request.calledAs), Namespace: \(namespace)")
     }
 }
-
-extension ClusterRules {
-    /// Whether data on a shard of a cluster with several shards needs the role `directShardOperations`.
-    fileprivate var restrictsDirectShardOperations: Bool { behaviour >= 12 }
-}

@@ -21,8 +21,7 @@ extension Machine {
         return true
     }
 
-    /// Whether a connection string may name a replica set, and each connection has settings of its own.
-    var connectsLikeDrivers: Bool { world.rules.cluster.behaviour >= 12 }
+    var connectsLikeDrivers: Bool { world.rules.cluster.connectsLikeDrivers }
 
     mutating func numbered(_ link: Connection) -> Connection {
         guard connectsLikeDrivers else { return link }

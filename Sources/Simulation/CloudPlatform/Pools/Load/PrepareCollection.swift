@@ -41,11 +41,6 @@ extension Platform {
     }
 }
 
-extension ClusterRules {
-    /// Whether a run through routers creates its collection if the database does not exist.
-    fileprivate var poolRunCreatesDatabase: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     fileprivate func isUnsharded(_ name: Namespace) -> Bool { (try? chunkFacts(name)) == nil }
 

@@ -121,8 +121,3 @@ extension StoredCollection {
         return refused
     }
 }
-
-extension ClusterRules {
-    /// Whether validate refuses `full` together with `background`.
-    fileprivate var refusesFullBackgroundValidation: Bool { behaviour >= 12 }
-}

@@ -49,8 +49,3 @@ extension Cluster {
         return try constants.evaluating(variables)
     }
 }
-
-extension ClusterRules {
-    /// Whether `$sort` by `_id` alone compares arrays as a whole, and a pipeline update keeps `_id` in front.
-    var treatsIDLikeServer: Bool { behaviour >= 12 }
-}

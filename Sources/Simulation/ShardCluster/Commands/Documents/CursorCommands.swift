@@ -110,8 +110,3 @@ extension Cluster {
         return Int(clamping: size)
     }
 }
-
-extension ClusterRules {
-    /// Whether listIndexes and listCollections respect `batchSize`.
-    fileprivate var returnsListsInBatches: Bool { behaviour >= 12 }
-}

@@ -37,11 +37,6 @@ extension Cluster {
     }
 }
 
-extension ClusterRules {
-    /// Whether a `distinct` that reads only an index returns the values of orphans, too.
-    var distinctSeesOrphans: Bool { behaviour >= 12 }
-}
-
 extension ReadSource {
     fileprivate func showingOrphans(toDistinct path: FieldPath, _ query: FindQuery) throws(CommandError) -> ReadSource {
         guard parts.contains(where: { $0.hidden != nil }) else { return self }

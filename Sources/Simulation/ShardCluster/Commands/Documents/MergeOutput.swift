@@ -2,11 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-extension ClusterRules {
-    /// Whether `$merge` matches on `_id` and the shard key by default, and refuses arrays and changes of the shard key.
-    var mergesOnShardKey: Bool { behaviour >= 12 }
-}
-
 /// `$merge`: each result updates the document that it matches, or is inserted.
 extension Cluster {
     mutating func merge(

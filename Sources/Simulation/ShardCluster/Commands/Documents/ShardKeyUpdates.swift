@@ -32,9 +32,3 @@ extension Cluster {
         request.session?.number == nil && request.isOnRouter && rules.changesKeysOnlyWithTransactionNumber
     }
 }
-
-extension ClusterRules {
-    /// Whether changing a shard key needs a transaction or a retryable write, which the shell's `runCommand` is not,
-    /// and a write that moved its document cannot be retried.
-    package var changesKeysOnlyWithTransactionNumber: Bool { behaviour >= 12 }
-}

@@ -236,11 +236,6 @@ extension Cluster {
     }
 }
 
-extension ClusterRules {
-    /// Whether a document that moves to another shard has its delete before its insert, the order that change streams need.
-    fileprivate var deletesMovedDocumentFirst: Bool { behaviour >= 12 }
-}
-
 extension BSONDocument {
     /// Whether an update command has more than one statement.
     fileprivate var hasSeveralUpdates: Bool {

@@ -83,8 +83,3 @@ extension Cluster {
         return result
     }
 }
-
-extension ClusterRules {
-    /// Whether a write that is sent directly to a shard may create its collection.
-    fileprivate var createsOnShards: Bool { behaviour >= 12 }
-}

@@ -1,11 +1,6 @@
 import BSON
 import QueryLanguage
 
-extension ClusterRules {
-    /// Whether an update or delete of one document by `_id` runs on each targeted shard. Otherwise it ends at the first match.
-    var broadcastsWritesByID: Bool { behaviour >= 12 }
-}
-
 /// Writes of one document whose filter targets several shards. The router sends one with an `_id` to all of them. For any
 /// other it first asks the shards for a match, and then writes that one in an internal transaction.
 extension Cluster {

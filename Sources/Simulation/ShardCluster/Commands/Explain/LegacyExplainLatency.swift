@@ -2,11 +2,6 @@ import BSON
 import QueryLanguage
 import SimKernel
 
-extension ClusterRules {
-    /// Whether the latency of explain follows from the plan that it shows. Otherwise it is that of an ordinary read.
-    var timesExplainByItsPlan: Bool { behaviour >= 12 }
-}
-
 extension ReadSource {
     /// The basis for the latency of explain when replaying older journals.
     func statisticsOfOrdinaryRead(_ query: FindQuery, command: BSONDocument) throws(CommandError) -> [ReadStatistics] {

@@ -1,10 +1,5 @@
 import QueryLanguage
 
-extension ClusterRules {
-    /// Whether hidden and multikey indexes do not count as a collection's remaining shard key index.
-    var keepsUsableShardKeyIndex: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     /// Whether dropping or hiding these indexes would leave a shard without a usable index on the shard key.
     func includesLastShardKeyIndex(_ indexes: [String], of name: Namespace) -> Bool {

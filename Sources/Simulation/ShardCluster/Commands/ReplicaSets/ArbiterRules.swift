@@ -78,8 +78,3 @@ extension [MemberSettings] {
         arbiterCount == 0 || dataVoterCount > (dataVoterCount + arbiterCount) / 2 + 1
     }
 }
-
-extension ClusterRules {
-    /// Whether reconfigurations, addShard and two-phase commits follow the server's rules for arbiters.
-    fileprivate var restrictsArbiters: Bool { behaviour >= 12 }
-}

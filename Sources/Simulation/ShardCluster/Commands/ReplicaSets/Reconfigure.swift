@@ -171,8 +171,3 @@ extension SetConfiguration.Version {
     /// As in the server's messages.
     var serverText: String { "{version: \(number), term: \(term)}" }
 }
-
-extension ClusterRules {
-    /// Whether one reconfiguration may add several voting members.
-    fileprivate var addsSeveralVoters: Bool { behaviour >= 12 }
-}

@@ -1,11 +1,6 @@
 import BSON
 import QueryLanguage
 
-extension ClusterRules {
-    /// Whether resharding chooses and places chunks as the server does, and refuses arrays in the new key.
-    var reshardsLikeServer: Bool { behaviour >= 12 }
-}
-
 extension Cluster {
     /// `zones` of the command, which is required if the collection has zones.
     func reshardingZones(
