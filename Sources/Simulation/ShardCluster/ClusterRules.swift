@@ -74,4 +74,9 @@ package struct ClusterRules: Sendable, Hashable {
     var restrictsDirectShardOperations: Bool { behaviour >= 12 }
     /// Whether a connection string in the shell may name a replica set, and each connection has its own settings.
     package var connectsLikeDrivers: Bool { behaviour >= 12 }
+
+    // MARK: Behaviour 13
+
+    /// Whether every first batch is cut at 16 MB and gets a cursor for the rest. Otherwise `find` could drop the rest.
+    var continuesAfterFullBatch: Bool { behaviour >= 13 }
 }

@@ -64,7 +64,7 @@ extension CommandLineTests {
         func answers() throws {
             let shardlab = try Shardlab()
             defer { shardlab.remove() }
-            #expect(try shardlab("--version").output == "0.3.0\n")
+            #expect(try shardlab("--version").output == "0.4.0\n")
             let list = try shardlab("list", "--plain")
             #expect(list.status == 0)
             let row =

@@ -65,11 +65,20 @@ extension Cluster {
         var cursor = cursor
         let (batch, _) = try cursor.next(size ?? CrudLimits.firstBatch, StepBudget())
         let isOpen = cursor.hasMore && !isSingle
-        if isOpen { cursors.insert(cursor) }
+        if isOpen {
+            if cursor.id == 0, rules.continuesAfterFullBatch { cursor.id = newCursorID() }
+            cursors.insert(cursor)
+        }
         let reply = Self.reply(firstBatch: batch, id: isOpen ? cursor.id : 0, namespace: cursor.namespace)
         guard let time = shownReadTime, var body = reply["cursor"]?.document else { return reply }
         body.append("atClusterTime", .timestamp(time))
         return ["cursor": .document(body)]
+    }
+
+    /// Whether documents are too large for one reply, so that a fast path must not return them without a cursor.
+    func needsSeveralBatches(_ documents: [BSONDocument]) -> Bool {
+        documents.count > 1 && rules.continuesAfterFullBatch
+            && documents.reduce(0) { $0 + $1.bytes.count } > CrudLimits.batchBytes
     }
 
     static func reply(firstBatch batch: [BSONDocument], id: Int64, namespace: String) -> BSONDocument {
@@ -91,7 +100,7 @@ extension Cluster {
     ) throws(CommandError) -> CommandOutcome {
         let given = try arguments.document("cursor")?["batchSize"]?.int64
         let size = given.flatMap { rules.returnsListsInBatches ? Int(clamping: max(0, $0)) : nil } ?? .max
-        guard size < documents.count else {
+        guard size < documents.count || needsSeveralBatches(documents) else {
             let whole = Self.reply(firstBatch: documents, id: 0, namespace: namespace)
             return .reply(success(whole), latency: CommandCosts.catalogRead)
         }

@@ -13,7 +13,8 @@ struct OpenCursor: Sendable {
         indirect case tail(Tail)
     }
 
-    let id: Int64
+    /// 0 until it is known that the first batch does not hold all results.
+    var id: Int64
     let namespace: String
     let origin: Origin
     /// Results that were read but not sent yet.

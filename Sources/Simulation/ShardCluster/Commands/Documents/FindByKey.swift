@@ -23,7 +23,9 @@ extension Cluster {
         let found = shards[shard.slot].collections.read(name) { stored in
             stored.documents(with: key, in: lookup.field, maximum: maximum)
         }
-        guard case .some(.some(let documents)) = found, documents.count <= CrudLimits.firstBatch else { return nil }
+        guard case .some(.some(let documents)) = found, documents.count <= CrudLimits.firstBatch,
+            !needsSeveralBatches(documents)
+        else { return nil }
         countRouted(.query, on: shard)
         if let index = shards[shard.slot].collections.read(name, { $0.completeIndex(ascending: lookup.field) }) ?? nil {
             noteUse(ofIndex: index, of: name, on: shard)
