@@ -1,10 +1,10 @@
 import Foundation
-import Grading
 import HTTPTypes
 import LabEngine
 import LabLibrary
 import Testing
 
+@testable import Grading
 @testable import LabServer
 
 @Suite("Closing views and submissions")
@@ -32,6 +32,22 @@ struct FinishTests {
         let download = try await site.get(try #require(page.link("Download submission")))
         #expect(download.headers[.contentDisposition]?.contains("\"ann-sample-shop.submission\"") == true)
         #expect(try verify(download, on: site).map(\.verification.points) == [4])
+    }
+
+    @Test("Downloads do not contain the lab's source")
+    func noAnswerKey() async throws {
+        let site = try Site.withCourses()
+        defer { site.remove() }
+        try await site.finish("shop")
+        let file = try await site.get("/labs/sample/shop/submission?course=shops")
+        let archive = site.folder.appending(path: "course.zip")
+        try await Data(site.get("/courses/shops/submissions").bytes).write(to: archive)
+        let archived = try SubmittedFile.find([archive.path]).compactMap(SubmittedFileReader().bytes)
+        try #require(archived.count == 1)
+        for bytes in [file.bytes] + archived {
+            #expect(try Submission(bytes: bytes).edition == nil)
+            #expect(!String(decoding: bytes, as: UTF8.self).contains("```"))
+        }
     }
 
     @Test("The next lab is an unfinished one, and the last lab to be finished ends the course")

@@ -87,7 +87,7 @@ final class Classroom {
     ) throws -> PreparedSubmission {
         let work = try LearnerWork(
             of: learner, store: store, library: library, course: course, mode: mode, unnamed: unnamed)
-        return try PreparedSubmission(work.attempts(on: lab), of: work)
+        return try PreparedSubmission(work.attempts(on: lab), of: work, for: .storeOwner)
     }
 
     /// Writes into the folder `in`.

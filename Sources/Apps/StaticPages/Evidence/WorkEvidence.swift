@@ -35,7 +35,7 @@ package struct WorkEvidence {
         let prepared: PreparedSubmission
         do {
             attempts = try work.attempts(on: lab, orPractice: true)
-            prepared = try PreparedSubmission(attempts, of: work) { evidence.observe($0, $1) }
+            prepared = try PreparedSubmission(attempts, of: work, for: .storeOwner) { evidence.observe($0, $1) }
         } catch {
             throw EvidenceError(error)
         }

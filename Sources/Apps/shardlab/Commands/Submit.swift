@@ -64,7 +64,7 @@ struct Submit: ParsableCommand {
             unnamed: claim ? .claim(clock: PersistedSession.now()) : .ifAlone)
         let target = SubmissionTarget(output: output, isForCourse: lab == nil)
         for lab in try lab.map({ [$0] }) ?? work.courseLabs() {
-            let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
+            let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .storeOwner)
             try print(target.write(submission, force: force), of: submission)
         }
         if work.learner == SessionIdentity.unnamed {
@@ -90,7 +90,7 @@ struct Submit: ParsableCommand {
         for (work, labs) in everyone {
             for lab in labs {
                 do throws(GradingError) {
-                    let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
+                    let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .storeOwner)
                     let written = try target.write(submission, force: force)
                     count += 1
                     // A closed pipe must not stop the remaining submissions from being written.

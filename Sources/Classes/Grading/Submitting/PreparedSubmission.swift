@@ -22,9 +22,18 @@ package struct PreparedSubmission {
     /// Attempts that belong in the file, but have another name, cannot be replayed or would make it too large.
     private let omittedAttempts: Int
 
+    /// Who gets the file. A lab's source contains its solutions and answers.
+    package enum Recipient: Sendable {
+        /// Someone who can open the store, which holds the source anyway.
+        case storeOwner
+        /// A learner who downloads it from a server. The file has no source.
+        case visitor
+    }
+
     /// `watch` sees the replay of the best attempt.
     package init(
-        _ attempts: RankedAttempts, of work: LearnerWork, watch: (Session, ReplayEvent) -> Void = { _, _ in }
+        _ attempts: RankedAttempts, of work: LearnerWork, for recipient: Recipient,
+        watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws(GradingError) {
         let editions = GradingEditions(library: work.library)
         let best = try ReplayedAttempt(attempts.best, work.store, editions, watch: watch)
@@ -36,11 +45,12 @@ package struct PreparedSubmission {
             try? Submission.text(of: ReplayedAttempt(attempt, work.store, editions).session, name: name(attempt))
         }
         text = try GradingError.wrapping {
-            // The text of a lab has its solutions, which the learners of a class must not get for its own labs.
-            let isPrivate = try ClassStore(work.store).isPrivate(lab: attempts.best.header.lab)
+            // A lab that was uploaded to a class stays in the store, since its files may be handed back to learners.
+            let hasSource: Bool =
+                try recipient == .storeOwner && !ClassStore(work.store).isPrivate(lab: attempts.best.header.lab)
             while true {
                 let text = try Submission.text(
-                    of: best.session, edition: isPrivate ? nil : best.texts, name: name(attempts.best),
+                    of: best.session, edition: hasSource ? best.texts : nil, name: name(attempts.best),
                     otherAttempts: others,
                     otherHelp: attempts.otherHelp)
                 guard text.utf8.count > Submission.limitBytes, others.popLast() != nil else { return text }

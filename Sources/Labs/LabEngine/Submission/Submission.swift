@@ -10,7 +10,7 @@ package struct Submission: Sendable, Hashable {
     package var header: JournalHeader
     /// The name under which work was handed in that was recorded without one.
     package var name: String?
-    /// The lab as the learner played it; nil in files of version 0.1.0.
+    /// The lab as the learner played it; nil in downloads from a server, for uploaded labs, and in files of 0.1.0.
     package var edition: LogicTexts?
     /// Submissions of the learner's attempts that had more points than this one at some time, as text.
     package var otherAttempts: [String] = []

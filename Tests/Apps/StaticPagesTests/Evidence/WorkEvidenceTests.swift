@@ -43,7 +43,7 @@ final class WorkEvidenceTests {
 
     /// The evidence of the work's submission file, and whether it needed a replay that the grader had not accepted.
     private func submitted(_ work: LearnerWork) throws -> (evidence: WorkEvidence, wasUntrusted: Bool) {
-        let submission = try PreparedSubmission(work.attempts(on: Self.lab, orPractice: true), of: work)
+        let submission = try PreparedSubmission(work.attempts(on: Self.lab, orPractice: true), of: work, for: .storeOwner)
         let file = try SubmissionTarget.folder(folder + "/").write(submission).path
         var wasUntrusted = false
         let evidence = try WorkEvidence(file: file, editions: editions, grader: .inProcess(editions)) {

@@ -7,7 +7,7 @@ import LabLibrary
 import Storage
 import SystemIO
 
-/// Downloads of the signed-in learner's work, as `shardlab submit` writes it.
+/// Downloads of the signed-in learner's work: what `shardlab submit` writes, without the lab's source.
 struct SubmissionRoutes: Sendable {
     let host: LabHost
     let labs: LabProvider
@@ -58,7 +58,7 @@ struct SubmissionRoutes: Sendable {
 
     private static func file(_ lab: String, of work: LearnerWork) throws -> Download {
         guard try work.hasWork(on: lab) else { throw nothingToSubmit("lab") }
-        let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
+        let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .visitor)
         return Download(
             name: submission.fileName(), type: "application/octet-stream", bytes: Array(submission.text.utf8))
     }
@@ -69,7 +69,7 @@ struct SubmissionRoutes: Sendable {
         var names: Set<String> = []
         let bytes = try ZipWriter.download(instead: "Download each lab's submission from its page instead.") { zip in
             for lab in labs {
-                let submission = try PreparedSubmission(work.attempts(on: lab), of: work)
+                let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .visitor)
                 // Labs such as a-b/c and a/b-c have the same file name.
                 var number = 1
                 while !names.insert(submission.fileName(number: number)).inserted { number += 1 }
