@@ -1,6 +1,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
-.PHONY: run serve test test-all build-tests record setup setup-tests build demo package install uninstall lint format clean
+.PHONY: run serve demo build package install uninstall setup setup-integration build-tests lint test test-integration \
+	test-all record screenshots format clean
 
 # Start the first lab at a terminal; without one, play the SCALE-OUT labs and show each verdict.
 run: build
@@ -22,7 +23,7 @@ ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALL
 FRONTEND := .build/toolchain/bin/swift-frontend
 # With spare jobs, a module of the longest chain starts as soon as it can; .ci/swift-frontend gives it priority.
 JOBS := $(shell echo $$(($$(nproc) + 6)))
-BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none --jobs $(JOBS) \
+BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none --disable-index-store --jobs $(JOBS) \
 	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/$(FRONTEND)'
 PROGRAM := .build/release/shardlab
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
@@ -58,26 +59,34 @@ uninstall:
 setup:
 	@.ci/setup
 
-setup-tests:
-	@.ci/setup test
+setup-integration: setup
+	@.ci/setup integration
 
 build-tests: build
 	$(BUILD) --product ShardLabPackageTests
 
-# Long suites run a seeded sample in `test`, and in full in `test-all`. For more seeds: make test SWARM_SEEDS=100000.
-test test-all: lint
-	@$(MAKE) --no-print-directory --jobs 2 setup-tests build-tests
-	@.ci/test $(if $(filter test-all,$@),--all) $(SUITES)
-
-# Regenerate the files that the tests compare against: the shell's reference, diagnostics, outputs, transcripts and pictures.
-record: setup
-	SHARDLAB_WRITE_DOCS=1 SHARDLAB_RECORD=1 swift test \
-		--filter 'ReferenceTests|SpecificationTests|ScriptTests|TranscriptTests|WrongAnswerTests|LabViewsTests|ScenesTests|CarriedLabsTests'
-	git status --short
+# SUITES='browser lti' runs only these suites, and CONTINUE=1 only those that have not passed on this commit.
+SELECTION = $(if $(CONTINUE),--continue) $(if $(SUITE_JOBS),--jobs $(SUITE_JOBS)) $(SUITES)
 
 lint:
-	@.ci/setup lint
-	@.ci/lint
+	@.ci/setup test
+	@.ci/test lint
+
+test: build-tests
+	@.ci/setup test
+	@.ci/test quick $(SELECTION)
+
+test-integration: setup-integration build-tests
+	@.ci/test integration $(SELECTION)
+
+test-all: setup-integration build-tests
+	@.ci/test all $(SELECTION)
+
+# Regenerate the files that the tests compare against: the generated docs, diagnostics, transcripts and pictures.
+record: build-tests
+	SHARDLAB_WRITE_DOCS=1 SHARDLAB_RECORD=1 .build/release/ShardLabPackageTests.xctest --testing-library swift-testing \
+		--filter 'ReferenceTests|SpecificationTests|ScriptTests|TranscriptTests|WrongAnswerTests|LabViewsTests|ReportTests|ScenesTests|BundledLabsTests'
+	git status --short
 
 format:
 	swift format --in-place --recursive --parallel Package.swift Sources Tests

@@ -1,10 +1,13 @@
 #ifndef SHARDLAB_CPOSTGRES_H
 #define SHARDLAB_CPOSTGRES_H
 
-#if !__has_include(<postgresql/libpq-fe.h>)
+#if __has_include(<postgresql/libpq-fe.h>)
+#include <postgresql/libpq-fe.h>
+#elif __has_include(<libpq-fe.h>)
+#include <libpq-fe.h>
+#else
 #error "libpq's headers are missing. On Debian, install libpq-dev."
 #endif
-#include <postgresql/libpq-fe.h>
 #include <dlfcn.h>
 #include <stdbool.h>
 

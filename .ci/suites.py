@@ -1,0 +1,85 @@
+"""The test suites of each level, longest first."""
+
+import os
+from dataclasses import dataclass
+from pathlib import Path
+
+PROGRAM = ".build/release/shardlab"
+
+
+@dataclass(frozen=True)
+class Suite:
+    """Its command's first word is a path in the checkout, or a tool that may be missing."""
+
+    name: str
+    command: list[str]
+
+
+def scripts(interpreter: str) -> list[str]:
+    """Scripts have no extension, so they are found by their first line."""
+    found: list[str] = []
+    for path in sorted([*Path(".ci").rglob("*"), *Path("Tests").rglob("*")]):
+        if path.is_file() and os.access(path, os.X_OK):
+            first = path.read_bytes().partition(b"\n")[0]
+            if first.startswith(b"#!") and first.endswith(interpreter.encode()):
+                found.append(str(path))
+    return found
+
+
+def pytest(name: str, *arguments: str) -> Suite:
+    """Arguments that start with a slash are paths in Tests/EndToEnd."""
+    words = [f"Tests/EndToEnd{word}" if word.startswith("/") else word for word in arguments]
+    return Suite(name, ["pytest", "--quiet", "--durations=10", *words])
+
+
+def seeded(name: str, variable: str, default: int, *command: str) -> Suite:
+    return Suite(name, [PROGRAM, *command, "--seeds", os.environ.get(variable, str(default))])
+
+
+def lint() -> list[Suite]:
+    return [
+        Suite("swift-format", "swift format lint --strict --recursive --parallel Package.swift Sources Tests".split()),
+        Suite("ruff", ["ruff", "check", "--no-cache", ".ci", "Tests", *scripts("python3")]),
+        Suite("shellcheck", ["shellcheck", *scripts("sh")]),
+        Suite("oxlint", ["oxlint", "--deny-warnings", "Sources", "Tests"]),
+    ]
+
+
+def swift_and_labs() -> list[Suite]:
+    return [
+        Suite("swift", [".build/release/ShardLabPackageTests.xctest", "--testing-library", "swift-testing"]),
+        Suite("labs", [PROGRAM, "test", "labs", "--strict"]),
+        Suite("labs-lint", [PROGRAM, "lint", "labs"]),
+    ]
+
+
+def simulation(labs: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
+    """The arguments are numbers of seeds."""
+    return [
+        seeded("labs-seeds", "LAB_SEEDS", labs, "test", "labs"),
+        seeded("swarm", "SWARM_SEEDS", swarm, "bench", "swarm"),
+        seeded("elastic-swarm", "ELASTIC_SEEDS", elastic, "bench", "elastic-swarm"),
+        seeded("fuzz", "FUZZ_SEEDS", fuzz, "bench", "fuzz"),
+    ]
+
+
+FOLDERS = ["browser", "conformance", "wire", "stores", "lti", "servers", "durability", "package", "editors", "release"]
+# Collecting the other folders needs the packages of the integration tests.
+QUICK_FOLDERS = ["wire", "stores", "durability", "editors", "release"]
+
+
+def quick() -> list[Suite]:
+    end_to_end = pytest("end-to-end", "-m", "quick", *(f"/{folder}" for folder in QUICK_FOLDERS))
+    return [*swift_and_labs(), end_to_end, *lint()]
+
+
+def integration() -> list[Suite]:
+    return [*(pytest(name, f"/{name}", "-m", "not quick") for name in FOLDERS), *simulation(2, 300, 40, 400)]
+
+
+def everything() -> list[Suite]:
+    end_to_end = [pytest(name, f"/{name}", "--all") for name in FOLDERS]
+    return [*swift_and_labs(), *end_to_end, *simulation(20, 2000, 500, 2000), *lint()]
+
+
+LEVELS = {"lint": lint, "quick": quick, "integration": integration, "all": everything}
