@@ -62,4 +62,17 @@ package enum Figure {
     }
 
     package static func percent(_ share: Double) -> String { "\(decimal(share * 100, places: 0)) %" }
+
+    /// Thousands are separated: `18,541,092`, `4.71`.
+    package static func grouped(_ value: Double) -> String {
+        let text = decimal(value, places: abs(value) < 1_000 ? 2 : 0)
+        let digits = text.drop { $0 == "-" }
+        guard digits.count > 3, digits.allSatisfy(\.isNumber) else { return text }
+        var grouped = ""
+        for (index, digit) in digits.enumerated() {
+            if index > 0, (digits.count - index).isMultiple(of: 3) { grouped.append(",") }
+            grouped.append(digit)
+        }
+        return (text.hasPrefix("-") ? "-" : "") + grouped
+    }
 }

@@ -60,18 +60,3 @@ enum ChartSection {
         return table
     }
 }
-
-extension Figure {
-    /// Thousands are separated: `18,541,092`, `4.71`.
-    package static func grouped(_ value: Double) -> String {
-        let text = decimal(value, places: abs(value) < 1_000 ? 2 : 0)
-        let digits = text.drop { $0 == "-" }
-        guard digits.count > 3, digits.allSatisfy(\.isNumber) else { return text }
-        var grouped = ""
-        for (index, digit) in digits.enumerated() {
-            if index > 0, (digits.count - index).isMultiple(of: 3) { grouped.append(",") }
-            grouped.append(digit)
-        }
-        return (text.hasPrefix("-") ? "-" : "") + grouped
-    }
-}
