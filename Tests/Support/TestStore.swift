@@ -1,5 +1,5 @@
 package import Foundation
-package import SQL
+package import SQLDatabase
 package import Storage
 import Synchronization
 

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// A request is open until it has a reply. `is_closed` means that the learner has dismissed the reply.

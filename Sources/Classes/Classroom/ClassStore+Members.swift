@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// A person in a class.

@@ -1,5 +1,5 @@
 package import Foundation
-import SQL
+import SQLDatabase
 package import Storage
 
 /// Export and deletion for the instructor of one class. They never reveal or delete what belongs to another class.

@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 package import Storage
 
 /// Administrators, and who may act for whom.

@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The classes in a progress store. Each writing method is one transaction.

@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 package import Storage
 
 /// A stored attempt of a member of a class.

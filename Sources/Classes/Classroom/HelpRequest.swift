@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// A learner's question about a lab, and the reply to it. Times are seconds since 1970.
 package struct HelpRequest: Sendable, Hashable, Codable {

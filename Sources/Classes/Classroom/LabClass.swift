@@ -1,6 +1,6 @@
 import Hashing
 import LabEngine
-import SQL
+import SQLDatabase
 
 /// A class and its settings.
 package struct LabClass: Sendable, Hashable {

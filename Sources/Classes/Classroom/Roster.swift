@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The gradebook export of a learning platform, as it was uploaded.

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The labs of a class and their deadlines. Times are seconds since 1970.

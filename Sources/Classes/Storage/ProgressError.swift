@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 
 /// Why the store cannot be used. Each message says what to do, and stored work is never lost.
 package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {

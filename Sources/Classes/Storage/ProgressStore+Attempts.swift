@@ -1,5 +1,5 @@
 package import LabEngine
-package import SQL
+package import SQLDatabase
 
 extension ProgressStore {
     /// The attempt with this recorded name, course, lab, mode and seed; nil if it has not started.

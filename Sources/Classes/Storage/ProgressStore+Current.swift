@@ -1,6 +1,6 @@
 package import LabEngine
 package import LabFormat
-import SQL
+import SQLDatabase
 
 /// A learner has one current attempt for each lab and mode, whether the lab is opened in a course or not.
 extension ProgressStore {

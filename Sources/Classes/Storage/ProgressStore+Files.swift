@@ -2,7 +2,7 @@ import DataFiles
 import Foundation
 package import LabEngine
 import LabFormat
-import SQL
+import SQLDatabase
 
 /// The editions that attempts use. A data file or script is stored once, however many editions have it.
 extension ProgressStore {

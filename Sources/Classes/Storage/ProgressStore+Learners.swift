@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// A learner who began a lab, or joined to do so.
 package struct SavedLearner: Sendable, Hashable, Codable {

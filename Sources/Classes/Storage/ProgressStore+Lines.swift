@@ -1,5 +1,5 @@
 package import LabEngine
-import SQL
+import SQLDatabase
 
 /// A line that is to be stored behind `previous`, the last one that is known of its attempt.
 package struct PendingLine: Sendable {

@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 
 /// A terminal locks its attempt. Servers take no lock: they only check that no terminal has one, and rely on
 /// `append` to refuse a line if another server has appended one first.

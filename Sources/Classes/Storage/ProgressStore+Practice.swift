@@ -1,5 +1,5 @@
 package import LabEngine
-import SQL
+import SQLDatabase
 
 /// Practice shows solutions for free, so it must not have the seed of a graded attempt, whichever starts first.
 extension ProgressStore {

@@ -1,5 +1,5 @@
 package import LabEngine
-import SQL
+import SQLDatabase
 
 extension ProgressStore {
     /// The inputs after the first `count`, of which `known` is the last; nil if that work is no longer stored.

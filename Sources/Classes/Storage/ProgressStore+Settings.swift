@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 
 /// A setting that applies to the whole data folder.
 enum Setting: String {

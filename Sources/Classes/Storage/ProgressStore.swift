@@ -1,5 +1,5 @@
 package import Foundation
-package import SQL
+package import SQLDatabase
 
 /// People, attempts and journals, in SQLite or PostgreSQL.
 ///

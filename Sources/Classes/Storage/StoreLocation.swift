@@ -1,5 +1,5 @@
 import Foundation
-package import SQL
+package import SQLDatabase
 
 /// Where a store is. Its description has no password.
 package enum StoreLocation: Sendable, Hashable, CustomStringConvertible {

@@ -1,7 +1,7 @@
 import GRDB
 import LabEngine
 import LabHosting
-import SQL
+import SQLDatabase
 import TestSupport
 import Testing
 

@@ -1,7 +1,7 @@
 import LabEngine
 import LabFormat
 import LabScenes
-import SQL
+import SQLDatabase
 import Storage
 import Testing
 

@@ -2,7 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
-import SQL
+import SQLDatabase
 import Storage
 import Testing
 

@@ -1,7 +1,7 @@
 import Classroom
 import Foundation
 import LTI
-import SQL
+import SQLDatabase
 import Storage
 import Testing
 

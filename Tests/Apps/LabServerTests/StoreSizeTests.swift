@@ -1,7 +1,7 @@
 import Classroom
 import HTTPTypes
 import LabHosting
-import SQL
+import SQLDatabase
 import Storage
 import TestSupport
 import Testing

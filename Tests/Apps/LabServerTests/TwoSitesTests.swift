@@ -2,7 +2,7 @@ import Classroom
 import HTTPTypes
 import LabEngine
 import LabHosting
-import SQL
+import SQLDatabase
 import Storage
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
 import Classroom
 import Foundation
-import SQL
+import SQLDatabase
 import TestSupport
 import Testing
 

@@ -3,7 +3,7 @@ import Foundation
 import LTI
 import LabEngine
 import LabLibrary
-import SQL
+import SQLDatabase
 import Storage
 import TestSupport
 import Testing

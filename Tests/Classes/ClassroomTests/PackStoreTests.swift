@@ -1,7 +1,7 @@
 import Classroom
 import Foundation
 import LabLibrary
-import SQL
+import SQLDatabase
 import Storage
 import TestSupport
 import Testing

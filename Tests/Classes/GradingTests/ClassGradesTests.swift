@@ -2,7 +2,7 @@ import Classroom
 import LabEngine
 import LabFormat
 import LabLibrary
-import SQL
+import SQLDatabase
 import Storage
 import SystemIO
 import Testing

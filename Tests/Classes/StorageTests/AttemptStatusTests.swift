@@ -1,7 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
-import SQL
+import SQLDatabase
 import TestSupport
 import Testing
 

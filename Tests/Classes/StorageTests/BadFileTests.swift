@@ -1,7 +1,7 @@
 import Foundation
 import GRDB
 import LabEngine
-import SQL
+import SQLDatabase
 import Testing
 
 @testable import Storage

@@ -1,6 +1,6 @@
 import Foundation
 import GRDB
-import SQL
+import SQLDatabase
 import Testing
 
 @testable import Storage

@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-import SQL
+import SQLDatabase
 import TestSupport
 import Testing
 

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 import TestSupport
 import Testing
 

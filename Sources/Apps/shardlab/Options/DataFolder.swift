@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 import LabLibrary
-import SQL
+import SQLDatabase
 import Storage
 import SystemIO
 

@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 import Synchronization
 
 /// Removes database passwords from the arguments before they are parsed, so that no message can repeat one.

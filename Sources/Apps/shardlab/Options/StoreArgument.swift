@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 import Storage
 import Synchronization
 import SystemIO

@@ -4,7 +4,7 @@ import Foundation
 import Grading
 import LabLibrary
 import LabTerminal
-import SQL
+import SQLDatabase
 import Storage
 import Synchronization
 import SystemIO

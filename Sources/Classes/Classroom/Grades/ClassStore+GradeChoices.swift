@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// Where the instructor wants a lab's points in the platform's gradebook.

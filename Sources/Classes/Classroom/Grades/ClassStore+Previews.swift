@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The grade files that were previewed last. Learners keep working, and a download must still be what its preview

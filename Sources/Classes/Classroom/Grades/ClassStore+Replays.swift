@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// What the last replay of a stored attempt found.

@@ -1,7 +1,7 @@
 package import Foundation
 import Hashing
 import LabEngine
-import SQL
+import SQLDatabase
 package import Storage
 
 /// A file that is to be stored as an upload.

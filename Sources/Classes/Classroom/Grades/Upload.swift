@@ -1,5 +1,5 @@
 package import LabEngine
-import SQL
+import SQLDatabase
 
 /// A submission that was made elsewhere and uploaded to a class.
 package struct Upload: Sendable, Hashable {

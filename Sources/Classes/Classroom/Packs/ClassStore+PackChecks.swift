@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The queue of checks is in the store, so that it continues after a restart.

@@ -1,5 +1,5 @@
 package import LabLibrary
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The labs of classes' packs as part of a search path.

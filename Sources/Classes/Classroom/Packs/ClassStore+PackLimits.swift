@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 import Storage
 
 /// Storage limits for a class's packs, and cleanup of unused versions.

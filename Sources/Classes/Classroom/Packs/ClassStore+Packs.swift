@@ -1,7 +1,7 @@
 import Foundation
 import Hashing
 import LabLibrary
-import SQL
+import SQLDatabase
 package import Storage
 
 /// Reading, adding and removing the packs of a class.

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// Uploaded labs are private: a class that includes all labs does not get other classes' uploads.

@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 
 /// One version of a pack that an instructor has uploaded to a class.
 package struct UploadedPack: Sendable, Hashable {

@@ -1,5 +1,5 @@
 package import LTI
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The delay before a retry: 2 s after the first failure, and twice as long after each further one.

@@ -1,5 +1,5 @@
 package import LTI
-import SQL
+import SQLDatabase
 package import Storage
 
 extension ClassStore {

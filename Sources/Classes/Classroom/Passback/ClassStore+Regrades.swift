@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The learners of a class whose grades must be compared with their queued scores.

@@ -1,5 +1,5 @@
 package import LTI
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The state of a class's connection to its platform.

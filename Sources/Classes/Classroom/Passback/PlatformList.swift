@@ -1,5 +1,5 @@
 package import LTI
-import SQL
+import SQLDatabase
 package import Storage
 
 /// A list that is fetched from a class's platform in the background.

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// A difference between the gradebook and the queue.
 struct ScoreUpdate {

@@ -1,6 +1,6 @@
 import Foundation
 package import LTI
-import SQL
+import SQLDatabase
 import Storage
 
 extension ClassStore {

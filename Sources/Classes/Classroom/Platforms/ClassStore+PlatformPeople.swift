@@ -1,5 +1,5 @@
 package import LTI
-import SQL
+import SQLDatabase
 package import Storage
 
 /// People who come from a platform. They are identified only by the platform's user id, never by name.

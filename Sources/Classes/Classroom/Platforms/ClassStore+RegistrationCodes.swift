@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 package import Storage
 
 /// The codes that allow one dynamic registration each. Only their hashes are stored.

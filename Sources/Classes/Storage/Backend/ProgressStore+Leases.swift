@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// A lease lets one of several servers do a background job. If that server dies, the lease expires.
 extension ProgressStore {

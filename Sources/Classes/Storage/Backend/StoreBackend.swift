@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// What a `ProgressStore` needs from a database. Its queries are the same for all of them.
 protocol StoreBackend: Sendable {

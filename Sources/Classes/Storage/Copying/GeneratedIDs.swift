@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// The counters from which new rows get their ids. They are copied so that the id of a deleted row is not used again.
 enum GeneratedIDs {

@@ -1,6 +1,6 @@
 import Foundation
 import GRDB
-import SQL
+import SQLDatabase
 
 /// The progress file of a copy. It has another name until it is complete and on disk.
 final class NewProgressFile {
@@ -37,7 +37,7 @@ final class NewProgressFile {
     }
 
     /// `fill` gets the empty tables.
-    func create<T>(_ fill: (SQL.Database) throws -> T) throws(ProgressError) -> T {
+    func create<T>(_ fill: (SQLDatabase.Database) throws -> T) throws(ProgressError) -> T {
         do {
             var configuration = Configuration()
             // An interrupted file is discarded, so it needs no journal on disk.
@@ -46,7 +46,7 @@ final class NewProgressFile {
             }
             let database = try DatabaseQueue(path: partial, configuration: configuration)
             try SQLiteSchema.migrator.migrate(database)
-            let result: T = try database.write { try fill(SQL.Database(SQLiteConnection($0))) }
+            let result: T = try database.write { try fill(SQLDatabase.Database(SQLiteConnection($0))) }
             try database.close()
             guard fsync(descriptor) == 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
             try FolderLock.during(.writing, in: folder) {

@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 
 /// Copies a snapshot of a whole store between SQLite and PostgreSQL, in either direction. The source is not changed.
 package struct StoreCopy: Sendable, Encodable {

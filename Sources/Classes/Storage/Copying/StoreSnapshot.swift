@@ -1,6 +1,6 @@
 import Foundation
 import GRDB
-import SQL
+import SQLDatabase
 
 /// A consistent view of a store, with the tables of this version. Reading it does not block running servers.
 struct StoreSnapshot {
@@ -26,11 +26,11 @@ struct StoreSnapshot {
         }
     }
 
-    func read<T>(_ body: (SQL.Database) throws -> T) throws(ProgressError) -> T {
+    func read<T>(_ body: (SQLDatabase.Database) throws -> T) throws(ProgressError) -> T {
         do {
             switch source {
-            case .sqlite(let queue): return try queue.inDatabase { try body(SQL.Database(SQLiteConnection($0))) }
-            case .postgres(let connection): return try body(SQL.Database(connection))
+            case .sqlite(let queue): return try queue.inDatabase { try body(SQLDatabase.Database(SQLiteConnection($0))) }
+            case .postgres(let connection): return try body(SQLDatabase.Database(connection))
             }
         } catch {
             throw location.translated(error)
@@ -60,7 +60,7 @@ struct StoreSnapshot {
 
     private static func transaction(in url: PostgresURL) throws -> PostgresConnection {
         let connection = try PostgresConnection(url)
-        let db = SQL.Database(connection)
+        let db = SQLDatabase.Database(connection)
         try db.execute(sql: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
         try db.removeTimeLimits()
         let version: Int = try Int.fetchOne(db, sql: "SELECT MAX(version) FROM \(PostgresSchema.versionTable)") ?? 0

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// Reads a table in the order of its key, a few megabytes at a time.
 struct TableReader {

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// Inserts rows, many with one statement.
 struct TableWriter {

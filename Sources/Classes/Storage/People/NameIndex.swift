@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-package import SQL
+package import SQLDatabase
 
 /// Finds people by any name that they have or had, compared by `LearnerName.key`, which SQL cannot compute.
 package enum NameIndex {

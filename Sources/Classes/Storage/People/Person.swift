@@ -1,4 +1,4 @@
-package import SQL
+package import SQLDatabase
 
 /// A learner or a member of staff.
 package struct Person: Sendable, Hashable, Codable {

@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 
 extension ProgressStore {
     /// Gives everything of `source` to `target`, and deletes `source`. The links and sessions of both then sign in as

@@ -1,5 +1,5 @@
 import LabEngine
-import SQL
+import SQLDatabase
 import Wording
 
 /// Finds people by the names that are typed on the command line.

@@ -1,4 +1,4 @@
-package import SQL
+package import SQLDatabase
 
 extension ProgressStore {
     package func person(id: Int64) throws(ProgressError) -> Person? {

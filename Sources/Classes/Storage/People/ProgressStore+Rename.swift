@@ -1,4 +1,4 @@
-package import SQL
+package import SQLDatabase
 
 extension ProgressStore {
     static let maxFormerNames = 20

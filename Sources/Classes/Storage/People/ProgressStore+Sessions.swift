@@ -1,5 +1,5 @@
 import Hashing
-import SQL
+import SQLDatabase
 
 /// What a browser's cookie stands for.
 package struct BrowserSession: Sendable, Hashable {

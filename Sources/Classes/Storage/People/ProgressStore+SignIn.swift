@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// Personal links, and the sessions that they start. Each returned token is known only to the caller.
 extension ProgressStore {

@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-import SQL
+import SQLDatabase
 import Synchronization
 
 /// Locks an attempt for one run with an advisory lock, which the database releases when the run's connection ends.

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// A store in PostgreSQL, which several servers can share.
 final class PostgresBackend: StoreBackend {

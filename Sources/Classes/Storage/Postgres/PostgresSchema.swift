@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 
 /// Creates and migrates the tables in PostgreSQL.
 enum PostgresSchema {

@@ -1,4 +1,4 @@
-package import SQL
+package import SQLDatabase
 
 extension ProgressError {
     /// Translates an error from a transaction.

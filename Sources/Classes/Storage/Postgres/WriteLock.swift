@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// The advisory lock that every writing transaction takes. Each schema has its own.
 struct WriteLock {

@@ -1,5 +1,5 @@
 package import LabEngine
-import SQL
+import SQLDatabase
 
 /// Everything that is stored about a person.
 package struct LearnerExport: Sendable, Hashable, Encodable {

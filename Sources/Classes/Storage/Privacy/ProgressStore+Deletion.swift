@@ -1,5 +1,5 @@
 import LabEngine
-package import SQL
+package import SQLDatabase
 
 extension ProgressStore {
     /// Deletes a person with everything that is stored about them.

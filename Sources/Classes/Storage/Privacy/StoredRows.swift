@@ -1,5 +1,5 @@
 import Foundation
-package import SQL
+package import SQLDatabase
 
 /// Some rows and all that would be deleted with them, by table, for an export.
 ///

@@ -1,6 +1,6 @@
 import Foundation
 import GRDB
-import SQL
+import SQLDatabase
 
 /// The open progress file. If another file takes its place, such as a backup, that one is opened instead.
 ///
@@ -58,7 +58,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     }
 
     func transaction<T>(
-        _ kind: TransactionKind, savesInput: Bool, _ body: (SQL.Database) throws -> T
+        _ kind: TransactionKind, savesInput: Bool, _ body: (SQLDatabase.Database) throws -> T
     ) throws(ProgressError) -> T {
         do {
             return try use(for: kind == .reading ? .reading : .writing) { database in
@@ -72,17 +72,17 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     }
 
     /// GRDB's own `read` compiles four statements each time, which costs more than most queries.
-    private static func read<T>(_ db: GRDB.Database, _ body: (SQL.Database) throws -> T) throws -> T {
+    private static func read<T>(_ db: GRDB.Database, _ body: (SQLDatabase.Database) throws -> T) throws -> T {
         try db.cachedStatement(sql: "BEGIN").execute()
         defer { if db.isInsideTransaction { try? db.cachedStatement(sql: "ROLLBACK").execute() } }
-        return try body(SQL.Database(SQLiteConnection(db)))
+        return try body(SQLDatabase.Database(SQLiteConnection(db)))
     }
 
     private static func write<T>(
-        _ db: GRDB.Database, isExclusive: Bool, _ body: (SQL.Database) throws -> T
+        _ db: GRDB.Database, isExclusive: Bool, _ body: (SQLDatabase.Database) throws -> T
     ) throws -> T {
         let changes: Int = db.totalChangesCount
-        let result: T = try body(SQL.Database(SQLiteConnection(db)))
+        let result: T = try body(SQLDatabase.Database(SQLiteConnection(db)))
         if isExclusive, db.totalChangesCount != changes { try FileRevision.change(db) }
         return result
     }
@@ -92,7 +92,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         return try AttemptLock(attempt: attempt, folder: folder)
     }
 
-    func holder(of attempt: SavedAttempt, _ db: SQL.Database) -> String? {
+    func holder(of attempt: SavedAttempt, _ db: SQLDatabase.Database) -> String? {
         folder.flatMap { AttemptLock.holder(of: attempt, in: $0) }
     }
 

@@ -1,7 +1,7 @@
 import Foundation
 import GRDB
 import GRDBSQLite
-import SQL
+import SQLDatabase
 
 /// Runs the store's queries in one of GRDB's transactions.
 final class SQLiteConnection: SQLConnection {
@@ -12,17 +12,17 @@ final class SQLiteConnection: SQLConnection {
         self.db = db
     }
 
-    func run(_ text: String, _ arguments: [SQLValue]) throws -> [SQL.Row] {
+    func run(_ text: String, _ arguments: [SQLValue]) throws -> [SQLDatabase.Row] {
         let statement: Statement = try db.cachedStatement(sql: text)
         let cursor: RowCursor = try GRDB.Row.fetchCursor(
             statement, arguments: GRDB.StatementArguments(arguments.map(Self.argument)))
         let handle: OpaquePointer = statement.sqliteStatement
-        var rows: [SQL.Row] = []
+        var rows: [SQLDatabase.Row] = []
         // Decoding a column through GRDB would cost more than the query does.
         while try cursor.next() != nil {
-            let columns: SQL.Row.Columns = rows.first?.columns ?? SQL.Row.Columns(statement.columnNames)
+            let columns: SQLDatabase.Row.Columns = rows.first?.columns ?? SQLDatabase.Row.Columns(statement.columnNames)
             let values: [SQLValue] = (0..<sqlite3_column_count(handle)).map { Self.value(handle, $0) }
-            rows.append(SQL.Row(columns: columns, values: values))
+            rows.append(SQLDatabase.Row(columns: columns, values: values))
         }
         return rows
     }
@@ -31,7 +31,7 @@ final class SQLiteConnection: SQLConnection {
 
     func removeTimeLimits() {}
 
-    func tables() throws -> [SQL.Table] {
+    func tables() throws -> [SQLDatabase.Table] {
         let query = """
             SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'grdb_migrations'
             ORDER BY name
@@ -39,8 +39,8 @@ final class SQLiteConnection: SQLConnection {
         return try String.fetchAll(db, sql: query).map(table)
     }
 
-    private func table(named name: String) throws -> SQL.Table {
-        var table = SQL.Table(name: name)
+    private func table(named name: String) throws -> SQLDatabase.Table {
+        var table = SQLDatabase.Table(name: name)
         table.columns = try db.columns(in: name).map(\.name)
         table.primaryKey = try db.primaryKey(name).columns
         table.uniqueKeys = try db.indexes(on: name).filter { $0.origin == .uniqueConstraint }.map(\.columns)

@@ -1,5 +1,5 @@
 import GRDB
-import SQL
+import SQLDatabase
 
 /// The migrations of a progress file: six that only SQLite has, and then those of `Schema`.
 enum SQLiteSchema {
@@ -90,7 +90,7 @@ enum SQLiteSchema {
         migrator.registerMigration("people and classes") { db in
             try db.execute(sql: classTables)
             try hashLinks(db)
-            try ProgressStore.addMissingStatuses(SQL.Database(SQLiteConnection(db)))
+            try ProgressStore.addMissingStatuses(SQLDatabase.Database(SQLiteConnection(db)))
         }
         migrator.registerMigration("files and packs of labs") { db in
             try db.execute(
@@ -111,7 +111,7 @@ enum SQLiteSchema {
         for migration in Schema.migrations {
             migrator.registerMigration(migration.name) { db in
                 try db.execute(sql: migration.sql + "\n" + migration.triggers(.sqlite))
-                try migration.backfill(SQL.Database(SQLiteConnection(db)))
+                try migration.backfill(SQLDatabase.Database(SQLiteConnection(db)))
             }
         }
         return migrator

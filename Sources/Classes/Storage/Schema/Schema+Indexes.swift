@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 extension Schema {
     /// Keep pages fast in a store with many people. `NameIndex` fills `name_key`.

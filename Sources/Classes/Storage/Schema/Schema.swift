@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// Changes to the tables, for both databases. Each change is a new migration; a released one is never edited.
 ///

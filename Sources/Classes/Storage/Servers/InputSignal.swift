@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// A form that a server has been working on for a while.
 package struct RunningInput: Sendable, Hashable {

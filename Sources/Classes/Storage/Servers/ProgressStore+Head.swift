@@ -1,6 +1,6 @@
 import LabEngine
 import LabFormat
-import SQL
+import SQLDatabase
 
 extension ProgressStore {
     /// Reads one row for each attempt of the series, however long the journals are.

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 extension ProgressStore {
     /// Lets `update` read and change the expiry times of some names, atomically across all servers.

@@ -1,4 +1,4 @@
-package import SQL
+package import SQLDatabase
 
 extension ProgressStore {
     /// Makes all servers read the labs, deadlines, extensions and packs of a class again; by default of all classes.

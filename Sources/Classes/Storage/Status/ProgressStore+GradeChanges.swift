@@ -1,4 +1,4 @@
-package import SQL
+package import SQLDatabase
 
 /// Notes that grades may have to be sent to a platform. Each note is written in the transaction that changes the grade,
 /// so that a crash cannot separate the two. Classes without a platform get none.

@@ -1,5 +1,5 @@
 import LabEngine
-package import SQL
+package import SQLDatabase
 
 extension ProgressStore {
     /// The status of an attempt, given its column `status`. Without a usable one, it is derived from the journal.

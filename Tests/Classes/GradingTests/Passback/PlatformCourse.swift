@@ -5,7 +5,7 @@ import LTI
 import LabEngine
 import LabFormat
 import LabLibrary
-import SQL
+import SQLDatabase
 import Storage
 import Synchronization
 import TestSupport

@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-import SQL
+import SQLDatabase
 import Synchronization
 import TestSupport
 import Testing

@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 import Storage
 import Testing
 

@@ -1,6 +1,6 @@
 import Classroom
 import LabHosting
-import SQL
+import SQLDatabase
 import Storage
 
 /// The values of metrics without labels. Values from several processes are summed.

@@ -1,5 +1,5 @@
 import Foundation
-import SQL
+import SQLDatabase
 import Storage
 
 /// An empty store for one measurement: a data folder, and for PostgreSQL also a schema.

@@ -1,5 +1,5 @@
 import Classroom
-import SQL
+import SQLDatabase
 import Storage
 
 /// Fills a store with classes, each with an instructor. Every learner has a link, a session and work on two labs.

@@ -1,5 +1,5 @@
 package import Foundation
-package import SQL
+package import SQLDatabase
 
 /// What the benchmark `serve` measures.
 package struct ServeSetup: Sendable {

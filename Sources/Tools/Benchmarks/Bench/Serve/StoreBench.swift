@@ -1,4 +1,4 @@
-import SQL
+import SQLDatabase
 
 /// The parts of the benchmark `serve` that concern PostgreSQL, several servers and large stores.
 extension ServeSetup {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import SQL
+@testable import SQLDatabase
 
 struct ParsedStatementTests {
     @Test func placeholdersAreNumberedWithinEachStatement() {
