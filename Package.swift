@@ -119,7 +119,7 @@ let package = Package(
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
         labs.tests("LabShellTests", ["LabShell"]),
         labs.tests("DataFilesTests", ["DataFiles", "SimKernel"]),
-        labs.tests("LabFormatTests", ["LabFormat"]),
+        labs.tests("LabFormatTests", ["LabFormat"], fixtures: ["Examples"]),
         labs.tests("LabEngineTests", ["LabEngine"]),
         labs.tests("LabLibraryTests", ["LabLibrary"]),
         labs.tests("AuthoringTests", ["Authoring"]),

@@ -5,7 +5,7 @@ import Testing
 /// Whatever bytes stand in a file, reading it ends in diagnostics.
 struct HostileTextTests {
     private static let example: [UInt8] = {
-        let specification = try? Specification("LabFormat.md")
+        let specification = try? Specification(Specification.formatPage)
         return Array((specification?.examples.first?.text ?? "").utf8)
     }()
 

@@ -17,7 +17,7 @@ struct KeyTests {
     }
 
     /// A table headed "key" lists all keys of one mapping, and its column "required" is true.
-    @Test(arguments: Specification.pages)
+    @Test(arguments: Specification.manualPages)
     func tablesAgreeWithTheDeclarations(_ page: String) throws {
         let lines = try Specification(page).lines
         for (index, head) in lines.enumerated() where head.hasPrefix("| key |") {

@@ -3,13 +3,17 @@ import TestSupport
 
 @testable import LabFormat
 
-/// A page of the reference with its examples, found by the same parser that reads labs.
+/// A page of the manual or a fixture with its examples, found by the same parser that reads labs.
 struct Specification {
-    static let pages = ["LabFormat.md", "Markdown.md", "Images.md", "DataFiles.md", "Courses.md", rulesPage]
+    /// Starts with a whole lab.
+    static let formatPage = "Docs/reference/LabFormat.md"
     /// Ends with the table of rules.
-    static let rulesPage = "Lint.md"
-
-    private static let docs = Checkout.root.appending(path: "Docs")
+    static let rulesPage = "Docs/reference/Lint.md"
+    static let manualPages = [formatPage, "Docs/write/Courses.md", rulesPage]
+    static let fixtures = ["Format", "Markdown", "Images", "DataFiles", "Courses"].map {
+        "Tests/Labs/LabFormatTests/Examples/\($0).md"
+    }
+    static let pages = manualPages + fixtures
 
     let page: String
     let lines: [String]
@@ -17,7 +21,7 @@ struct Specification {
 
     init(_ page: String) throws {
         self.page = page
-        let text = try String(contentsOf: Self.docs.appending(path: page), encoding: .utf8)
+        let text = try String(contentsOf: Checkout.root.appending(path: page), encoding: .utf8)
         lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
         let source = LabSource(path: page, bytes: Array(text.utf8))
         let fences = MarkdownParser.parse(source, from: 1).blocks.filter { $0.kind == .fence }.map {
@@ -58,6 +62,7 @@ struct Specification {
         for example in examples.reversed() where !example.isGood {
             lines.replaceSubrange(example.expectedLines, with: example.diagnostics())
         }
-        try lines.joined(separator: "\n").write(to: Self.docs.appending(path: page), atomically: true, encoding: .utf8)
+        try lines.joined(separator: "\n").write(
+            to: Checkout.root.appending(path: page), atomically: true, encoding: .utf8)
     }
 }

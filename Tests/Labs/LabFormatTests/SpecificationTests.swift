@@ -3,7 +3,7 @@ import Testing
 
 @testable import LabFormat
 
-/// Runs the good and bad examples of the lab format's reference, and checks its table of rules.
+/// Runs the good and bad examples of the manual and of the folder Examples, and checks the table of rules.
 ///
 /// SHARDLAB_RECORD=1 rewrites the diagnostics below the bad examples. Review them before you commit.
 struct SpecificationTests {
@@ -12,7 +12,7 @@ struct SpecificationTests {
             if ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] == "1" { try Specification(page).record() }
             return try Specification(page)
         } catch {
-            preconditionFailure("Cannot read Docs/\(page): \(error)")
+            preconditionFailure("Cannot read \(page): \(error)")
         }
     }
 

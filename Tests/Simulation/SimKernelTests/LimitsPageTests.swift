@@ -2,52 +2,73 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Docs/Limits.md against the constants that it names.
+/// Compares the numbers of Docs/reference/Limits.md with the constants that the comments after them name.
 @Suite struct LimitsPageTests {
-    private static let root = Checkout.root
+    private let page: String
 
-    private struct Row: CustomStringConvertible {
-        let constant: String
-        let value: Int
-        var description: String { "\(constant) is \(value)" }
+    /// Matches `1,000<!--Type.name-->` or `4 KiB<!--Type.name-->`.
+    private var limit: Regex<(Substring, digits: Substring, unit: Substring?, constant: Substring)> {
+        /(?<digits>\d[\d,]*)(?: (?<unit>[KMGT]iB))?<!--(?<constant>[\w.]+)-->/
     }
 
-    /// One row a constant; a cell with several constants has as many values.
-    private func rows() throws -> [Row] {
-        let text = try String(contentsOf: Self.root.appending(path: "Docs/Limits.md"), encoding: .utf8)
-        return text.split(separator: "\n").filter { $0.hasPrefix("| ") && $0.contains("`") }.flatMap { line -> [Row] in
-            let cells = line.split(separator: "|").map(String.init)
-            let constants = cells[2].split(separator: "`").enumerated().filter { $0.offset % 2 == 1 }.map(\.element)
-            let values = numbers(in: cells[1])
-            return zip(constants, values).map { Row(constant: String($0), value: $1) }
-        }
+    init() throws {
+        page = try String(contentsOf: Checkout.root.appending(path: "Docs/reference/Limits.md"), encoding: .utf8)
     }
 
-    /// `1,000` is 1000, and `4 KiB` is 4096.
-    private func numbers(in cell: String) -> [Int] {
-        let words = cell.split(separator: " ")
+    @Test func everyNumberEqualsItsConstant() throws {
+        let sources = try Self.sources()
         let shifts: [Substring: Int] = ["KiB": 10, "MiB": 20, "GiB": 30, "TiB": 40]
-        return zip(words, words.dropFirst() + [""]).compactMap { word, unit in
-            Int(word.filter { $0 != "," }).map { $0 << shifts[unit, default: 0] }
+        let limits = page.matches(of: limit)
+        #expect(limits.count >= 200)
+        for limit in limits {
+            let value = try #require(Int(limit.digits.filter(\.isNumber))) << shifts[limit.unit ?? "", default: 0]
+            let found = Self.values(of: limit.constant, in: sources)
+            #expect(found.contains(value), "\(limit.constant) is \(value) on the page, and \(found) in the sources")
         }
     }
 
-    /// What the sources assign to `Type.name`, computed.
-    private func assigned(_ constant: String) throws -> [Int] {
-        let parts = constant.split(separator: ".").map(String.init)
-        let declaration = "static let \(parts[1])"
-        return try sources().filter { $0.contains(" \(parts[0])") }.flatMap { text -> [Int] in
-            text.split(separator: "\n").filter { $0.contains("\(declaration):") || $0.contains("\(declaration) =") }
-                .compactMap { computed($0) }
+    @Test func everyNumberInAColumnOfLimitsNamesItsConstant() {
+        for row in page.split(separator: "\n") where row.hasPrefix("| ") {
+            let words = row.split(separator: "|")[1].replacing(limit, with: "").split(separator: " ")
+            // A word such as 0.2.0 is a version.
+            let numbers = words.filter { $0.wholeMatch(of: /\d[\d,]*;?/) != nil }
+            #expect(numbers == [], "\(row)")
         }
     }
 
-    /// `1 << 20`, `16 * 1024 * 1024`, `.hours(24 * 7)` (in days) or a plain number behind the equals sign.
-    private func computed(_ line: Substring) -> Int? {
-        guard let equals = line.firstIndex(of: "=") else { return nil }
-        let inDays = line.contains(".hours(")
-        let text = line[line.index(after: equals)...].replacing(".hours", with: "")
-            .filter { !"()_ ".contains($0) }
+    /// A Swift file, with the lines that can declare a limit.
+    private struct Source {
+        let words: Set<Substring>
+        let declarations: [String]
+    }
+
+    private static func sources() throws -> [Source] {
+        let root = Checkout.root.appending(path: "Sources")
+        return try FileManager.default.subpathsOfDirectory(atPath: root.path).filter { $0.hasSuffix(".swift") }.map {
+            let lines = try Data(contentsOf: root.appending(path: $0)).split(separator: UInt8(ascii: "\n"))
+                .map { String(decoding: $0, as: UTF8.self) }
+            // Types are declared and extended on lines that open a brace.
+            let words = lines.filter { $0.hasSuffix("{") }.flatMap { $0.split { $0 == " " || $0 == ":" } }
+            return Source(words: Set(words), declarations: lines.filter { $0.utf8.contains(UInt8(ascii: "=")) })
+        }
+    }
+
+    /// Evaluates `Type.name`, or an argument: `Type.name.label` in the constant's value, `Type.init.label` by default.
+    private static func values(of constant: Substring, in sources: [Source]) -> [Int] {
+        let parts = constant.split(separator: ".")
+        let starts = parts[1] == "init" ? [" init("] : ["static let \(parts[1]):", "static let \(parts[1]) ="]
+        let lines = sources.filter { $0.words.contains(parts[0]) }.flatMap(\.declarations)
+        return lines.filter { line in starts.contains { line.contains($0) } }.compactMap { line in
+            guard parts.count == 3 else { return evaluated(line[...]) }
+            return line.firstRange(of: "\(parts[2]):").flatMap {
+                evaluated(line[$0.upperBound...].prefix { $0 != "," && $0 != ")" })
+            }
+        }
+    }
+
+    /// Computes `1 << 20`, `16 * 1024 * 1024`, `.hours(24 * 7)` (in days) or a plain number, after any equals sign.
+    private static func evaluated(_ code: Substring) -> Int? {
+        let text = (code.split(separator: "=").last ?? "").replacing(".hours", with: "").filter { !"()_ ".contains($0) }
         let shifted = text.components(separatedBy: "<<").map { factors in
             factors.components(separatedBy: "*").map { Int($0) }.reduce(Int?(1)) { product, factor in
                 product.flatMap { product in factor.map { product * $0 } }
@@ -55,29 +76,6 @@ import Testing
         }
         guard let first = shifted[0] else { return nil }
         let value = shifted.count == 2 ? shifted[1].map { first << $0 } : first
-        return inDays ? value.map { $0 / 24 } : value
-    }
-
-    private func sources() throws -> [String] {
-        let root = Self.root.appending(path: "Sources")
-        return try FileManager.default.subpathsOfDirectory(atPath: root.path).filter { $0.hasSuffix(".swift") }
-            .map { try String(contentsOf: root.appending(path: $0), encoding: .utf8) }
-    }
-
-    @Test func everyNumberIsTheConstants() throws {
-        let rows = try rows().filter { !$0.constant.hasPrefix("ShellLimits") && $0.constant != "Journal.limitBytes" }
-        #expect(rows.count >= 30)
-        for row in rows {
-            let found = try assigned(row.constant)
-            #expect(found.contains(row.value), "\(row), the sources say \(found)")
-        }
-    }
-
-    /// The shell's limits stand in initialisers.
-    @Test func theShellsNumbersStandInItsLimits() throws {
-        let text = try String(
-            contentsOf: Self.root.appending(path: "Sources/Labs/LabShell/Running/ShellLimits.swift"), encoding: .utf8)
-        #expect(text.contains("command = ShellLimits(steps: 5_000_000, outputBytes: 1 << 20, objects: 2_000_000"))
-        #expect(text.contains("check = ShellLimits(steps: 5_000_000, outputBytes: 1 << 16"))
+        return code.contains(".hours(") ? value.map { $0 / 24 } : value
     }
 }
