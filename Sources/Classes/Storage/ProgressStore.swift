@@ -11,6 +11,7 @@ package struct ProgressStore: Sendable {
     package let folder: URL?
     /// Where the command history is kept for a store in PostgreSQL. It is local to a machine.
     package var historyFolder: URL?
+    package var signalLifetimes = InputSignal.Lifetimes()
     let backend: any StoreBackend
 
     /// For messages: a path, or a URL without its password.

@@ -7,7 +7,7 @@ import Synchronization
 /// `StopSignal`.
 extension HostedAttempt {
     private static let pollInterval = Duration.milliseconds(300)
-    /// Well within `RunningInput.lifetimeSeconds`.
+    /// Well within `InputSignal.Lifetimes.runningSeconds`.
     private static let renewalInterval = Duration.seconds(2)
 
     /// Stops the inputs that are running or waiting, except those from a page that is newer than `version`.
@@ -33,7 +33,7 @@ extension HostedAttempt {
 
     /// Waits until the input has ended, or its announcement has expired because its server is dead.
     private func textIfStopped(_ input: RunningInput) async throws(HostingError) -> String? {
-        let deadline = ContinuousClock.now + .seconds(2 * RunningInput.lifetimeSeconds)
+        let deadline = ContinuousClock.now + .seconds(2 * host.store.signalLifetimes.runningSeconds)
         while try await compareWithStore().head?.running?.token == input.token {
             guard ContinuousClock.now < deadline, (try? await Task.sleep(for: .milliseconds(100))) != nil else {
                 return nil

@@ -2,9 +2,6 @@ import SQLDatabase
 
 /// A form that a server has been working on for a while.
 package struct RunningInput: Sendable, Hashable {
-    /// It expires after this time unless its server announces it again.
-    package static let lifetimeSeconds = 10
-
     package let token: String
     /// The version of the page that sent the form.
     package let version: Int
@@ -20,8 +17,6 @@ package struct RunningInput: Sendable, Hashable {
 
 /// A press of Stop. It applies to the inputs that started while the store had another token, or none.
 package struct StopSignal: Sendable, Hashable {
-    static let lifetimeSeconds = 60
-
     package let token: String
     /// Inputs from newer pages keep running.
     package let version: Int
@@ -36,6 +31,13 @@ package enum InputSignal: Sendable {
     case running(RunningInput)
     case finished(token: String)
     case stop(StopSignal)
+
+    /// How long the store keeps signals. Tests extend them, so that a busy machine cannot miss one.
+    package struct Lifetimes: Sendable {
+        /// An input expires after this time unless its server announces it again.
+        package var runningSeconds = 10
+        package var stopSeconds = 60
+    }
 }
 
 extension ProgressStore {
@@ -43,18 +45,18 @@ extension ProgressStore {
     package func send(_ signals: [(Scratch, InputSignal)]) throws(ProgressError) {
         try write(.concurrent) { db in
             try Self.lockLearners(signals.map(\.0.learner), db)
-            for (work, signal) in signals { try Self.send(signal, for: work, db) }
+            for (work, signal) in signals { try send(signal, for: work, db) }
         }
     }
 
-    private static func send(_ signal: InputSignal, for work: Scratch, _ db: Database) throws {
+    private func send(_ signal: InputSignal, for work: Scratch, _ db: Database) throws {
         switch signal {
         case .running(let input):
             try db.execute(
                 sql: """
                     DELETE FROM running_input WHERE learner = ?1 AND name = ?2;
                     INSERT INTO running_input (learner, name, token, version, inputs, text, expires)
-                    SELECT id, ?2, ?3, ?4, ?5, ?6, \(db.dialect.now) + \(RunningInput.lifetimeSeconds)
+                    SELECT id, ?2, ?3, ?4, ?5, ?6, \(db.dialect.now) + \(signalLifetimes.runningSeconds)
                     FROM learner WHERE id = ?1
                     """,
                 // PostgreSQL cannot store a NUL in text.
@@ -70,7 +72,8 @@ extension ProgressStore {
                 sql: """
                     DELETE FROM stop_signal WHERE learner = ?1 AND (name = ?2 OR expires < \(db.dialect.now));
                     INSERT INTO stop_signal (learner, name, token, version, expires)
-                    SELECT id, ?2, ?3, ?4, \(db.dialect.now) + \(StopSignal.lifetimeSeconds) FROM learner WHERE id = ?1
+                    SELECT id, ?2, ?3, ?4, \(db.dialect.now) + \(signalLifetimes.stopSeconds)
+                    FROM learner WHERE id = ?1
                     """,
                 arguments: [work.learner, work.name, stop.token, stop.version])
         }
