@@ -7,7 +7,7 @@ extension KeySet {
                 "difficulty", .cases(of: Difficulty.self), "How much a learner should already know.",
                 required: "Use beginner, intermediate or advanced"),
             YAMLKey(
-                "minutes", .count(1...10_000), "How long a learner needs: the sum of the steps' minutes.",
+                "minutes", .count(0...10_000), "How long a learner needs: the sum of the steps' minutes.",
                 required: "Add the total of the steps' minutes"),
             YAMLKey("tags", .list(.text), "Search keywords."),
             .capability,

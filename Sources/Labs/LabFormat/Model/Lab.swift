@@ -17,7 +17,8 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var difficulty: Difficulty = .beginner
     /// The learner's minutes; the steps' minutes add up to it.
     package internal(set) var minutes: Int = 0
-    var minutesPosition = SourcePosition(line: 1, column: 1)
+    /// Nil if the value is missing or invalid, which has been reported already.
+    var minutesPosition: SourcePosition?
     package internal(set) var tags: [String] = []
     package internal(set) var capability: String?
     package internal(set) var source: String?

@@ -25,9 +25,9 @@ struct LabReader {
         }
         lab.title = fields.text("title")?.text ?? ""
         lab.difficulty = fields.choice("difficulty", of: Difficulty.self) ?? .beginner
-        if let minutes = fields.entry("minutes") {
-            lab.minutes = fields.count("minutes") ?? 0
-            lab.minutesPosition = document.findings.position(of: minutes.value.offset)
+        if let entry = fields.entry("minutes"), let minutes = fields.count("minutes") {
+            lab.minutes = minutes
+            lab.minutesPosition = document.findings.position(of: entry.value.offset)
         }
         lab.modes = fields.choices("modes", of: Mode.self) ?? []
         lab.description = fields.line("description")
