@@ -1,4 +1,3 @@
-import Dispatch
 package import Storage
 import Synchronization
 
@@ -20,8 +19,6 @@ package final class LabHost: Sendable {
         /// A gauge: the number currently in memory.
         package let openAttempts: Int
     }
-
-    private static let cleanupSeconds = 600
 
     package let store: ProgressStore
     package let source: Source
@@ -64,16 +61,6 @@ package final class LabHost: Sendable {
 
     package func attempt(_ key: AttemptKey) -> HostedAttempt {
         HostedAttempt(key: key, slot: cache.slot(for: key), host: self)
-    }
-
-    /// Deletes expired scratch work every ten minutes, unless another process does. The first time is after a minute.
-    package func keepDeletingExpiredScratch(afterSeconds seconds: Int = 60, holder: String = Token.random()) {
-        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(seconds)) { [self] in
-            if (try? store.acquireLease("scratch expiry", holder: holder, seconds: Self.cleanupSeconds)) == true {
-                try? store.deleteExpiredScratch(clock: PersistedSession.now())
-            }
-            keepDeletingExpiredScratch(afterSeconds: Self.cleanupSeconds, holder: holder)
-        }
     }
 
     /// Runs a job that may take seconds, such as a replay. One learner's jobs wait for each other.

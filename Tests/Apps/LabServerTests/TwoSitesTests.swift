@@ -162,7 +162,8 @@ struct TwoSitesTests {
         }
         let queue = PackCheckQueue(classes: classes, checker: .process(executable: "/bin/sleep", arguments: ["600"]))
         let pack = try classes.addPack(ManagedSite.pack(), fileName: "mine.labs", to: id, taught: [id], clock: 0)
-        queue.resume()
+        let jobs = JobRunner(store: classes.progress) { Issue.record("\($0): \($1)") }
+        jobs.submit(queue.job)
         try await wait(while: { try classes.nextPendingPack()?.progress == nil })
         #expect(try isLeased())
         try classes.removePack(pack, clock: 0)

@@ -2,6 +2,8 @@ import Grading
 package import Hummingbird
 import LTI
 package import LabHosting
+import Logging
+package import Storage
 
 /// The site of `shardlab serve`.
 package struct LabSite: Sendable {
@@ -15,6 +17,7 @@ package struct LabSite: Sendable {
     }
 
     package let monitor: Monitor
+    package let jobs: JobRunner
     /// Without one, only administrators who are signed in can read the metrics.
     package var metricsToken: MetricsToken?
     /// Only for a single user.
@@ -26,7 +29,7 @@ package struct LabSite: Sendable {
     var packChecker: PackChecker
     var platformKeys = KeySetCache()
     let labs: LabProvider
-    private let access: Access
+    let access: Access
     private let forms: FormReader
     private let workers: WorkerPool?
 
@@ -44,6 +47,9 @@ package struct LabSite: Sendable {
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)
         monitor = Monitor(host: host, workers: workers)
+        jobs = JobRunner(store: labs.store) { job, reason in
+            Logger.server.error("A background job failed.", metadata: ["job": "\(job)", "reason": "\(reason)"])
+        }
         forms = FormReader(timeoutSeconds: uploadSeconds)
         authenticator = Authenticator(
             access, services: SiteServices(host: host, forms: forms), trustedProxies: trustedProxies)
@@ -57,8 +63,8 @@ package struct LabSite: Sendable {
         ImageRoutes(host: host, source: .library(labs)).add(to: router)
         if access != .owner {
             monitoring.addMetrics(to: router)
-            ClassRoutes(services: services, labs: labs, grader: grader).add(to: router)
-            PackRoutes(services: services, labs: labs, checker: packChecker).add(to: router)
+            ClassRoutes(services: services, labs: labs, grader: grader, jobs: jobs).add(to: router)
+            PackRoutes(services: services, labs: labs, checker: packChecker, jobs: jobs).add(to: router)
             LTIRoutes(authenticator: authenticator, labs: labs, keys: platformKeys).add(to: router)
         }
         if access == .owner { DriverRoutes.addStatus(of: drivers, to: router) }

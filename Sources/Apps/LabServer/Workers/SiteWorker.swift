@@ -44,7 +44,6 @@ package struct SiteWorker: Sendable {
 
     /// The process ends with the server. An input that is running then has not been acknowledged.
     package func run() -> Never {
-        services.host.keepDeletingExpiredScratch()
         let server = FrameChannel(socket: STDIN_FILENO) { frame, channel in
             Task {
                 let payload = await answer(frame.payload, from: channel)

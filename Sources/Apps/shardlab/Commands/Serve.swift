@@ -1,6 +1,5 @@
 import ArgumentParser
 import Classroom
-import Grading
 import LabDrivers
 import LabHosting
 import LabLibrary
@@ -100,12 +99,10 @@ struct Serve: ParsableCommand {
         let server = SiteServer(
             router: site.router(), address: address.host, publicURL: address.publicURL, monitor: site.monitor,
             drainSeconds: operation.drainSeconds(store: store))
-        let passback: PassbackService? = address.access == .owner ? nil : site.passback
-        passback?.start()
-        defer { passback?.stop() }
+        site.startJobs()
+        defer { site.jobs.stop() }
         let connectionString: String? = drivers?.connectionString
         try port.run(server) { address.greeting(port: $0, store: store, drivers: connectionString) }
-        Lease.releaseAll()
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.
         guard store.folder != nil else { return }

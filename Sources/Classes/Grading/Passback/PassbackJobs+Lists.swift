@@ -3,16 +3,16 @@ import LTI
 
 extension PassbackJobs {
     /// Fetches until nothing is due, or the platform is unavailable.
-    func fetchLists(from platform: Int64) throws {
+    func fetchLists(from platform: Int64, until shouldStop: StopCondition) throws {
         try client(for: platform)?.forgetWithheldScopes()
-        while !shouldStop, let client = try client(for: platform) {
+        while !shouldStop(), let client = try client(for: platform) {
             let start: Int64 = try now()
             guard let list = try classes.startFetch(from: platform, now: start) else { return }
             do {
                 let length: Int =
                     switch list.kind {
                     case .columns: try fetchColumns(list, with: client)
-                    case .roster: try fetchRoster(list, with: client, started: start)
+                    case .roster: try fetchRoster(list, with: client, started: start, until: shouldStop)
                     }
                 try classes.finishFetch(of: list, .success(length), now: now())
                 try classes.endOutage(of: platform, now: start)
@@ -33,10 +33,12 @@ extension PassbackJobs {
         return items.count
     }
 
-    private func fetchRoster(_ list: PlatformList, with client: ServiceClient, started: Int64) throws -> Int {
+    private func fetchRoster(
+        _ list: PlatformList, with client: ServiceClient, started: Int64, until shouldStop: StopCondition
+    ) throws -> Int {
         var (active, inactive): (Set<Int64>, Set<String>) = ([], [])
         try client.members(at: list.url) { page in
-            guard !shouldStop else { throw ServiceError(.failed, "The server was stopped during the update.") }
+            guard !shouldStop() else { throw ServiceError(.failed, "The server was stopped during the update.") }
             active.formUnion(try classes.addToRoster(page.active, of: list.classID, now: now()))
             inactive.formUnion(page.inactive)
         }

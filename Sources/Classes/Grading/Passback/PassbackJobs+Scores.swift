@@ -29,9 +29,9 @@ extension PassbackJobs {
     }
 
     /// Sends until nothing is due, or the platform is unavailable.
-    func sendScores(to platform: Int64) throws {
+    func sendScores(to platform: Int64, until shouldStop: @escaping StopCondition) throws {
         try client(for: platform)?.forgetWithheldScopes()
-        while !shouldStop, let client = try client(for: platform) {
+        while !shouldStop(), let client = try client(for: platform) {
             let start: Int64 = try now()
             let scores: [QueuedScore] = try classes.dueScores(for: platform, now: start, limit: Self.batchSize)
             guard !scores.isEmpty else { return }
@@ -39,11 +39,11 @@ extension PassbackJobs {
             for _ in 1..<min(scores.count, Self.parallelRequests) {
                 threads.enter()
                 Thread.detachNewThread { [self] in
-                    work(on: batch, with: delivery)
+                    work(on: batch, with: delivery, until: shouldStop)
                     threads.leave()
                 }
             }
-            work(on: batch, with: delivery)
+            work(on: batch, with: delivery, until: shouldStop)
             threads.wait()
             for classID in Set(scores.map(\.classID)) { try classes.trimScoreLog(of: classID) }
             let result: Batch.State = batch.state.withLock { $0 }
@@ -53,8 +53,8 @@ extension PassbackJobs {
         }
     }
 
-    private func work(on batch: Batch, with delivery: ScoreDelivery) {
-        while !shouldStop, let score = batch.next() {
+    private func work(on batch: Batch, with delivery: ScoreDelivery, until shouldStop: StopCondition) {
+        while !shouldStop(), let score = batch.next() {
             do {
                 let outcome: ScoreOutcome = try deliver(score, in: batch, with: delivery)
                 try classes.record(outcome, of: score, now: now())

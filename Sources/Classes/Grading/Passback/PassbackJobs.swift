@@ -1,16 +1,24 @@
 package import Classroom
 package import LTI
-import Storage
+package import Storage
 import Synchronization
 
 /// The jobs that send grades to platforms and fetch their lists. They block, and are safe to run on several servers at
-/// once; `PassbackService` schedules them.
+/// once.
 package final class PassbackJobs: Sendable {
-    package enum Job: Sendable, Hashable {
+    package enum Work: Sendable, Hashable {
         /// Queues changed grades. It calls no platform.
         case regrade
         case sendScores(platform: Int64)
         case fetchLists(platform: Int64)
+
+        fileprivate var jobName: String {
+            switch self {
+            case .regrade: "regrade"
+            case .sendScores(let platform): "scores \(platform)"
+            case .fetchLists(let platform): "lists \(platform)"
+            }
+        }
     }
 
     /// The labs of a class, which include its uploaded packs.
@@ -28,11 +36,11 @@ package final class PassbackJobs: Sendable {
 
     /// Gets a fixed sentence and its details, without names or secrets.
     package typealias Log = @Sendable (String, [String: String]) -> Void
+    package typealias StopCondition = @Sendable () -> Bool
 
     let classes: ClassStore
     let labs: Labs
     let log: Log
-    let isStopping = Atomic<Bool>(false)
     private let clock: @Sendable () throws -> Int64
     private let transport: ServiceClient.Transport?
     private let clients = Mutex<[Int64: ServiceClient]>([:])
@@ -47,17 +55,22 @@ package final class PassbackJobs: Sendable {
         self.clock = clock ?? { try classes.clock() }
     }
 
+    /// Each platform has its own jobs, so that a slow one delays nothing else.
     package func dueJobs() throws -> [Job] {
-        let work: DueWork = try classes.dueWork(now: now())
-        let calls: [Job] = work.lists.map(Job.fetchLists) + work.scores.map(Job.sendScores)
-        return (work.hasRegrades ? [.regrade] : []) + calls
+        try dueWork().map { work in Job(work.jobName) { lease in try self.run(work) { lease.isCancelled } } }
     }
 
-    package func run(_ job: Job) throws {
-        switch job {
-        case .regrade: try regrade()
-        case .sendScores(let platform): try sendScores(to: platform)
-        case .fetchLists(let platform): try fetchLists(from: platform)
+    package func dueWork() throws -> [Work] {
+        let due = try classes.dueWork(now: now())
+        let calls: [Work] = due.lists.map(Work.fetchLists) + due.scores.map(Work.sendScores)
+        return (due.hasRegrades ? [.regrade] : []) + calls
+    }
+
+    package func run(_ work: Work, until shouldStop: @escaping StopCondition = { false }) throws {
+        switch work {
+        case .regrade: try regrade(until: shouldStop)
+        case .sendScores(let platform): try sendScores(to: platform, until: shouldStop)
+        case .fetchLists(let platform): try fetchLists(from: platform, until: shouldStop)
         }
     }
 
@@ -66,8 +79,6 @@ package final class PassbackJobs: Sendable {
         lastTime.store(now, ordering: .relaxed)
         return now
     }
-
-    var shouldStop: Bool { isStopping.load(ordering: .relaxed) }
 
     /// Nil if the platform has been removed.
     func client(for id: Int64) throws -> ServiceClient? {
@@ -90,9 +101,9 @@ package final class PassbackJobs: Sendable {
     }
 
     /// An error in one class does not hold up the others.
-    private func regrade() throws {
+    private func regrade(until shouldStop: StopCondition) throws {
         var failure: (any Error)?
-        for regrade in try classes.regrades(now: now()) where !shouldStop {
+        for regrade in try classes.regrades(now: now()) where !shouldStop() {
             do {
                 guard let labClass = try classes.labClass(id: regrade.classID) else { continue }
                 let grades: ClassGrades = try labs.grades(labClass, regrade.people)

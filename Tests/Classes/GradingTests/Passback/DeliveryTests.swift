@@ -189,16 +189,16 @@ struct DeliveryTests {
             gate.wait()
             return handle()
         }
-        let services: [PassbackService] = (1...2).map { _ in
-            PassbackService(
-                hanging.server(transport: {
-                    try ($0.contains("other.example") ? other : hanging).platform.send($0, $1, $2)
-                }))
+        let servers = (1...2).map { _ in
+            hanging.server(transport: {
+                try ($0.contains("other.example") ? other : hanging).platform.send($0, $1, $2)
+            })
         }
+        let runners = servers.map { _ in JobRunner(store: hanging.classes.progress) { _, _ in } }
         try hanging.solve(as: hanging.launch("ada"))
         try other.solve(as: other.launch("bo"))
-        for service in services { service.start() }
-        defer { for service in services { service.stop() } }
+        for (server, runner) in zip(servers, runners) { runner.poll(for: "passback", every: 1, due: server.dueJobs) }
+        defer { for runner in runners { runner.stop() } }
         for (course, subject) in [(other, "bo"), (hanging, "ada")] {
             for _ in 0..<1_200 where try course.report.count(.sent) == 0 {
                 try await Task.sleep(for: .milliseconds(100))

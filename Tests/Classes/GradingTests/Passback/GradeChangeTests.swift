@@ -35,12 +35,12 @@ struct GradeChangeTests {
         try course.solve(as: ada)
         try course.run()
         try course.enter([.command("1"), .check], as: ada)
-        #expect(try course.jobs.dueJobs() == [])
+        #expect(try course.jobs.dueWork() == [])
         #expect(try course.report.isIdle)
         #expect(course.platform.scores.map { $0["submission"]["submittedAt"] } == ["2026-09-28T08:00:00.000+00:00"])
         try course.run(after: 31 * 86_400)
         course.platform.state.withLock { $0.now += 365 * 86_400 }
-        #expect(try course.jobs.dueJobs() == [])
+        #expect(try course.jobs.dueWork() == [])
     }
 
     @Test func nothingIsSentForStaff() throws {

@@ -156,7 +156,7 @@ final class PlatformCourse: Sendable {
     func run(after seconds: Int64 = 5) throws {
         platform.state.withLock { $0.now += seconds }
         for _ in 0..<10 {
-            let due: [PassbackJobs.Job] = try jobs.dueJobs()
+            let due: [PassbackJobs.Work] = try jobs.dueWork()
             if due.isEmpty { return }
             for job in due { try jobs.run(job) }
         }

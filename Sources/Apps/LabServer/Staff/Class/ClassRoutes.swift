@@ -2,15 +2,17 @@ import Grading
 import Hummingbird
 import LabHosting
 import LabViews
+import Storage
 
 /// Adds the routes of classes.
 struct ClassRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
     let grader: Grader
+    let jobs: JobRunner
 
     func add(to router: Router<SiteContext>) {
-        GradebookRoutes(services: services, labs: labs, grader: grader).add(to: router)
+        GradebookRoutes(services: services, labs: labs, grader: grader, jobs: jobs).add(to: router)
         PassbackRoutes(services: services, labs: labs).add(to: router)
         LearnerView.addRoute(to: router)
         ManagingRoutes(services: services, labs: labs).add(to: router)

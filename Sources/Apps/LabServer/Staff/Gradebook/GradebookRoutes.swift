@@ -4,7 +4,6 @@ import Hummingbird
 import LabFormat
 import LabHosting
 import LabViews
-import Logging
 import Storage
 
 /// The gradebook and its verification. It also adds the routes for uploads and for downloading grades.
@@ -12,10 +11,11 @@ struct GradebookRoutes: Sendable {
     private let services: SiteServices
     private let labs: LabProvider
     private let replayer: ClassReplayer
+    private let jobs: JobRunner
 
-    init(services: SiteServices, labs: LabProvider, grader: Grader) {
-        (self.services, self.labs) = (services, labs)
-        replayer = ClassReplayer(classes: ClassStore(labs.store), grader: grader) { Logger.server.error("\($0)") }
+    init(services: SiteServices, labs: LabProvider, grader: Grader, jobs: JobRunner) {
+        (self.services, self.labs, self.jobs) = (services, labs, jobs)
+        replayer = ClassReplayer(classes: ClassStore(labs.store), grader: grader)
     }
 
     func add(to router: Router<SiteContext>) {
@@ -28,9 +28,9 @@ struct GradebookRoutes: Sendable {
         router.get("\(ClassAddress.route)/uploads/progress") { _, context in
             try await progress(context.membership.labClass, of: .uploads)
         }
-        UploadRoutes(services: services, labs: labs, replayer: replayer).add(to: router)
+        UploadRoutes(services: services, labs: labs, replayer: replayer, jobs: jobs).add(to: router)
         ExportRoutes(services: services, labs: labs).add(to: router)
-        replayer.start()
+        jobs.poll(for: "replays", due: replayer.dueJobs)
     }
 
     private func gradebook(_ membership: Membership) async throws -> Response {
@@ -64,7 +64,7 @@ struct GradebookRoutes: Sendable {
             }
             try classes.queueVerification(of: attempts, in: labClass.id, clock: PersistedSession.now())
         }
-        replayer.resume(labClass.id, rereading: true)
+        jobs.submit(replayer.job(for: labClass.id), restarting: true)
         return .seeOther(ClassAddress(labClass).path("verify"))
     }
 

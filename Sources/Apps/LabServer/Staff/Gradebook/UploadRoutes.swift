@@ -12,6 +12,7 @@ struct UploadRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
     let replayer: ClassReplayer
+    let jobs: JobRunner
 
     private enum Outcome: String, FormOutcome {
         case uploaded, known, saved, deleted
@@ -87,7 +88,7 @@ struct UploadRoutes: Sendable {
     private func receive(_ request: Request, _ membership: Membership) async throws -> Response {
         let files = try await services.forms.upload(of: request, maxBytes: UploadUnpacker.maxUploadBytes).files
         let classID = membership.labClass.id
-        defer { replayer.resume(classID, rereading: true) }
+        defer { jobs.submit(replayer.job(for: classID), restarting: true) }
         let problem: String
         do {
             let added = try await services.query(for: membership.queue) { try Self.store(files, in: classID, $0) }

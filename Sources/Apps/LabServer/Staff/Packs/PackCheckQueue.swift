@@ -3,9 +3,7 @@ import Foundation
 import Grading
 import LabHosting
 import LabLibrary
-import Logging
 import Storage
-import Synchronization
 
 /// How a server checks a pack.
 enum PackChecker: Sendable {
@@ -25,87 +23,26 @@ enum PackChecker: Sendable {
     }
 }
 
-/// Checks the pending packs of all classes in the background, one at a time and on one server at a time.
-final class PackCheckQueue: Sendable {
-    private struct State {
-        var hasThread = false
-        /// Whether a pack was queued after the thread read the queue.
-        var hasMore = false
-        var running: (pack: Int64, process: ChildProcess)?
-    }
+/// The background job that checks the pending packs of all classes, one at a time.
+struct PackCheckQueue: Sendable {
+    let classes: ClassStore
+    let checker: PackChecker
 
-    /// As much as a main thread has, which `PackChecker.inProcess` needs.
-    private static let stackBytes = 8 << 20
+    func dueJobs() throws -> [Job] { try classes.nextPendingPack() == nil ? [] : [job] }
 
-    private let classes: ClassStore
-    private let checker: PackChecker
-    private let state = Mutex(State())
-
-    init(classes: ClassStore, checker: PackChecker) {
-        (self.classes, self.checker) = (classes, checker)
-    }
-
-    /// From now on, resumes checks left unfinished by a restart, a storage error or another server.
-    func start() {
-        resumeIfPending()
-        Lease.poll(for: self) { $0.resumeIfPending() }
-    }
-
-    private func resumeIfPending() {
-        if (try? classes.nextPendingPack()) != nil { resume() }
-    }
-
-    func resume() {
-        let isRunning = state.withLock { state in
-            defer { (state.hasThread, state.hasMore) = (true, true) }
-            return state.hasThread
-        }
-        guard !isRunning else { return }
-        let thread = Thread { [self] in work() }
-        thread.stackSize = Self.stackBytes
-        thread.start()
-    }
-
-    /// Ends the check of a pack that has been deleted.
-    func cancel(_ id: Int64) {
-        state.withLock { if $0.running?.pack == id { $0.running?.process.stop() } }
-    }
-
-    private func work() {
-        while claimWork() {
-            do {
-                guard try classes.nextPendingPack() != nil,
-                    let lease = try Lease("pack checks", in: classes.progress, whenRenewed: stopIfCancelled)
-                else { continue }
-                defer { lease.release() }
-                while lease.isHeld, let pack = try classes.nextPendingPack() {
-                    let report = try check(pack, under: lease)
-                    guard lease.isHeld else { break }
-                    try classes.finishCheck(ofPack: pack.id, report: report, clock: PersistedSession.now())
-                }
-            } catch {
-                Logger.server.error("A pack could not be checked: \(error)")
+    var job: Job {
+        Job("pack checks") { lease in
+            while !lease.isCancelled, let pack = try classes.nextPendingPack() {
+                let report = try check(pack, under: lease)
+                if lease.isCancelled { return }
+                try classes.finishCheck(ofPack: pack.id, report: report, clock: PersistedSession.now())
             }
-        }
-    }
-
-    /// Another server may have cancelled the check, or taken it over.
-    private func stopIfCancelled(_ lease: Lease) {
-        guard let id = state.withLock({ $0.running?.pack }) else { return }
-        if !lease.isHeld || (try? classes.isPending(pack: id)) == false { cancel(id) }
-    }
-
-    /// False if there is nothing new, and the thread must end.
-    private func claimWork() -> Bool {
-        state.withLock { state in
-            (state.hasThread, state.hasMore) = (state.hasMore, false)
-            return state.hasThread
         }
     }
 
     private func check(_ pack: UploadedPack, under lease: Lease, retries: Int = 1) throws -> PackReport {
         var progress = PackProgress()
-        guard lease.isHeld, try classes.setProgress(progress, ofPack: pack.id) else { return PackReport() }
+        guard !lease.isCancelled, try classes.setProgress(progress, ofPack: pack.id) else { return PackReport() }
         let request = PackCheck.Request(fileName: pack.fileName, content: Data(try classes.content(ofPack: pack.id)))
         switch checker {
         case .inProcess(let library):
@@ -114,6 +51,11 @@ final class PackCheckQueue: Sendable {
             guard let process = ChildProcess(executable, arguments: arguments, isBackground: true) else {
                 return PackReport([.init("The server could not start the check. Upload the pack again later.")])
             }
+            // Any server can remove the pack.
+            lease.observe {
+                if lease.isCancelled || (try? classes.isPending(pack: pack.id)) == false { process.stop() }
+            }
+            defer { lease.observe(nil) }
             if let report = try follow(process, checking: request, of: pack.id, &progress) { return report }
             let ending = process.wait()
             if ending == .killed, retries > 0 { return try check(pack, under: lease, retries: retries - 1) }
@@ -125,8 +67,6 @@ final class PackCheckQueue: Sendable {
     private func follow(
         _ process: ChildProcess, checking request: PackCheck.Request, of id: Int64, _ progress: inout PackProgress
     ) throws -> PackReport? {
-        state.withLock { $0.running = (id, process) }
-        defer { state.withLock { $0.running = nil } }
         process.send(try PackCheckProcess.line(of: request))
         while let message = process.receive(PackCheckProcess.Message.self) {
             switch message {

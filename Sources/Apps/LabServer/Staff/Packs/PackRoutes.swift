@@ -17,11 +17,12 @@ struct PackRoutes: Sendable {
     private let services: SiteServices
     private let labs: LabProvider
     private let checks: PackCheckQueue
+    private let jobs: JobRunner
 
     private static let unknown = SiteError(.notFound, "This version of the pack has been replaced or removed.")
 
-    init(services: SiteServices, labs: LabProvider, checker: PackChecker) {
-        (self.services, self.labs) = (services, labs)
+    init(services: SiteServices, labs: LabProvider, checker: PackChecker, jobs: JobRunner) {
+        (self.services, self.labs, self.jobs) = (services, labs, jobs)
         checks = PackCheckQueue(classes: ClassStore(labs.store), checker: checker)
     }
 
@@ -42,7 +43,7 @@ struct PackRoutes: Sendable {
                 return .page(pack.state == .pending ? PackPage.meter(of: pack).source : "")
             }
         }
-        checks.start()
+        jobs.poll(for: "packs", due: checks.dueJobs)
     }
 
     /// The catalogue is that of the store and not of a cache, because a check may just have ended.
@@ -80,7 +81,7 @@ struct PackRoutes: Sendable {
         return try await run(context) { request in
             do {
                 let id = try store(upload.get().files.first, request)
-                checks.resume()
+                jobs.submit(checks.job)
                 return .seeOther(request.address.pack(id))
             } catch let error as SiteError {
                 return .page(try LabsPage(request).html(notice: Notice(problem: error.message)), status: error.status)
@@ -119,7 +120,8 @@ struct PackRoutes: Sendable {
             return request.frame(.labs).ask(PackForm.removal(of: pack, request))
         case (.remove, .current), (.remove, .pending), (.remove, .rejected):
             try request.classes.removePack(pack.id, clock: request.now)
-            checks.cancel(pack.id)
+            // If the pack is being checked, the job then notices that it is gone.
+            if pack.state == .pending { jobs.submit(checks.job) }
             let outcome: Change = pack.state == .current ? .packRemoved : .packDiscarded
             return .seeOther(request.address.path("labs"), notice: outcome)
         default: throw Self.unknown

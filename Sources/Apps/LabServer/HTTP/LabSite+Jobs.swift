@@ -1,0 +1,28 @@
+import Classroom
+import Grading
+import LabHosting
+import Logging
+import Storage
+
+extension LabSite {
+    /// Starts deleting expired rows and, for classes, sending grades. Pack checks and replays start with their routes.
+    package func startJobs() {
+        let store = labs.store
+        jobs.poll(for: "expired rows", after: 60, every: 600) {
+            [Job("scratch expiry") { _ in try store.deleteExpiredScratch(clock: PersistedSession.now()) }]
+        }
+        if access != .owner { jobs.poll(for: "passback", every: 1, due: passback.dueJobs) }
+    }
+
+    private var passback: PassbackJobs {
+        let source = PassbackJobs.Labs(
+            grades: { [labs] in
+                try ClassGrades(
+                    of: $0, in: ClassStore(labs.store), rules: labs.includingPacks(of: $0).courseRules, people: $1)
+            },
+            ids: { [labs] in Set(try labs.includingPacks(of: $0).catalogue().labs.keys) })
+        return PassbackJobs(classes: ClassStore(labs.store), labs: source) { message, details in
+            Logger.server.warning("\(message)", metadata: details.mapValues { .string($0) })
+        }
+    }
+}
