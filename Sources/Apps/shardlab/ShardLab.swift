@@ -38,6 +38,10 @@ struct ShardLab: ParsableCommand {
                 try sandbox.run()
                 return .success
             }
+            if arguments.first == "worker" {
+                try Worker.parse(Array(arguments.dropFirst())).run()
+                return .success
+            }
             try CommandNames.check(arguments)
             var command = try parseAsRoot(arguments)
             try command.run()

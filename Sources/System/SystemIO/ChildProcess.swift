@@ -1,81 +1,115 @@
 import Foundation
 import Synchronization
 
-/// A process for untrusted work, which reads and writes lines.
+/// A child process whose standard input is a socket. It sees the end of its input when this process ends.
 package final class ChildProcess: Sendable {
-    package enum Ending: Sendable {
-        /// By a signal from outside, for example during a shutdown, which says nothing about the work.
+    package enum Kind: Sendable {
+        /// It answers on standard output, which is the socket too. Its standard error is discarded.
+        case task
+        /// It answers on the socket and logs to standard error. It blocks SIGINT and SIGTERM, which a terminal and
+        /// systemd send to all processes of a server, because the server needs it to finish its requests.
+        case service
+    }
+
+    package enum Ending: Sendable, Equatable {
+        case exited(code: Int32)
+        /// By a signal from outside, for example during a shutdown, which says nothing about its work.
         case killed
-        /// At the limit of `ResourceLimits`.
+        /// By `kill(forMemory: true)`.
+        case outOfMemory
+        /// At its limit of CPU time.
         case outOfTime
-        /// It exited or crashed.
-        case other
+        case crashed(signal: Int32)
     }
 
-    /// Held while a process is started, so that none inherits another's pipes, which would prevent EOF.
-    private static let starting = Mutex(())
-    private static let newline = UInt8(ascii: "\n")
+    private struct State {
+        /// Its id may belong to another process from then on.
+        var isReaped = false
+        var isOutOfMemory = false
+    }
 
-    private let process: Process
-    private let input: FileHandle
-    private let output: FileHandle
-    /// What has arrived after the last line that was received.
-    private let unread = Mutex(Data())
+    package let id: Int32
+    /// This process's end. The caller closes it.
+    package let socket: Int32
+    private let state = Mutex(State())
 
-    /// - Parameters:
-    ///   - environment: Variables besides those of this process.
-    ///   - isBackground: Whether it gets the lowest priority.
-    package init?(_ executable: String, arguments: [String], environment: [String: String] = [:], isBackground: Bool) {
-        let process = Process()
-        process.executableURL = URL(filePath: executable).resolvingSymlinksInPath()
-        process.arguments = arguments
-        // The caller reports a crash. Its backtrace would take seconds and tell an instructor nothing.
-        let added: [String: String] = environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
-        process.environment = ProcessInfo.processInfo.environment.merging(added) { $1 }
-        let ends = Self.starting.withLock { _ -> [FileHandle]? in
-            let (input, output) = (Pipe(), Pipe())
-            let ends = [input.fileHandleForWriting, output.fileHandleForReading]
-            for handle in ends { _ = fcntl(handle.fileDescriptor, F_SETFD, FD_CLOEXEC) }
-            process.standardInput = input
-            process.standardOutput = output
-            process.standardError = FileHandle.nullDevice
-            return (try? process.run()) == nil ? nil : ends
+    /// - Parameter environment: Variables besides those of this process.
+    package init(_ kind: Kind, executable: String, arguments: [String], environment: [String: String] = [:]) throws {
+        var sockets: [Int32] = [-1, -1]
+        guard socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &sockets) == 0 else {
+            throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO)
         }
-        guard let ends else { return nil }
-        (self.process, input, output) = (process, ends[0], ends[1])
-        if isBackground { setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(process.processIdentifier), 19) }
-    }
-
-    package func send(_ line: String) {
-        try? input.write(contentsOf: Data((line + "\n").utf8))
-    }
-
-    /// The next line, which is JSON; nil if the process has ended.
-    package func receive<Value: Decodable>(_ type: Value.Type) -> Value? {
-        let line = unread.withLock { unread -> Data? in
-            var searched = unread.startIndex
-            while true {
-                if let end = unread[searched...].firstIndex(of: Self.newline) {
-                    defer { unread = Data(unread[(end + 1)...]) }
-                    return unread[..<end]
-                }
-                let data = output.availableData
-                if data.isEmpty { return nil }
-                searched = unread.endIndex
-                unread += data
-            }
+        defer { close(sockets[1]) }
+        var actions = Self.fileActions(kind, socket: sockets[1])
+        defer { posix_spawn_file_actions_destroy(&actions) }
+        var attributes = Self.attributes(kind)
+        defer { posix_spawnattr_destroy(&attributes) }
+        // The caller reports a crash. A backtrace would take seconds, in which other requests wait.
+        let all = ProcessInfo.processInfo.environment.merging(environment) { $1 }
+            .merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
+        let words: [UnsafeMutablePointer<CChar>?] = (["shardlab"] + arguments).map { strdup($0) }
+        let variables: [UnsafeMutablePointer<CChar>?] = all.map { strdup("\($0)=\($1)") }
+        defer { for text in words + variables { free(text) } }
+        var id: pid_t = 0
+        let error = posix_spawn(&id, executable, &actions, &attributes, words + [nil], variables + [nil])
+        guard error == 0 else {
+            close(sockets[0])
+            throw POSIXError(POSIXErrorCode(rawValue: error) ?? .EIO)
         }
-        return line.flatMap { try? JSONDecoder().decode(type, from: $0) }
+        self.id = id
+        socket = sockets[0]
     }
 
-    package func stop() {
-        if process.isRunning { kill(process.processIdentifier, SIGKILL) }
+    package func kill(forMemory: Bool = false) {
+        state.withLock { state in
+            guard !state.isReaped else { return }
+            if forMemory { state.isOutOfMemory = true }
+            Foundation.kill(id, SIGKILL)
+        }
     }
 
-    package func wait() -> Ending {
-        process.waitUntilExit()
-        guard process.terminationReason == .uncaughtSignal else { return .other }
-        if process.terminationStatus == SIGXCPU { return .outOfTime }
-        return [SIGINT, SIGTERM, SIGKILL].contains(process.terminationStatus) ? .killed : .other
+    /// Kills the process if it is still running, and blocks until it has released its locks. Call this once.
+    package func reap() -> Ending {
+        kill()
+        let isOutOfMemory = state.withLock { state in
+            state.isReaped = true
+            return state.isOutOfMemory
+        }
+        var status: Int32 = 0
+        while waitpid(id, &status, 0) < 0, errno == EINTR {}
+        if isOutOfMemory { return .outOfMemory }
+        switch status & 0x7F {
+        case 0: return .exited(code: status >> 8)
+        case SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGKILL: return .killed
+        case SIGXCPU: return .outOfTime
+        case let signal: return .crashed(signal: signal)
+        }
+    }
+
+    private static func fileActions(_ kind: Kind, socket: Int32) -> posix_spawn_file_actions_t {
+        var actions = posix_spawn_file_actions_t()
+        posix_spawn_file_actions_init(&actions)
+        posix_spawn_file_actions_adddup2(&actions, socket, STDIN_FILENO)
+        if kind == .task { posix_spawn_file_actions_adddup2(&actions, socket, STDOUT_FILENO) }
+        let discarded = kind == .task ? STDERR_FILENO : STDOUT_FILENO
+        posix_spawn_file_actions_addopen(&actions, discarded, "/dev/null", O_WRONLY, 0)
+        return actions
+    }
+
+    /// A child would otherwise inherit the signals that this process ignores, and those that this thread blocks.
+    private static func attributes(_ kind: Kind) -> posix_spawnattr_t {
+        var defaults = sigset_t()
+        sigfillset(&defaults)
+        // Under nohup, the children must survive the terminal too.
+        sigdelset(&defaults, SIGHUP)
+        var blocked = sigset_t()
+        sigemptyset(&blocked)
+        for signal in [SIGINT, SIGTERM] where kind == .service { sigaddset(&blocked, signal) }
+        var attributes = posix_spawnattr_t()
+        posix_spawnattr_init(&attributes)
+        posix_spawnattr_setsigdefault(&attributes, &defaults)
+        posix_spawnattr_setsigmask(&attributes, &blocked)
+        posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK))
+        return attributes
     }
 }

@@ -41,8 +41,8 @@ package struct LabSite: Sendable {
         trustedProxies: [AddressRange] = []
     ) {
         self.labs = labs
-        grader = .workers(WorkerCommand(library: labs.library, isBackground: true))
-        packChecker = PackChecker(labs)
+        grader = .workers(WorkerCommand(.replay, library: labs.library, isBackground: true))
+        packChecker = .worker(WorkerCommand(.packCheck, library: labs.library, isBackground: true))
         self.workers = workers
         self.access = access
         host = LabHost(store: labs.store, source: .library(labs), addsLearners: access == .owner)

@@ -26,22 +26,6 @@ package struct SiteWorker: Sendable {
         responder = router.buildResponder()
     }
 
-    /// Call this before anything opens a file.
-    package static func prepareProcess() {
-        // The server's connections stay open as long as any process has them.
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
-        for descriptor in names.compactMap({ Int32($0) })
-        where descriptor > STDERR_FILENO && fcntl(descriptor, F_GETFD) == 0 {
-            close(descriptor)
-        }
-        // Writing a core dump of gigabytes would delay the other learners' requests.
-        var noCore = rlimit(rlim_cur: 0, rlim_max: 0)
-        setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &noCore)
-        // If the machine runs out of memory, the kernel then kills a worker and not the server.
-        try? "500".write(toFile: "/proc/self/oom_score_adj", atomically: false, encoding: .utf8)
-        try? "shardlab-worker".write(toFile: "/proc/self/comm", atomically: false, encoding: .utf8)
-    }
-
     /// The process ends with the server. An input that is running then has not been acknowledged.
     package func run() -> Never {
         let server = FrameChannel(socket: STDIN_FILENO) { frame, channel in

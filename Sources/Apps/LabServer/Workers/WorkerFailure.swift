@@ -6,7 +6,7 @@ enum WorkerFailure: Sendable, Hashable, Codable {
     case crashed
     /// The server killed it to stay within its memory.
     case outOfMemory
-    /// It got SIGKILL from elsewhere, or could not start. Its requests may have nothing to do with that.
+    /// It was killed from elsewhere, or could not start. Its requests may have nothing to do with that.
     case unavailable
 }
 

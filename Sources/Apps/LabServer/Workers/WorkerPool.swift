@@ -1,8 +1,11 @@
 import Foundation
+package import Grading
+import LabHosting
 import Logging
 import NIOCore
 import Storage
 import Synchronization
+import SystemIO
 
 /// The server's worker processes. It carries out what `WorkerSchedule` decides, and enforces the memory cap.
 package final class WorkerPool: Sendable {
@@ -17,7 +20,7 @@ package final class WorkerPool: Sendable {
     }
 
     private struct Worker {
-        let process: WorkerProcess
+        let process: ChildProcess
         let channel: FrameChannel
         var isRetired = false
         /// Nil until it has started.
@@ -38,17 +41,15 @@ package final class WorkerPool: Sendable {
     private static let memoryCheckMs = 100
 
     private let plan: WorkerPlan
-    private let arguments: [String]
+    private let command: WorkerCommand
     private let state: Mutex<State>
     private let logger = Logger.server
     private let queue = DispatchQueue(label: "workers")
 
     /// Starts the workers. They run until this process ends.
-    ///
-    /// - Parameter arguments: those with which this program runs a `SiteWorker`.
-    package init(_ plan: WorkerPlan, arguments: [String]) {
+    package init(_ plan: WorkerPlan, command: WorkerCommand) {
         self.plan = plan
-        self.arguments = arguments
+        self.command = command
         state = Mutex(State(schedule: WorkerSchedule(sharedWorkers: plan.count)))
         update { _ in }
         watchMemory()
@@ -114,8 +115,8 @@ package final class WorkerPool: Sendable {
     /// Its callbacks come through other threads, since the caller holds the lock.
     private func start(_ worker: Int) -> Worker? {
         do {
-            let (process, socket) = try WorkerProcess.start(arguments: arguments)
-            let channel = FrameChannel(socket: socket) { [self] frame, _ in
+            let process = try command.start()
+            let channel = FrameChannel(socket: process.socket) { [self] frame, _ in
                 if frame.number == Frame.report { receiveReport(frame, from: worker) } else { receive(frame) }
             } whenClosed: { [self] in
                 queue.async { self.handleExit(worker, process) }
@@ -154,20 +155,27 @@ package final class WorkerPool: Sendable {
         state.schedule.ended(worker: number, failure, now: .now)
     }
 
-    private func handleExit(_ worker: Int, _ process: WorkerProcess) {
-        let ending = process.reap()
+    private func handleExit(_ worker: Int, _ process: ChildProcess) {
+        let (failure, description): (WorkerFailure, String) =
+            switch process.reap() {
+            case .outOfMemory: (.outOfMemory, "was killed because memory ran out")
+            case .exited(let code): (.unavailable, "exited with code \(code)")
+            case .killed: (.unavailable, "was killed")
+            case .outOfTime: (.crashed, "reached its limit of CPU time")
+            case .crashed(let signal): (.crashed, "crashed with signal \(signal)")
+            }
         var isRetired = false
         update { state in
             isRetired = state.workers[worker]?.isRetired == true
-            Self.remove(worker, after: ending.failure, &state)
+            Self.remove(worker, after: failure, &state)
         }
-        if !isRetired { logger.error("Worker process \(process.id) \(ending.description). No saved work is lost.") }
+        if !isRetired { logger.error("Worker process \(process.id) \(description). No saved work is lost.") }
     }
 
     /// Workers enforce their own budgets, but cannot interrupt a single database command.
     private func watchMemory() {
         queue.asyncAfter(deadline: .now() + .milliseconds(Self.memoryCheckMs)) { [self] in
-            let processes: [WorkerProcess] = state.withLock { $0.workers.values.map(\.process) }
+            let processes: [ChildProcess] = state.withLock { $0.workers.values.map(\.process) }
             let sizes: [Int] = processes.map(\.memoryBytes)
             if sizes.reduce(0, +) > plan.capBytes {
                 zip(processes, sizes).max { $0.1 < $1.1 }?.0.kill(forMemory: true)
@@ -175,4 +183,8 @@ package final class WorkerPool: Sendable {
             watchMemory()
         }
     }
+}
+
+extension ChildProcess {
+    fileprivate var memoryBytes: Int { ProcessMemory.bytes(of: id) }
 }

@@ -69,12 +69,6 @@ struct Serve: ParsableCommand {
 
     func run() throws {
         try operation.startLog()
-        do {
-            try workers.runIfWorker(data: data, labs: labs)
-        } catch let error as any UserError {
-            ServerLog.error("A worker cannot start. \(error.message)")
-            throw ExitStatus.usageError
-        }
         let metricsToken = try operation.metricsToken()
         try data.checkIsUnambiguous()
         let library = try labs.searchPath(data)
@@ -90,7 +84,8 @@ struct Serve: ParsableCommand {
         }
         let drivers: DriverPort? = try driverPort.listen()
         defer { drivers?.close() }
-        let pool = try workers.startWorkers(data: data, labs: labs, isSingleUser: address.access == .owner)
+        let pool = workers.startWorkers(
+            library: library, store: try data.location(), isSingleUser: address.access == .owner)
         var site = LabSite(
             labs: LabProvider(library, store: store), access: address.access, workers: pool,
             trustedProxies: trustedProxies.compactMap(AddressRange.init))

@@ -60,10 +60,6 @@ struct Verify: ParsableCommand {
     @Option(help: "Accept only submissions for this lab, such as scale-out/overview.")
     var lab: String?
 
-    /// Runs this process as a worker, see `WorkerCommand`.
-    @Flag(help: .hidden)
-    var inProcess = false
-
     func validate() throws {
         if json, csv == "-" { throw ValidationError("--json cannot be used with --csv -. Pass a file to --csv.") }
         if spreadsheet, classList != nil { throw ValidationError("--spreadsheet cannot be used with --class-list.") }
@@ -80,7 +76,6 @@ struct Verify: ParsableCommand {
     }
 
     func run() throws {
-        if inProcess { return try serve(WorkerService(work.editions())) }
         let deadlines = try Deadlines(due: due, extensions: extensions)
         let roster = try classList.map { try Roster(path: $0) }
         let options = try GradebookOptions(
@@ -113,9 +108,5 @@ struct Verify: ParsableCommand {
         for line in lines.map({ TerminalText.cleanLine($0) }) {
             if json || csv == "-" { Console.printError(line) } else { try Console.print(line) }
         }
-    }
-
-    private func serve(_ service: WorkerService) throws {
-        while let request = readLine(), !request.isEmpty { try Console.print(service.reply(to: request)) }
     }
 }

@@ -23,9 +23,6 @@ struct LabsOptions: ParsableArguments {
         try LabSearchPath(labs: path, dataPath: data?.path)
     }
 
-    /// Passes the option on to a child process.
-    var arguments: [String] { path.map { ["--labs=\($0)"] } ?? [] }
-
     /// The value of the environment variable; nil if it is empty.
     static var environmentPath: String? {
         ProcessInfo.processInfo.environment[variable].flatMap { $0.isEmpty ? nil : $0 }

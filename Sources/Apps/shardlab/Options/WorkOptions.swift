@@ -1,5 +1,4 @@
 import ArgumentParser
-import Classroom
 import Foundation
 import Grading
 import LabLibrary
@@ -38,17 +37,6 @@ struct WorkOptions: ParsableArguments {
             valueName: "url"))
     var database: String?
 
-    /// The `--labs` of a server, for its workers. Unlike `labs`, it does not exclude other labs.
-    @Option(help: .private)
-    var ownLabs: String?
-
-    /// For a worker: the id of a class whose packs it also grades against, and the class's store.
-    @Option(help: .private)
-    var uploadsOf: Int64?
-
-    @Option(help: .private)
-    var uploadsIn: String?
-
     func validate() throws {
         try DataFolder.checkIsFolder(dataPath)
         if files.isEmpty, database == nil, !StoreArgument.isInEnvironment {
@@ -72,16 +60,7 @@ struct WorkOptions: ParsableArguments {
         return StoreArgument.namesDatabase(first) ? try StoreArgument.url(first, option: "The argument") : nil
     }
 
-    func searchPath() throws -> LabSearchPath { try LabSearchPath(labs: labs ?? ownLabs, dataPath: dataPath) }
-
-    func editions() throws -> GradingEditions {
-        var library = try searchPath()
-        if let uploadsIn {
-            let store = try ProgressStore(existing: StoreArgument.location(uploadsIn, option: "--uploads-in"))
-            library = try ClassStore(store).library(library, withPacksOf: uploadsOf)
-        }
-        return try GradingEditions(folder: labs, library: library)
-    }
+    func searchPath() throws -> LabSearchPath { try LabSearchPath(labs: labs, dataPath: dataPath) }
 
     func source(in library: LabSearchPath) throws -> any WorkSource {
         // A wrong folder of labs is reported once, and not by every worker.

@@ -31,11 +31,11 @@ struct QueuedReplays: Sendable {
     func run(with grader: Grader, shouldStop: @Sendable () -> Bool = { false }) throws {
         let failure = Mutex<(any Error)?>(nil)
         let grader = grader.includingPacks(of: labClass.id, in: classes)
-        _ = grader.map(items) { (item: ReplayItem, worker: Grader.Worker) -> Void in
+        _ = grader.map(items) { (item: ReplayItem, grade: (SubmittedFile) -> VerifiedFile) -> Void in
             guard !shouldStop(), failure.withLock({ $0 == nil }) else { return }
             do {
                 let file = item.file(in: classes)
-                try save(worker.grade(file), of: item, file: file)
+                try save(grade(file), of: item, file: file)
             } catch {
                 failure.withLock { $0 = error }
             }

@@ -57,6 +57,6 @@ extension Grader {
     package func grade(
         _ items: [ReplayItem], in classes: ClassStore, progress: @Sendable (Int) -> Void = { _ in }
     ) -> [VerifiedFile] {
-        map(items, progress: progress) { item, worker in worker.grade(item.file(in: classes)) }
+        map(items, progress: progress) { item, grade in grade(item.file(in: classes)) }
     }
 }

@@ -28,8 +28,8 @@ struct StoredAttempts: WorkSource {
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
     ) -> VerifiedBatch {
         let chosen = attempts.filter { $0.header.lab == lab ?? $0.header.lab }
-        let results = grader.map(chosen, progress: progress) { attempt, worker in
-            let replayed = worker.grade(SubmittedFile(attempt, named: location.description, in: store))
+        let results = grader.map(chosen, progress: progress) { attempt, grade in
+            let replayed = grade(SubmittedFile(attempt, named: location.description, in: store))
             return context.completing(replayed, of: attempt).attributed(to: names[attempt.owner] ?? attempt.owner)
         }
         return VerifiedBatch(results, deadlines: deadlines)

@@ -13,7 +13,7 @@ package enum Grader: Sendable {
 
     /// The results are in the order of the files. `progress` is called with the number of files that are done.
     package func grade(_ files: [SubmittedFile], progress: @Sendable (Int) -> Void = { _ in }) -> [VerifiedFile] {
-        map(files, progress: progress) { file, worker in worker.grade(file) }
+        map(files, progress: progress) { file, grade in grade(file) }
     }
 
     /// Workers then know the class's uploaded labs. In this process, the editions are the caller's choice.
@@ -26,19 +26,18 @@ package enum Grader: Sendable {
     /// The results are in the order of the items.
     func map<Item: Sendable, Value: Sendable>(
         _ items: [Item], progress: @Sendable (Int) -> Void = { _ in },
-        _ body: @Sendable (Item, Worker) -> Value
+        _ body: @Sendable (Item, _ grade: (SubmittedFile) -> VerifiedFile) -> Value
     ) -> [Value] {
         let results = Mutex<[Value?]>(items.map { _ in nil })
         let taken = Atomic(0)
         let done = Atomic(0)
         DispatchQueue.concurrentPerform(iterations: min(workerCount, items.count)) { _ in
-            let worker = makeWorker()
+            let grade = makeWorker()
             while case let index = taken.add(1, ordering: .relaxed).oldValue, index < items.count {
-                let result = body(items[index], worker)
+                let result = body(items[index], grade)
                 results.withLock { $0[index] = result }
                 progress(done.add(1, ordering: .relaxed).newValue)
             }
-            worker.stop()
         }
         return results.withLock { $0.compactMap(\.self) }
     }
@@ -49,19 +48,12 @@ package enum Grader: Sendable {
         return command.isBackground ? max(cores / 2, 1) : cores
     }
 
-    struct Worker {
-        let grade: (SubmittedFile) -> VerifiedFile
-        fileprivate let stop: () -> Void
-    }
-
-    private func makeWorker() -> Worker {
+    private func makeWorker() -> (SubmittedFile) -> VerifiedFile {
         switch self {
-        case .workers(let command):
-            let worker = GradingWorker(command)
-            return Worker(grade: { worker.grade($0) }, stop: worker.stop)
+        case .workers(let command): return WorkerClient(command).grade
         case .inProcess(let editions):
             let reader = SubmittedFileReader()
-            return Worker(grade: { VerifiedFile($0, reader, editions) }, stop: {})
+            return { VerifiedFile($0, reader, editions) }
         }
     }
 }

@@ -1,41 +1,65 @@
+import Foundation
 import LabEngine
+package import SystemIO
 
-/// A process that grades one file after another, and is restarted after a file that crashed it.
-final class GradingWorker {
+/// Exchanges lines of JSON with a worker for untrusted work. It starts the process when needed, also after a crash.
+package final class WorkerClient {
+    package enum Outcome<Value> {
+        case answered(Value)
+        case notStarted
+        case ended(ChildProcess.Ending)
+    }
+
     private let command: WorkerCommand
-    private var running: ChildProcess?
+    private var process: ChildProcess?
+    /// What has arrived after the last line that was received.
+    private var unread: [UInt8] = []
 
-    init(_ command: WorkerCommand) {
+    package init(_ command: WorkerCommand) {
         self.command = command
     }
 
-    func grade(_ file: SubmittedFile, retries: Int = 1) -> VerifiedFile {
-        running =
-            running
-            ?? ChildProcess(
-                command.executable, arguments: command.arguments, environment: command.environment,
-                isBackground: command.isBackground)
-        guard let running, let request = try? JSONLine.encode(file) else {
-            return VerifiedFile(file, refusal: "Cannot start a process to replay it. Try again with fewer files.")
+    deinit { stop() }
+
+    /// Sends a request, and sends it once more to a new process if the first one is killed from outside.
+    ///
+    /// - Parameter answer: Calls `receive` until it has the result. Nil if the process ends before that.
+    package func send<Value>(
+        _ request: some Encodable, retries: Int = 1, answer: (ChildProcess) throws -> Value?
+    ) rethrows -> Outcome<Value> {
+        process = process ?? (try? command.start())
+        guard let process, let line = try? JSONLine.encode(request) else { return .notStarted }
+        try? FileHandle(fileDescriptor: process.socket).write(contentsOf: Data((line + "\n").utf8))
+        if let value = try answer(process) { return .answered(value) }
+        let ending = stop() ?? .killed
+        return ending == .killed && retries > 0
+            ? try send(request, retries: retries - 1, answer: answer) : .ended(ending)
+    }
+
+    /// The next line, or nil if the process has ended.
+    package func receive<Message: Decodable>(_ type: Message.Type) -> Message? {
+        guard let process else { return nil }
+        var searched = 0
+        var buffer = [UInt8](repeating: 0, count: 1 << 16)
+        while true {
+            if let end = unread[searched...].firstIndex(of: UInt8(ascii: "\n")) {
+                defer { unread.removeSubrange(...end) }
+                return try? JSONDecoder().decode(type, from: Data(unread[..<end]))
+            }
+            searched = unread.count
+            let count = read(process.socket, &buffer, buffer.count)
+            if count < 0, errno == EINTR { continue }
+            guard count > 0 else { return nil }
+            unread += buffer[..<count]
         }
-        running.send(request)
-        if let reply = running.receive(WorkerService.Reply.self) { return reply.result }
-        self.running = nil
-        let ending = running.wait()
-        if retries > 0, ending == .killed { return grade(file, retries: retries - 1) }
-        return VerifiedFile(file, refusal: Self.reason(ending))
     }
 
-    func stop() {
-        // An empty line ends it even if another process has inherited the pipe.
-        running?.send("")
-        _ = running?.wait()
-        running = nil
-    }
-
-    private static func reason(_ ending: ChildProcess.Ending) -> String {
-        ending == .outOfTime
-            ? "Its replay took too long and was stopped. The limit is \(ResourceLimits.maxMinutes) minutes of CPU time."
-            : "Its replay crashed: it needed more than \(ResourceLimits.maxGiB) GiB of memory, or hit a bug in shardlab. Please report it and attach the file."
+    @discardableResult
+    private func stop() -> ChildProcess.Ending? {
+        guard let process else { return nil }
+        self.process = nil
+        unread = []
+        defer { close(process.socket) }
+        return process.reap()
     }
 }

@@ -141,8 +141,8 @@ struct PackUploadTests {
         let classID = try classes.classes()[0].id
         let id = try classes.addPack(ManagedSite.pack(), fileName: "a", to: classID, taught: [], clock: 0)
         let progress = #"{"progress":{"_0":{"done":0,"total":1,"file":"mine/first.md"}}}"#
-        let script = "ulimit -c 0; read pack; echo '\(progress)'; exec env --default-signal sh -c 'kill -\(signal) $$'"
-        let restarted = stopped.second(packChecker: .process(executable: "/bin/sh", arguments: ["-c", script]))
+        let script = "ulimit -c 0; read pack; echo '\(progress)'; kill -\(signal) $$"
+        let restarted = stopped.second(packChecker: .script(script))
         while try classes.nextPendingPack() != nil { try await Task.sleep(for: .milliseconds(10)) }
         let page = try await restarted.get("/classes/\(classID)/packs/\(id)", headers: headers)
         #expect(page.body.contains(message) && page.body.contains("mine/first.md"))
