@@ -95,17 +95,6 @@ struct AccountTests {
         #expect(try await site.isSignedIn(["Cookie": "shardlab-8137=\(site.link(of: "Kim"))"]))
     }
 
-    @Test("The cache loads a value once, and again when it has expired")
-    func expiringCache() async throws {
-        let (lasting, expired) = (
-            ExpiringCache<Int, Int>(lifetime: .seconds(3_600)), ExpiringCache<Int, Int>(lifetime: .zero)
-        )
-        for (cache, second) in [(lasting, 1), (expired, 2)] {
-            _ = try await cache.value(for: 0) { 1 }
-            #expect(try await cache.value(for: 0) { 2 } == second)
-        }
-    }
-
     @Test("Without its database the server logs the cause, says one sentence, and reports that it is not healthy")
     func storageFailure() async throws {
         let site = try Site.shared()

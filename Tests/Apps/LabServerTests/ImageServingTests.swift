@@ -71,19 +71,4 @@ struct ImageServingTests {
         let elsewhere = ["/courses/mine", "/labs/sample/none"].map { second.replacing(Self.lab, with: $0) }
         for address in [first] + names + elsewhere { #expect(try await site.get(address).status == 404, "\(address)") }
     }
-
-    @Test func theCacheDropsTheLeastRecentlyUsed() throws {
-        let site = try Site(text: Self.text, files: Self.files)
-        defer { site.remove() }
-        let library = LabSearchPath(from: site.folder)
-        let images = library.images(of: try library.texts(of: "sample/shop"))
-        let kept = try #require(images.file("a.svg"))
-        let dropped = try #require(images.file("a.svg", enhancement: "other.a"))
-        let added = try #require(images.file("dark.svg"))
-        let bytes = try [kept, added].map { try #require(ImageCache().file(for: $0)).memoryBytes }
-        let cache = ImageCache(maxBytes: bytes[0] + bytes[1])
-        for image in [kept, dropped, kept, added] { _ = cache.file(for: image) }
-        try FileManager.default.removeItem(at: site.folder.appending(path: "labs"))
-        #expect([kept, dropped, added].map { cache.file(for: $0) != nil } == [true, false, true])
-    }
 }

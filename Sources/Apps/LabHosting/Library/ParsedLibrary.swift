@@ -16,8 +16,8 @@ final class ParsedLibrary: Sendable {
     private let classes: ClassStore
     /// With the revisions of the listings that it was made from.
     private let merged = Mutex<(revisions: [Int], catalogue: Catalogue)?>(nil)
-    private let extended = RecentValues<[ClassPacks], ParsedLibrary>()
-    private let uploads = RecentValues<ClassPacks.Version, ParsedFolder?>()
+    private let extended = BoundedCache<[ClassPacks], ParsedLibrary>(maxIdleTime: .seconds(600))
+    private let uploads = BoundedCache<ClassPacks.Version, ParsedFolder?>(maxIdleTime: .seconds(600))
 
     convenience init(_ library: LabSearchPath, store: ProgressStore) {
         let folders: [ParsedFolder] = library.folders.map {

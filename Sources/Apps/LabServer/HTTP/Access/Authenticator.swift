@@ -38,8 +38,8 @@ final class Authenticator: Sendable {
     let services: SiteServices
     let joinLimiter: JoinLimiter
     let trustedProxies: [AddressRange]
-    private let accounts = ExpiringCache<AccountKey, Account>(lifetime: .seconds(5))
-    private let schedules = ExpiringCache<ScheduleKey, Schedule>(lifetime: .seconds(30))
+    private let accounts = BoundedCache<AccountKey, Account>(lifetime: .seconds(5))
+    private let schedules = BoundedCache<ScheduleKey, Schedule>(lifetime: .seconds(30))
 
     init(_ access: LabSite.Access, services: SiteServices, trustedProxies: [AddressRange] = []) {
         isSingleUser = access == .owner

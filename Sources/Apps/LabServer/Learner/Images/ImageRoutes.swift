@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabFormat
 import LabHosting
 import LabLibrary
 import Storage
@@ -8,7 +9,8 @@ import Storage
 struct ImageRoutes: Sendable {
     let host: LabHost
     let source: ImageSource
-    private let cache = ImageCache()
+    /// By name, which contains the hash of the content. The capacity is in bytes.
+    private let cache = BoundedCache<String, StaticFile>(capacity: 64 << 20)
 
     static let folder = "images"
     /// For an SVG that is opened on its own: it keeps its styles and embedded data, but can run and load nothing.
@@ -33,11 +35,21 @@ struct ImageRoutes: Sendable {
     ) async throws -> Response {
         let name = context.parameters.get("image")
         let file: StaticFile? = try await host.pages.run(for: context.visitor.person.learner) {
-            images().files.first { $0.name == name }.flatMap(cache.file)
+            images().files.first { $0.name == name }.flatMap(self.file)
         }
         guard let file else { throw SiteError(.notFound, "Image not found.") }
         var response = file.response(to: request, cacheControl: "private, max-age=31536000, immutable")
         response.headers[.contentSecurityPolicy] = Self.policy
         return response
+    }
+
+    /// May read the file, so it must not be called on a network thread. Nil if the file has changed.
+    private func file(for image: ImageFile) -> StaticFile? {
+        if let known = cache.value(for: image.name) { return known }
+        guard let bytes = image.bytes() else { return nil }
+        let format = image.info.format
+        let file = StaticFile(type: format.mediaType, bytes: bytes, isCompressible: format == .svg)
+        cache.insert(file, for: image.name, cost: file.memoryBytes)
+        return file
     }
 }

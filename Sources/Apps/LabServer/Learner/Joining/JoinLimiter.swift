@@ -1,5 +1,6 @@
 import Classroom
 import Foundation
+import LabHosting
 import Storage
 
 /// Limits wrong join codes for each browser, for each network address and in total.
@@ -30,7 +31,7 @@ final class JoinLimiter: Sendable {
     }
 
     private let store: ProgressStore
-    private let expected = ExpiringCache<String, Void>(lifetime: .milliseconds(renewalMs))
+    private let expected = BoundedCache<String, Void>(lifetime: .milliseconds(renewalMs))
 
     init(_ store: ProgressStore) {
         self.store = store

@@ -1,8 +1,8 @@
 import Classroom
 import Foundation
 import Grading
+import LabHosting
 import Storage
-import Synchronization
 
 /// The people of a class under the names that a dashboard shows. Nothing else on the page knows their real names.
 struct ClassPeople {
@@ -37,33 +37,29 @@ struct ClassPeople {
     }
 }
 
-/// Caches who on a roster has not joined, because matching names takes too long to do every second.
-final class AbsenteeCache: Sendable {
+/// Who on a roster has not joined.
+struct Absentees: Sendable {
     private struct Entry {
         let file: RosterFile
         let learners: [ListedLearner]
         let names: [String]
     }
 
-    private static let maxClasses = 32
-
-    private let entries = Mutex<[Int64: Entry]>([:])
+    /// By class. Matching names takes too long to do every second.
+    private let cache = BoundedCache<Int64, Entry>(capacity: 32)
 
     /// Empty if the class has no roster.
     func names(in classID: Int64, learners: [ListedLearner], _ classes: ClassStore) throws -> [String] {
         guard let file = try classes.roster(of: classID) else {
-            entries.withLock { $0[classID] = nil }
+            cache.remove(classID)
             return []
         }
-        if let known = entries.withLock({ $0[classID] }), known.file == file, known.learners == learners {
+        if let known = cache.value(for: classID), known.file == file, known.learners == learners {
             return known.names
         }
         let people = learners.map { RosterMatching.Person(name: $0.name, rosterKey: $0.rosterKey) }
         let names = (try? Roster(file)).map { RosterMatching($0, people: people).absent.map(\.displayName) } ?? []
-        entries.withLock { entries in
-            if entries.count >= Self.maxClasses { entries.removeAll() }
-            entries[classID] = Entry(file: file, learners: learners, names: names)
-        }
+        cache.insert(Entry(file: file, learners: learners, names: names), for: classID)
         return names
     }
 }

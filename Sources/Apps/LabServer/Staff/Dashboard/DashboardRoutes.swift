@@ -10,7 +10,7 @@ import Storage
 struct DashboardRoutes: Sendable {
     let services: SiteServices
     let labs: LabProvider
-    private let absentees = AbsenteeCache()
+    private let absentees = Absentees()
 
     init(services: SiteServices, labs: LabProvider) {
         (self.services, self.labs) = (services, labs)
