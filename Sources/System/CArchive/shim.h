@@ -9,61 +9,31 @@
 #include <dlfcn.h>
 #include <stdbool.h>
 
-/* libarchive is loaded when the first archive is read. If it were linked, every start of the program would load it and
-   the libraries that it needs, which takes longer than the rest of the start. */
+/* libarchive is loaded on first use. Linking it would slow down every start of the program. */
+#define SHARDLAB_CARCHIVE_FUNCTIONS(F) \
+    F(archive_read_new) F(archive_read_support_format_zip) F(archive_read_support_format_tar) \
+    F(archive_read_support_format_7zip) F(archive_read_support_format_raw) F(archive_read_support_filter_gzip) \
+    F(archive_read_support_filter_bzip2) F(archive_read_support_filter_xz) F(archive_read_open_filename) \
+    F(archive_read_open_memory) F(archive_read_next_header) F(archive_read_data) F(archive_filter_bytes) \
+    F(archive_error_string) F(archive_read_free) F(archive_entry_pathname) F(archive_entry_size) \
+    F(archive_entry_filetype) F(archive_write_new) F(archive_write_set_format_zip) \
+    F(archive_write_set_bytes_per_block) F(archive_write_open) F(archive_write_header) F(archive_write_data) \
+    F(archive_write_close) F(archive_write_free) F(archive_entry_new) F(archive_entry_copy_pathname) \
+    F(archive_entry_set_mode) F(archive_entry_set_size) F(archive_entry_set_mtime) F(archive_entry_free)
+
 typedef struct {
-    struct archive *(*read_new)(void);
-    int (*support_zip)(struct archive *);
-    int (*support_tar)(struct archive *);
-    int (*support_7zip)(struct archive *);
-    int (*support_raw)(struct archive *);
-    int (*support_gzip)(struct archive *);
-    int (*support_bzip2)(struct archive *);
-    int (*support_xz)(struct archive *);
-    int (*open_filename)(struct archive *, const char *, size_t);
-    int (*open_memory)(struct archive *, const void *, size_t);
-    int (*next_header)(struct archive *, struct archive_entry **);
-    la_ssize_t (*read_data)(struct archive *, void *, size_t);
-    la_int64_t (*filter_bytes)(struct archive *, int);
-    const char *(*error_string)(struct archive *);
-    int (*read_free)(struct archive *);
-    const char *(*pathname)(struct archive_entry *);
-    la_int64_t (*size)(struct archive_entry *);
-    __LA_MODE_T (*filetype)(struct archive_entry *);
+#define F(name) __typeof__(name) *name;
+    SHARDLAB_CARCHIVE_FUNCTIONS(F)
+#undef F
 } shardlab_archive_library;
 
-/* Returns false where libarchive is not installed. */
+/* Returns false if libarchive is not installed, or is too old. */
 static inline bool shardlab_archive_load(shardlab_archive_library *library) {
     void *handle = dlopen("libarchive.so.13", RTLD_NOW | RTLD_LOCAL);
     if (!handle) return false;
-    const struct {
-        void *function;
-        const char *name;
-    } names[] = {
-        {&library->read_new, "archive_read_new"},
-        {&library->support_zip, "archive_read_support_format_zip"},
-        {&library->support_tar, "archive_read_support_format_tar"},
-        {&library->support_7zip, "archive_read_support_format_7zip"},
-        {&library->support_raw, "archive_read_support_format_raw"},
-        {&library->support_gzip, "archive_read_support_filter_gzip"},
-        {&library->support_bzip2, "archive_read_support_filter_bzip2"},
-        {&library->support_xz, "archive_read_support_filter_xz"},
-        {&library->open_filename, "archive_read_open_filename"},
-        {&library->open_memory, "archive_read_open_memory"},
-        {&library->next_header, "archive_read_next_header"},
-        {&library->read_data, "archive_read_data"},
-        {&library->filter_bytes, "archive_filter_bytes"},
-        {&library->error_string, "archive_error_string"},
-        {&library->read_free, "archive_read_free"},
-        {&library->pathname, "archive_entry_pathname"},
-        {&library->size, "archive_entry_size"},
-        {&library->filetype, "archive_entry_filetype"},
-    };
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        void *found = dlsym(handle, names[i].name);
-        if (!found) return false;
-        *(void **)names[i].function = found;
-    }
+#define F(name) if (!(*(void **)&library->name = dlsym(handle, #name))) return false;
+    SHARDLAB_CARCHIVE_FUNCTIONS(F)
+#undef F
     return true;
 }
 

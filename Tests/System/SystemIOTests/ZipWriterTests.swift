@@ -18,7 +18,7 @@ import Testing
 
     @Test func missingLibrary() {
         let error = #expect(throws: ZipWriter.Failure.self) {
-            try ZipWriter.archive(with: try? ZipWriter.Library(file: "libarchive.so.none")) { _ in }
+            try ZipWriter.archive(with: nil) { _ in }
         }
         #expect(error == .libraryMissing)
     }

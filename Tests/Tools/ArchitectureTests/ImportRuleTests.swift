@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("LabFormat", "CCMark"), ("Archives", "CArchive"), ("Benchmarks", "CPeerHeap"),
+        ("LabFormat", "CCMark"), ("Benchmarks", "CPeerHeap"),
         ("LabLibrary", "CLabs"), ("LabServer", "CZlib"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {

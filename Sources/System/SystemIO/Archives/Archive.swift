@@ -33,14 +33,14 @@ package final class Archive {
     private let content: UnsafeMutableRawBufferPointer?
 
     package convenience init(path: String) throws(ReadError) {
-        try self.init(content: nil) { library, reader in library.open_filename(reader, path, 1 << 16) }
+        try self.init(content: nil) { library, reader in library.archive_read_open_filename(reader, path, 1 << 16) }
     }
 
     package convenience init(bytes: [UInt8], isZipOnly: Bool = false) throws(ReadError) {
         let content = UnsafeMutableRawBufferPointer.allocate(byteCount: bytes.count, alignment: 16)
         content.copyBytes(from: bytes)
         try self.init(content: content, isZipOnly: isZipOnly) { library, reader in
-            library.open_memory(reader, content.baseAddress, content.count)
+            library.archive_read_open_memory(reader, content.baseAddress, content.count)
         }
     }
 
@@ -49,24 +49,25 @@ package final class Archive {
         open: (shardlab_archive_library, OpaquePointer) -> Int32
     ) throws(ReadError) {
         self.content = content
-        guard let library = Self.library, let reader = library.read_new() else {
+        guard let library = Self.library, let reader = library.archive_read_new() else {
             content?.deallocate()
             throw ReadError(reason: "libarchive is not installed. Extract the archive and pass its folder instead")
         }
         self.library = library
         self.reader = reader
-        _ = library.support_zip(reader)
+        _ = library.archive_read_support_format_zip(reader)
         if !isZipOnly {
             for support in [
-                library.support_tar, library.support_7zip, library.support_raw, library.support_gzip,
-                library.support_bzip2, library.support_xz,
+                library.archive_read_support_format_tar, library.archive_read_support_format_7zip,
+                library.archive_read_support_format_raw, library.archive_read_support_filter_gzip,
+                library.archive_read_support_filter_bzip2, library.archive_read_support_filter_xz,
             ] { _ = support?(reader) }
         }
         guard open(library, reader) == ARCHIVE_OK else { throw failure }
     }
 
     deinit {
-        _ = library.read_free(reader)
+        _ = library.archive_read_free(reader)
         content?.deallocate()
     }
 
@@ -76,24 +77,24 @@ package final class Archive {
         var result = ARCHIVE_RETRY
         while result == ARCHIVE_RETRY {
             try checkSize(adding: 0)
-            result = Self.withNamesInUTF8 { library.next_header(reader, &entry) }
+            result = Self.withNamesInUTF8 { library.archive_read_next_header(reader, &entry) }
             if result == ARCHIVE_RETRY { damage = damage ?? failure }
         }
         if result == ARCHIVE_EOF { return nil }
         guard result == ARCHIVE_OK || result == ARCHIVE_WARN, let entry else { throw failure }
-        let size = Int(library.size(entry))
+        let size = Int(library.archive_entry_size(entry))
         try checkSize(adding: size)
         let name = Self.withNamesInUTF8 {
-            library.pathname(entry).map {
+            library.archive_entry_pathname(entry).map {
                 EntryName.decoded(Array(UnsafeRawBufferPointer(start: $0, count: strlen($0))))
             }
         }
-        let type: mode_t = library.filetype(entry) & S_IFMT
+        let type: mode_t = library.archive_entry_filetype(entry) & S_IFMT
         return Entry(name: name ?? "?", isFile: type == S_IFREG, isFolder: type == S_IFDIR, sizeBytes: size)
     }
 
     private func checkSize(adding size: Int) throws(ReadError) {
-        guard size >= 0, size <= Self.maxBytes - Int(library.filter_bytes(reader, 0)) else {
+        guard size >= 0, size <= Self.maxBytes - Int(library.archive_filter_bytes(reader, 0)) else {
             throw ReadError(reason: "it holds more than \(Self.maxBytes >> 30) GiB")
         }
     }
@@ -103,7 +104,7 @@ package final class Archive {
         var bytes: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: min(count, 1 << 16))
         while bytes.count < count {
-            let length = library.read_data(reader, &piece, min(piece.count, count - bytes.count))
+            let length = library.archive_read_data(reader, &piece, min(piece.count, count - bytes.count))
             guard length >= 0 else { throw failure }
             if length == 0 { break }
             bytes += piece[..<length]
@@ -112,12 +113,12 @@ package final class Archive {
     }
 
     private var failure: ReadError {
-        let text = library.error_string(reader).map { String(cString: $0) } ?? "it is damaged"
+        let text = library.archive_error_string(reader).map { String(cString: $0) } ?? "it is damaged"
         return ReadError(reason: text)
     }
 
     /// Nil where libarchive is not installed.
-    private static let library: shardlab_archive_library? = {
+    static let library: shardlab_archive_library? = {
         var library = shardlab_archive_library()
         return shardlab_archive_load(&library) ? library : nil
     }()

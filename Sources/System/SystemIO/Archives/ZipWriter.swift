@@ -1,3 +1,4 @@
+import CArchive
 import Foundation
 
 /// Writes a zip archive in memory, with libarchive.
@@ -7,7 +8,7 @@ package final class ZipWriter {
         case failed(reason: String)
     }
 
-    private let library: Library
+    private let library: shardlab_archive_library
     private let writer: OpaquePointer
     private let output = Output()
 
@@ -17,46 +18,48 @@ package final class ZipWriter {
 
     /// The archive with the files that `fill` adds.
     package static func archive(_ fill: (ZipWriter) throws -> Void) throws -> [UInt8] {
-        try archive(with: Library.installed, fill)
+        try archive(with: Archive.library, fill)
     }
 
-    static func archive(with library: Library?, _ fill: (ZipWriter) throws -> Void) throws -> [UInt8] {
+    static func archive(with library: shardlab_archive_library?, _ fill: (ZipWriter) throws -> Void) throws -> [UInt8] {
         guard let library else { throw Failure.libraryMissing }
         let zip = try ZipWriter(library)
         try fill(zip)
-        try zip.check(library.close(zip.writer))
+        try zip.check(library.archive_write_close(zip.writer))
         return zip.output.bytes
     }
 
-    private init(_ library: Library) throws {
-        guard let writer = library.new() else { throw Failure.failed(reason: "out of memory") }
+    private init(_ library: shardlab_archive_library) throws {
+        guard let writer = library.archive_write_new() else { throw Failure.failed(reason: "out of memory") }
         (self.library, self.writer) = (library, writer)
-        try check(library.setZipFormat(writer))
+        try check(library.archive_write_set_format_zip(writer))
         // Otherwise the archive is padded for a tape drive.
-        try check(library.setBytesPerBlock(writer, 0))
-        let append: Library.WriteCallback = { _, output, bytes, count in
+        try check(library.archive_write_set_bytes_per_block(writer, 0))
+        let append: @convention(c) (OpaquePointer?, UnsafeMutableRawPointer?, UnsafeRawPointer?, Int) -> Int = {
+            _, output, bytes, count in
+            guard let output else { return -1 }
             Unmanaged<Output>.fromOpaque(output).takeUnretainedValue().bytes += UnsafeRawBufferPointer(
                 start: bytes, count: count)
             return count
         }
-        try check(library.open(writer, Unmanaged.passUnretained(output).toOpaque(), nil, append, nil))
+        try check(library.archive_write_open(writer, Unmanaged.passUnretained(output).toOpaque(), nil, append, nil))
     }
 
-    deinit { _ = library.free(writer) }
+    deinit { _ = library.archive_write_free(writer) }
 
     /// Without `isDated` the entry has no time, so that the same files always give the same archive.
     package func add(_ name: String, _ content: [UInt8], isDated: Bool = true) throws {
-        guard let entry = library.newEntry() else { throw Failure.failed(reason: "out of memory") }
-        defer { library.freeEntry(entry) }
-        library.setMode(entry, S_IFREG | 0o644)
-        library.setSize(entry, Int64(content.count))
-        if isDated { library.setModified(entry, time(nil), 0) }
+        guard let entry = library.archive_entry_new() else { throw Failure.failed(reason: "out of memory") }
+        defer { library.archive_entry_free(entry) }
+        library.archive_entry_set_mode(entry, S_IFREG | 0o644)
+        library.archive_entry_set_size(entry, Int64(content.count))
+        if isDated { library.archive_entry_set_mtime(entry, time(nil), 0) }
         let status: Int32 = Archive.withNamesInUTF8 {
-            library.setName(entry, name)
-            return library.writeHeader(writer, entry)
+            library.archive_entry_copy_pathname(entry, name)
+            return library.archive_write_header(writer, entry)
         }
         try check(status)
-        guard library.writeData(writer, content, content.count) == content.count else { throw failure }
+        guard library.archive_write_data(writer, content, content.count) == content.count else { throw failure }
     }
 
     private func check(_ status: Int32) throws {
@@ -64,59 +67,6 @@ package final class ZipWriter {
     }
 
     private var failure: Failure {
-        .failed(reason: library.errorString(writer).map { String(cString: $0) } ?? "unknown error")
-    }
-}
-
-extension ZipWriter {
-    /// The functions of libarchive's writer. Like its reader, it is loaded on first use.
-    struct Library: Sendable {
-        typealias Action = @convention(c) (OpaquePointer) -> Int32
-        typealias WriteCallback =
-            @convention(c) (OpaquePointer, UnsafeMutableRawPointer, UnsafeRawPointer?, Int) -> Int
-        typealias Open =
-            @convention(c) (OpaquePointer, UnsafeMutableRawPointer, OpaquePointer?, WriteCallback, OpaquePointer?) ->
-            Int32
-
-        static let installed = try? Library(file: "libarchive.so.13")
-
-        let new: @convention(c) () -> OpaquePointer?
-        let setZipFormat: Action
-        let setBytesPerBlock: @convention(c) (OpaquePointer, Int32) -> Int32
-        let open: Open
-        let writeHeader: @convention(c) (OpaquePointer, OpaquePointer) -> Int32
-        let writeData: @convention(c) (OpaquePointer, UnsafeRawPointer?, Int) -> Int
-        let close: Action
-        let free: Action
-        let errorString: @convention(c) (OpaquePointer) -> UnsafePointer<CChar>?
-        let newEntry: @convention(c) () -> OpaquePointer?
-        let setName: @convention(c) (OpaquePointer, UnsafePointer<CChar>) -> Void
-        let setMode: @convention(c) (OpaquePointer, mode_t) -> Void
-        let setSize: @convention(c) (OpaquePointer, Int64) -> Void
-        let setModified: @convention(c) (OpaquePointer, time_t, Int) -> Void
-        let freeEntry: @convention(c) (OpaquePointer) -> Void
-
-        init(file: String) throws {
-            guard let handle = dlopen(file, RTLD_NOW | RTLD_LOCAL) else { throw Failure.libraryMissing }
-            func function<Function>(_ name: String) throws -> Function {
-                guard let symbol = dlsym(handle, name) else { throw Failure.libraryMissing }
-                return unsafeBitCast(symbol, to: Function.self)
-            }
-            new = try function("archive_write_new")
-            setZipFormat = try function("archive_write_set_format_zip")
-            setBytesPerBlock = try function("archive_write_set_bytes_per_block")
-            open = try function("archive_write_open")
-            writeHeader = try function("archive_write_header")
-            writeData = try function("archive_write_data")
-            close = try function("archive_write_close")
-            free = try function("archive_write_free")
-            errorString = try function("archive_error_string")
-            newEntry = try function("archive_entry_new")
-            setName = try function("archive_entry_copy_pathname")
-            setMode = try function("archive_entry_set_mode")
-            setSize = try function("archive_entry_set_size")
-            setModified = try function("archive_entry_set_mtime")
-            freeEntry = try function("archive_entry_free")
-        }
+        .failed(reason: library.archive_error_string(writer).map { String(cString: $0) } ?? "unknown error")
     }
 }
