@@ -74,8 +74,6 @@ package final class Workspace: Sendable {
         return Workspace(next, exchanges: exchanges, playable: newPlayable ?? (isOutdated ? nil : playable))
     }
 
-    var hasRefusedLastInput: Bool { session.journal.lines.last?.record.refused == true }
-
     /// Estimated.
     var heldBytes: Int { session.heldBytes + exchanges.reduce(0) { $0 + $1.heldBytes } }
 }
