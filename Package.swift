@@ -135,7 +135,7 @@ let package = Package(
         classes.module("SQLDatabase", ["CPostgres"]),
         classes.module("Storage", ["LabEngine", "SQLDatabase", "CSQLite", grdb, sqlite]),
         classes.module("Classroom", ["LabLibrary", "LTI"]),
-        classes.module("LTI", ["Hashing", "COpenSSL", "CCurl"]),
+        classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"]),
         classes.module("Grading", ["Classroom", "LabViews"]),
         classes.tests("SQLDatabaseTests", ["SQLDatabase"]),
         classes.tests("StorageTests", ["Storage", grdb]),

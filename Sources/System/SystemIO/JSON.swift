@@ -1,6 +1,6 @@
 package import Foundation
 
-/// A JSON value. Platforms differ in which fields they send and with which types, so reading one never fails.
+/// A JSON value. Reading a field never fails, because LTI platforms differ in which they send and with which types.
 package enum JSON: Sendable, Hashable {
     case null
     case bool(Bool)

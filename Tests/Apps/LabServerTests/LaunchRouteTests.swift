@@ -4,6 +4,7 @@ import HTTPTypes
 import LTI
 import LabHosting
 import Storage
+import SystemIO
 import Testing
 
 @testable import LabServer

@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import LTI
 import Storage
+import SystemIO
 import Testing
 
 @Suite("People and classes from a platform")

@@ -5,6 +5,7 @@ import Hummingbird
 import LTI
 import LabHosting
 import Storage
+import SystemIO
 
 /// The routes that learning platforms use. An `LTIError` that one of them throws is shown and logged as a refusal.
 struct LTIRoutes: Sendable {

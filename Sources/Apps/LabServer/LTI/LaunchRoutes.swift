@@ -4,6 +4,7 @@ import Hummingbird
 import LTI
 import LabHosting
 import Storage
+import SystemIO
 
 /// The second step of a launch: verifies the platform's token, and signs the person in.
 struct LaunchRoutes: Sendable {

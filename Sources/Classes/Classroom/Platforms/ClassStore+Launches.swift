@@ -1,6 +1,7 @@
 package import LTI
 import SQLDatabase
 package import Storage
+import SystemIO
 
 /// Who has launched, and into which class.
 package struct AcceptedLaunch: Sendable {

@@ -1,3 +1,5 @@
+import SystemIO
+
 /// A link to a lab that a platform adds to its course.
 package struct DeepLink: Sendable, Hashable {
     static let type: JSON = "ltiResourceLink"

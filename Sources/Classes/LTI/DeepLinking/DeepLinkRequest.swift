@@ -1,3 +1,5 @@
+package import SystemIO
+
 /// A platform's request to choose content, and the response to it.
 package struct DeepLinkRequest: Sendable {
     private static let claimPrefix = "https://purl.imsglobal.org/spec/lti-dl/claim/"

@@ -1,5 +1,6 @@
 import CCurl
 package import Foundation
+package import SystemIO
 
 /// Sends requests through libcurl, only to the given origins. It blocks, and does not follow redirects.
 package struct HTTPClient: Sendable {

@@ -1,3 +1,5 @@
+package import SystemIO
+
 extension Launch {
     /// How far a platform's clock may differ from ours.
     package static let maxSkewSeconds: Int64 = 5 * 60

@@ -1,3 +1,5 @@
+package import SystemIO
+
 /// The claims of a launch that has been verified.
 package struct Launch: Sendable {
     package enum Message: String, Sendable {

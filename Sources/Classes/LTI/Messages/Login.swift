@@ -1,3 +1,5 @@
+import SystemIO
+
 /// A login that is waiting for its launch. It is sent as the signed `state`, so starting one stores nothing.
 package struct Login: Sendable {
     /// Long enough to sign in to the platform in between.

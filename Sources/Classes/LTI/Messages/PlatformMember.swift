@@ -1,3 +1,5 @@
+package import SystemIO
+
 /// A person in a platform's course, from a launch or from the roster.
 package struct PlatformMember: Sendable, Hashable {
     /// The platform's opaque id for the person.

@@ -1,4 +1,5 @@
 import Foundation
+import SystemIO
 
 /// Registers ShardLab with a platform by LTI Dynamic Registration. It blocks.
 package struct DynamicRegistration: Sendable {

@@ -1,3 +1,5 @@
+package import SystemIO
+
 /// How ShardLab describes itself to a platform.
 package struct ToolConfiguration: Sendable {
     static let claim = "https://purl.imsglobal.org/spec/lti-tool-configuration"

@@ -1,4 +1,5 @@
 import Foundation
+import SystemIO
 
 /// A column of a platform's gradebook.
 package struct LineItem: Sendable, Hashable {

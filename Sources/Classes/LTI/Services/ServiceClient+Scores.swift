@@ -1,4 +1,5 @@
 import Foundation
+import SystemIO
 
 /// Points out of a maximum. A platform scales them to its column.
 package struct Score: Sendable, Hashable {

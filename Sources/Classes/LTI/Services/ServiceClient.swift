@@ -1,5 +1,6 @@
 package import Foundation
 import Synchronization
+import SystemIO
 
 /// Calls the services of one platform, and caches its access tokens. Its methods block.
 package final class ServiceClient: Sendable {

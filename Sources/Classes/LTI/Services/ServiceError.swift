@@ -1,4 +1,5 @@
 import Foundation
+import SystemIO
 
 /// Why a request to a platform's service failed.
 package struct ServiceError: Error, Sendable, Hashable, CustomStringConvertible {

@@ -1,3 +1,5 @@
+import SystemIO
+
 /// A permission that a platform's administrator can grant or withhold.
 package enum ServiceScope: String, Sendable, CaseIterable {
     case lineItems = "https://purl.imsglobal.org/spec/lti-ags/scope/lineitem"

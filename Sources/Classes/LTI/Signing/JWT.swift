@@ -1,4 +1,5 @@
 import Foundation
+package import SystemIO
 
 /// A JSON Web Token whose signature has not been checked yet.
 package struct JWT: Sendable {

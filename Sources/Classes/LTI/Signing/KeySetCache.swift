@@ -1,3 +1,5 @@
+package import SystemIO
+
 /// The public keys of platforms. Launches that need the same key set at the same time share one request.
 package actor KeySetCache {
     package typealias Fetch = @Sendable (LearningPlatform) async throws -> JSON

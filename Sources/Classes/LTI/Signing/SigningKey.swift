@@ -1,5 +1,6 @@
 package import Foundation
 import Hashing
+package import SystemIO
 
 /// The private key with which the server signs its messages to platforms.
 package struct SigningKey: Sendable {

@@ -1,5 +1,6 @@
 import Foundation
 import Hashing
+package import SystemIO
 
 /// Signs values that pass through a browser and come back, so that nothing has to be stored in between.
 package struct TicketSigner: Sendable, Hashable {

@@ -1,7 +1,8 @@
 import LabFormat
+import SystemIO
 
 /// The keywords of a JSON Schema.
-typealias Keywords = [String: JSONValue]
+typealias Keywords = [String: JSON]
 
 extension KeySet {
     var schema: Keywords {
@@ -28,13 +29,19 @@ extension KeySet {
         return schema
     }
 
-    private static func requiring(_ key: String) -> JSONValue { .object(["required": .strings([key])]) }
+    private static func requiring(_ key: String) -> JSON { .object(["required": .strings([key])]) }
 
     /// Requires a key unless its flag is true.
-    private static func condition(_ key: YAMLKey) -> JSONValue? {
+    private static func condition(_ key: YAMLKey) -> JSON? {
         guard let flag = key.optionalIf else { return nil }
-        let isTrue: JSONValue = .object(["enum": .array([.bool(true), .string("true")])])
-        let isSet: JSONValue = .object(["required": .strings([flag]), "properties": .object([flag: isTrue])])
+        let isTrue: JSON = .object(["enum": .array([.bool(true), .string("true")])])
+        let isSet: JSON = .object(["required": .strings([flag]), "properties": .object([flag: isTrue])])
         return .object(["if": isSet, "else": requiring(key.name)])
     }
+}
+
+extension JSON {
+    static func strings(_ texts: [String]) -> JSON { .array(texts.map(JSON.string)) }
+
+    static func count(_ number: some BinaryInteger) -> JSON { .number(Double(number)) }
 }

@@ -1,4 +1,5 @@
 import LabFormat
+package import SystemIO
 
 /// JSON Schema for front matter and YAML blocks, generated from the declarations of their keys.
 ///
@@ -17,13 +18,13 @@ package enum LabSchema {
     package static var names: [String] { kinds.map(\.name) }
 
     /// The schema of one kind; nil for an unknown name.
-    package static func schema(of name: String) -> JSONValue? {
+    package static func schema(of name: String) -> JSON? {
         kinds.first { $0.name == name }.map { document(definition(of: $0)) }
     }
 
     /// Accepts every kind, and has each one under `definitions`.
-    package static var all: JSONValue {
-        let definitions: [(String, JSONValue)] = kinds.map { ($0.name, .object(definition(of: $0))) }
+    package static var all: JSON {
+        let definitions: [(String, JSON)] = kinds.map { ($0.name, .object(definition(of: $0))) }
         return document([
             "title": .string("The YAML of ShardLab's labs, courses and enhancement files"),
             "anyOf": .array(names.map { .object(["$ref": .string("#/definitions/\($0)")]) }),
@@ -37,7 +38,7 @@ package enum LabSchema {
         return schema
     }
 
-    private static func document(_ keywords: Keywords) -> JSONValue {
+    private static func document(_ keywords: Keywords) -> JSON {
         var schema = keywords
         schema["$schema"] = .string("http://json-schema.org/draft-07/schema#")
         return .object(schema)

@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabFormat
 import Scenes
+import SystemIO
 
 extension ValueKind {
     /// Lint reads every scalar as text, while other YAML parsers give it a type. So a text may be any scalar, as in
@@ -17,13 +18,13 @@ extension ValueKind {
             Self.scalar("integer", orString: "^(0|[1-9][0-9]*)$")
                 .adding("minimum", .count(range.lowerBound)).adding("maximum", .count(range.upperBound))
         case .integer(let low):
-            Self.scalar("integer", orString: "^[-+]?[0-9]+$").adding("minimum", low.map(JSONValue.integer))
+            Self.scalar("integer", orString: "^[-+]?[0-9]+$").adding("minimum", low.map(JSON.count))
         case .number(let low):
             Self.scalar("number", orString: #"^[-+]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+)?$"#)
                 .adding("minimum", .number(low))
         case .flag: Self.scalar("boolean", orString: "^(true|false)$")
         case .choice(let words):
-            ["enum": .array(words.compactMap { Int64($0).map(JSONValue.integer) } + words.map(JSONValue.string))]
+            ["enum": .array(words.compactMap { Int64($0).map(JSON.count) } + words.map(JSON.string))]
         case .list(let element, let count):
             Self.typed("array").adding("items", .object(element.schema))
                 .adding("minItems", .count(count?.lowerBound ?? 1))
@@ -56,11 +57,11 @@ extension ValueKind {
 
     private static func typed(_ type: String) -> Keywords { ["type": .string(type)] }
 
-    private static func any(of schemas: [Keywords]) -> Keywords { ["anyOf": .array(schemas.map(JSONValue.object))] }
+    private static func any(of schemas: [Keywords]) -> Keywords { ["anyOf": .array(schemas.map(JSON.object))] }
 }
 
 extension Keywords {
-    fileprivate func adding(_ keyword: String, _ value: JSONValue?) -> Keywords {
+    fileprivate func adding(_ keyword: String, _ value: JSON?) -> Keywords {
         var keywords = self
         keywords[keyword] = value
         return keywords

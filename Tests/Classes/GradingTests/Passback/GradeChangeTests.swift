@@ -4,6 +4,7 @@ import LTI
 import LabEngine
 import Storage
 import Synchronization
+import SystemIO
 import Testing
 
 @Suite("Every change of a grade reaches the platform")

@@ -8,6 +8,7 @@ import LabLibrary
 import SQLDatabase
 import Storage
 import Synchronization
+import SystemIO
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import Foundation
 import LTI
 import Storage
 import Synchronization
+import SystemIO
 import Testing
 
 @Suite("The roster comes from the platform")

@@ -1,6 +1,7 @@
 import Foundation
 import LTI
 import Synchronization
+import SystemIO
 
 /// The services of Canvas, Moodle or Open edX, as far as they differ in what they accept. It has its own clock.
 final class SimulatedPlatform: Sendable {

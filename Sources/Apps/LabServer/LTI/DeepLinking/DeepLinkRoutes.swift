@@ -6,6 +6,7 @@ import LabFormat
 import LabHosting
 import LabViews
 import Storage
+import SystemIO
 
 /// Deep linking: shows an instructor the labs, and returns links to the chosen ones to the platform.
 struct DeepLinkRoutes: Sendable {

@@ -2,6 +2,7 @@ import Classroom
 import Hummingbird
 import LTI
 import Storage
+import SystemIO
 
 /// A deep linking request that an instructor has yet to answer.
 ///

@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import LTI
 import LabViews
+import SystemIO
 
 /// The administrator's list of learning platforms, and what is needed to register one.
 struct PlatformsPage {
