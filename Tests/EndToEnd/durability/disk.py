@@ -2,6 +2,7 @@
 
 import collections
 import dataclasses
+import itertools
 import random
 from pathlib import Path
 
@@ -116,5 +117,5 @@ def split(write: Operation) -> list[Operation]:
     borders = [start, *range(start - start % SECTOR + SECTOR, end, SECTOR), end]
     return [
         dataclasses.replace(write, position=first, data=write.data[first - start:last - start])
-        for first, last in zip(borders, borders[1:])
+        for first, last in itertools.pairwise(borders)
     ]

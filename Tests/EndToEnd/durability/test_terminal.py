@@ -1,57 +1,62 @@
-"""A program that is killed with SIGKILL has stored every input that it acknowledged."""
+"""`shardlab run` stores every input that it acknowledges."""
 
 import concurrent.futures
+import contextlib
 import os
-import random
 import signal
+import subprocess
 import time
-from pathlib import Path
 
-from program import LIST_STORED, Program, acknowledged, insert, lost, stored
+import pytest
 
-DATA_FOLDERS = 20
-KILLS_PER_FOLDER = 10
+from .rounds import rounds
+from .terminal import LIST_STORED, acknowledged, arguments, inserts, listed, stored
+
+LEARNERS = 40
+KILLS = 10
 INPUTS = 12
 START_SECONDS = 0.1
 INPUT_SECONDS = 0.01
 
 
-def prove(program: Program, generator: random.Random) -> tuple[str, list[str]]:
-    seeds = [generator.getrandbits(32) for _ in range(DATA_FOLDERS)]
+@pytest.mark.quick
+def test_concurrent_learners_share_a_data_folder(program, data):
+    def type_all(learner):
+        items = [f"{learner}-{number}" for number in range(10)]
+        assert acknowledged(program.output(*arguments(data, learner), input=inserts(items))) == set(items)
 
-    def prove_folder(number: int) -> str | None:
-        failure = kill_repeatedly(program, program.folder / f"data{number}", random.Random(seeds[number]))
-        return failure and f"data folder {number}, {failure}"
-
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        failures = list(filter(None, pool.map(prove_folder, range(DATA_FOLDERS))))
-    return f"{DATA_FOLDERS * KILLS_PER_FOLDER} kills", failures
+    with concurrent.futures.ThreadPoolExecutor(LEARNERS) as pool:
+        list(pool.map(type_all, [f"learner{number}" for number in range(LEARNERS)]))
 
 
-def kill_repeatedly(program: Program, data: Path, generator: random.Random) -> str | None:
-    """Each run lists what is stored before it inserts more, so that it checks the runs before it."""
+@rounds(quick=3, sampled=10, full=20)
+def test_kills_lose_no_acknowledged_input(program, data, rng, _round):
     expected = set()
-    for kill in range(KILLS_PER_FOLDER):
-        status, output = run_and_kill(program, data, [f"{kill}-{number}" for number in range(INPUTS)], generator)
-        if status != -signal.SIGKILL:
-            return f"kill {kill}: the program had ended with exit code {status}: {output.strip()[-300:]}"
-        found = stored(output)
-        if found is not None and (failure := lost(expected, found)):
-            return f"before kill {kill}: {failure}"
+    for kill in range(KILLS):
+        output = run_and_kill(program, data, [f"{kill}-{number}" for number in range(INPUTS)], rng)
+        # Each run lists what is stored before it inserts more, and so checks the runs before it.
+        if (found := listed(output)) is not None:
+            assert expected <= found, f"before kill {kill}"
         expected |= acknowledged(output)
-    failure = program.missing(data, expected)
-    return failure and f"after the last kill: {failure}"
+    assert expected <= stored(program, data)
 
 
-def run_and_kill(program: Program, data: Path, items: list[str], generator: random.Random) -> tuple[int, str]:
-    """Kills the program while it starts, or a little after a random number of answers."""
-    answers = generator.choice([0, generator.randrange(1, INPUTS)])
-    pause = generator.uniform(0, INPUT_SECONDS if answers else START_SECONDS)
+def run_and_kill(program, data, items, rng):
+    """Kills the program while it starts, or shortly after a random number of results. Returns its output."""
+    results = rng.choice([0, rng.randrange(1, INPUTS)])
+    pause = rng.uniform(0, INPUT_SECONDS if results else START_SECONDS)
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     output = ""
-    with program.running(data, [LIST_STORED] + [insert(item) for item in items]) as process:
-        while len(acknowledged(output)) < answers and (line := process.stdout.readline()):
-            output += line
-        time.sleep(pause)
-        process.kill()
+    with program.start(*arguments(data), errors="replace", **pipes) as process:
+        try:
+            # If the program has already ended, its exit code shows that.
+            with contextlib.suppress(BrokenPipeError):
+                os.write(process.stdin.fileno(), f"{LIST_STORED}\n{inserts(items)}".encode())
+            while len(acknowledged(output)) < results and (line := process.stdout.readline()):
+                output += line
+            time.sleep(pause)
+        finally:
+            process.kill()
         output += process.stdout.read()
-        return process.wait(), output
+    assert process.returncode == -signal.SIGKILL, output
+    return output

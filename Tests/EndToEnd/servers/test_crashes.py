@@ -1,58 +1,44 @@
-"""After SIGKILL of servers and of PostgreSQL, every acknowledged input is there exactly once."""
+"""After SIGKILL of servers and of PostgreSQL, every acknowledged input is stored exactly once."""
 
-import collections
-import random
+import signal
 import time
 
-from cluster import Cluster, crash
-from hosted import expect, wait_until, working
-from people import PersistentPerson, one_in_each_place
-from postgres import Postgres
-from program import Program
+import pytest
+from support.learners import working
 
-KILLS = 200
-SAMPLED_KILLS = 10
-KILLS_PER_GROUP = 10
-VICTIMS = ["one server", "one server", "both servers", "PostgreSQL", "PostgreSQL"]
+from .deployment import Deployment
+from .people import PersistentPerson, one_in_each_place
+
+VICTIMS = ["one server", "one server", "both servers", "PostgreSQL", "PostgreSQL"] * 2
 INPUT_SECONDS = 0.02
 COUNT_LINES = """
     SELECT count(*) FROM line JOIN attempt ON attempt.id = line.attempt JOIN learner ON learner.id = attempt.learner
     WHERE learner.name = '{name}'"""
 
 
-def prove(program: Program, postgres: Postgres, generator: random.Random) -> str:
-    kills, inputs = collections.Counter(), 0
-    with Cluster(program, postgres, SHARDLAB_INTERVAL="100ms") as cluster:
-        for group in range((KILLS if program.is_thorough else SAMPLED_KILLS) // KILLS_PER_GROUP):
+@pytest.mark.timeout(1500)
+def test_kills_lose_no_acknowledged_input(program, own_postgres, rng, sample):
+    with Deployment(program, own_postgres, SHARDLAB_INTERVAL="100ms") as deployment:
+        for group in range(sample(1, 20)):
             # New learners keep the replays short.
-            learners = one_in_each_place(cluster, f"Learner {group}", PersistentPerson)
-            victims = VICTIMS * (KILLS_PER_GROUP // len(VICTIMS))
-            generator.shuffle(victims)
-            with working(learners) as errors:
-                for victim in victims:
-                    wanted = generator.randrange(1, 8) + sum(learner.acknowledged for learner in learners)
-                    wait_until(
-                        lambda: errors or sum(learner.acknowledged for learner in learners) >= wanted,
-                        "the learners get no answers")
-                    time.sleep(generator.uniform(0, INPUT_SECONDS))
-                    kill_and_restart(cluster, victim, generator)
-                    kills[victim] += 1
-            inputs += sum(learner.acknowledged for learner in learners)
+            learners = one_in_each_place(deployment, f"Learner {group}", PersistentPerson)
+            with working(learners) as wait_for_inputs:
+                for victim in rng.sample(VICTIMS, len(VICTIMS)):
+                    wait_for_inputs(rng.randrange(1, 3))
+                    time.sleep(rng.uniform(0, INPUT_SECONDS))
+                    kill_and_restart(deployment, victim, rng)
             # A server may still have an input in memory that the database has lost.
-            stored = cluster.query(COUNT_LINES.format(name=learners[0].name))
-            expect(stored == [str(learners[0].inputs)], f"{learners[0].inputs} inputs have left {stored} lines")
-    return f"{kills.total()} kills ({', '.join(f'{n} of {name}' for name, n in sorted(kills.items()))}), {inputs} inputs"
+            assert deployment.query(COUNT_LINES.format(name=learners[0].name)) == [str(learners[0].inputs)]
 
 
-def kill_and_restart(cluster: Cluster, victim: str, generator: random.Random):
+def kill_and_restart(deployment, victim, rng):
     if victim == "PostgreSQL":
-        crash(cluster.postgres)
-        cluster.postgres.start()
+        deployment.postgres.crash()
+        deployment.postgres.start()
         return
-    nodes = cluster.nodes if victim == "both servers" else [generator.choice(cluster.nodes)]
+    nodes = deployment.nodes if victim == "both servers" else [rng.choice(deployment.nodes)]
     for node in nodes:
-        expect(node.process.poll() is None, f"{node.name} has ended by itself: {node.log.read_text()[-400:]}")
-        node.kill()
+        assert node.stop(signal.SIGKILL) == -signal.SIGKILL, f"{node.name} had already exited: {node.log[-400:]}"
     for node in nodes:
         node.start()
     for node in nodes:

@@ -2,135 +2,125 @@
 
 import concurrent.futures
 import io
-import random
 import zipfile
 
-from cluster import Cluster
-from hosted import LAB, expect, message, wait_until
-from isolation import RUNAWAY
-from people import Person, administrator
-from postgres import Postgres
-from program import LAB as LAB_TEXT
-from program import Program
+import pytest
+from support.learners import LAB_PATH, LAB_TEXT, RUNAWAY, write_lab
+from support.program import Program
+from support.waiting import eventually
 
-CHECK = """
-```check points=4 "An item"
-db.kept.countDocuments() == 1   // There is no item.
-```
-
-```shell solution
-db.kept.insertOne({ _id: 1 })
-```
-"""
+from .deployment import Deployment
+from .people import Person, administrator
 
 
-def prove(program: Program, postgres: Postgres, _: random.Random) -> str:
-    features = [joining, dashboard, copy, stop, playback, role_change, pack_upload, signing_out]
-    with Cluster(program, postgres) as cluster:
-        instructor = administrator(cluster)
-        (code,) = cluster.query("SELECT code FROM class")
-        for feature in features:
-            name = feature.__name__.replace("_", " ").capitalize()
-            feature(cluster, instructor, Person(cluster, f"{name} 01").join(f"/join/{code}"))
-    return ", ".join(feature.__name__.replace("_", " ") for feature in features)
+@pytest.fixture(scope="module")
+def deployment(program_path, postgres, tmp_path_factory):
+    program = Program(program_path, tmp_path_factory.mktemp("features"))
+    write_lab(program.folder)
+    with Deployment(program, postgres) as deployment:
+        yield deployment
 
 
-def twice(person: Person, path: str) -> list[str]:
+@pytest.fixture(scope="module")
+def instructor(deployment):
+    return administrator(deployment)
+
+
+@pytest.fixture
+def learner(deployment):
+    [code] = deployment.query("SELECT code FROM class")
+    [count] = deployment.query("SELECT count(*) FROM learner")
+    return Person(deployment, f"Learner {int(count):02}").join(f"/join/{code}")
+
+
+@pytest.fixture
+def learner_path(deployment, learner):
+    """The instructor's page about the learner."""
+    [person] = deployment.query(f"SELECT person FROM learner WHERE name = '{learner.name}'")
+    return f"/classes/1/people/{person}"
+
+
+def twice(person, path, status=200):
     """The page from each server."""
-    return [person.page(path) for _ in range(2)]
+    return [person.request("GET", path, status=status).text for _ in range(2)]
 
 
-def person_path(cluster: Cluster, person: Person) -> str:
-    return "/classes/1/people/" + cluster.query(f"SELECT person FROM learner WHERE name = '{person.name}'")[0]
-
-
-def joining(cluster: Cluster, instructor: Person, learner: Person):
-    expect(all(learner.name in page for page in twice(learner, "/account")), "a server does not know the session")
-    expect(all(learner.name in page for page in twice(instructor, "/classes/1/people")), "a newcomer is not listed")
+def test_joining(deployment, instructor, learner):
+    assert all(learner.name in page for page in twice(learner, "/account"))
+    assert all(learner.name in page for page in twice(instructor, "/classes/1/people"))
     for _ in range(2):
-        expect(Person(cluster, "").ask("POST", "/name", {"name": learner.name})[0] == 409, "a name is given twice")
+        Person(deployment, "").post("/name", {"name": learner.name}, status=409)
 
 
-def dashboard(cluster: Cluster, instructor: Person, learner: Person):
+def test_dashboard(instructor, learner, learner_path):
     twice(instructor, "/classes/1")
     learner.insert()
-    learner.post(f"{LAB}/help", text="Where is my item?")
-    wait_until(
+    learner.post(f"{LAB_PATH}/help", {"text": "Where is my item?"})
+    eventually(
         lambda: all("Where is my item?" in page for page in twice(instructor, "/classes/1")),
-        "a dashboard does not show the request for help")
+        "both dashboards to show the request for help")
     for _ in range(2):
         learner.insert()
-        pages = twice(instructor, person_path(cluster, learner) + LAB)
-        expect(all(learner.items[-1] in page for page in pages), "the read-only page lacks the last input")
+        assert all(learner.items[-1] in page for page in twice(instructor, learner_path + LAB_PATH))
 
 
-def copy(cluster: Cluster, _: Person, learner: Person):
+def test_copy_of_a_lab(learner):
     learner.insert()
     learner.press("copy")
     for number in range(3):
-        version = learner.get().partition('name="n" value="')[2].partition('"')[0]
-        learner.get()
+        version = learner.page().partition('name="n" value="')[2].partition('"')[0]
+        learner.page()
         learner.press("line", n=version, line=f'db.kept.insertOne({{ item: "on the copy {number}" }})')
-        expect(all(f"on the copy {number}" in page for page in twice(learner, LAB)), "a server lacks the copy's input")
+        assert all(f"on the copy {number}" in page for page in twice(learner, LAB_PATH))
     learner.press("leave-copy")
-    expect(not any("on the copy 0" in page for page in twice(learner, LAB)), "a server still shows the copy")
-    learner.check()
+    assert not any("on the copy 0" in page for page in twice(learner, LAB_PATH))
+    learner.assert_items_are_stored_once()
 
 
-def stop(cluster: Cluster, _: Person, learner: Person):
+def test_stopping_an_input(deployment, learner):
     learner.insert()
-    runner, stopper = learner.second_window(), learner.second_window()
-    runner.port, stopper.port = (node.port for node in cluster.nodes)
+    runner, stopper = (learner.second_window(node.port) for node in deployment.nodes)
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
-        running = pool.submit(runner.send, "line", line=RUNAWAY)
-        wait_until(
-            lambda: 'data-running=""' not in stopper.get() or running.done(),
-            "the other server does not show that an input is running")
-        status, page = stopper.send("stop")
-        expect(status == 200 and "Stopped" in message(page), f"Stop gets {status}: {message(page)}")
-        expect(running.result()[0] == 409, "the stopped input is acknowledged")
-    expect(learner.evaluate("db.t.countDocuments()") == "0", "something of the stopped input is kept")
-    learner.check()
+        running = pool.submit(runner.press, "line", status=409, line=RUNAWAY)
+        eventually(lambda: stopper.has_running_input() or running.done(), "the other server to show the running input")
+        assert "Stopped" in stopper.press("stop", status=200).message
+        running.result()
+    assert learner.evaluate("db.t.countDocuments()") == "0"
+    learner.assert_items_are_stored_once()
 
 
-def playback(cluster: Cluster, _: Person, learner: Person):
+def test_playback(learner):
     learner.path = "/labs/scale-out/overview"
     for line in ['sh.shardCollection("shard_test.test_coll", { key: 1 })', 'wait("10s")']:
         learner.type(line)
     first, second = twice(learner, f"{learner.path}/film")
-    expect('class="frame"' in first and first == second, "the servers play different frames")
+    assert 'class="frame"' in first
+    assert first == second
 
 
-def role_change(cluster: Cluster, instructor: Person, learner: Person):
+def test_role_change(instructor, learner, learner_path):
     for role, status in [("assistant", 200), ("learner", 403)]:
         twice(learner, "/account")
-        instructor.post(person_path(cluster, learner), do="role", role=role)
-        found = [learner.ask("GET", "/classes/1")[0] for _ in range(2)]
-        expect(found == [status] * 2, f"the dashboard answers a new {role} with {found}")
+        instructor.post(learner_path, {"do": "role", "role": role})
+        twice(learner, "/classes/1", status)
 
 
-def pack_upload(cluster: Cluster, instructor: Person, learner: Person):
+def test_pack_upload(instructor, learner):
     learner.path = "/labs/uploaded/shop"
-    expect([learner.ask("GET", learner.path)[0] for _ in range(2)] == [404] * 2, "the lab exists before its upload")
-    archive = io.BytesIO()
-    with zipfile.ZipFile(archive, "w") as pack:
-        pack.writestr("labs/uploaded/shop.md", LAB_TEXT.replace("points: 0", "points: 4") + CHECK)
-    head = b'--boundary\r\nContent-Disposition: form-data; name="pack"; filename="uploaded.zip"\r\n\r\n'
-    status, page = instructor.request(
-        "POST", "/classes/1/packs", head + archive.getvalue() + b"\r\n--boundary--\r\n",
-        {"Content-Type": "multipart/form-data; boundary=boundary"})
-    expect(status == 303, f"the upload gets {status}: {message(page)}")
-    path = instructor.headers["Location"]
-    wait_until(lambda: instructor.page(f"{path}/progress") == "", "the pack is not checked")
-    expect(all(">Available<" in page for page in twice(instructor, path)), "the pack is not accepted")
+    twice(learner, learner.path, status=404)
+    with zipfile.ZipFile(pack := io.BytesIO(), "w") as archive:
+        archive.writestr("labs/uploaded/shop.md", LAB_TEXT)
+    path = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", pack.getvalue()).headers["Location"]
+    eventually(lambda: instructor.get(f"{path}/progress") == "", "the check of the pack")
+    assert all(">Available<" in page for page in twice(instructor, path))
     learner.insert()
     learner.insert()
-    learner.check()
+    learner.assert_items_are_stored_once()
 
 
-def signing_out(cluster: Cluster, _: Person, learner: Person):
+def test_signing_out(learner):
     twice(learner, "/account")
     cookies = dict(learner.cookies)
     learner.post("/sign-out")
     learner.cookies = cookies
-    expect([learner.ask("GET", "/account")[0] for _ in range(2)] == [401] * 2, "an ended session works on a server")
+    twice(learner, "/account", status=401)

@@ -1,84 +1,103 @@
 """While the database is down or hangs, servers report it, and they recover automatically."""
 
 import concurrent.futures
-import random
 import signal
 
-from cluster import Cluster, Node, crash, get, signal_postgres
-from hosted import LAB, expect, message, wait_until
-from metrics import scrape
-from people import Person, administrator
-from postgres import PASSWORD, Postgres
-from program import LIMIT_SECONDS, Program
+import pytest
+from support.learners import LAB_PATH
+from support.postgres import PASSWORD
+from support.waiting import TIMEOUT, eventually
+
+from .deployment import Deployment, Node, get
+from .metrics import scrape
+from .people import Person, administrator
 
 # More than the number of query threads in a server.
 BLOCKED_REQUESTS = 100
 LOGGED = ["The database is not responding.", "The database is responding again."]
 
 
-def prove(program: Program, postgres: Postgres, _: random.Random) -> str:
-    with Cluster(program, postgres) as cluster:
-        learner, instructor = Person(cluster, "Learner 01").join(), administrator(cluster)
-        learner.insert()
-        learner.insert()
-        crash(postgres)
+@pytest.fixture
+def deployment(program, own_postgres):
+    with Deployment(program, own_postgres) as deployment:
+        yield deployment
+
+
+@pytest.fixture
+def learner(deployment):
+    """Has an open attempt on each server."""
+    learner = Person(deployment, "Learner 01").join()
+    learner.insert()
+    learner.insert()
+    return learner
+
+
+def test_database_is_down(deployment, learner):
+    instructor = administrator(deployment)
+    deployment.postgres.crash()
+    try:
+        assert_healthy_but_not_ready(deployment)
+        assert_requests_are_refused(deployment, learner, instructor)
+        assert_new_server_exits(deployment)
+        # Its replacement cannot start until the database is back.
+        deployment.nodes[0].kill_worker()
+        get(deployment.nodes[0].port, f"{LAB_PATH}/thumbnail.svg")
+    finally:
+        deployment.postgres.start()
+    assert_recovery(deployment, learner)
+
+
+def test_database_hangs(deployment, learner):
+    with concurrent.futures.ThreadPoolExecutor(BLOCKED_REQUESTS) as pool:
+        deployment.postgres.signal_all(signal.SIGSTOP)
         try:
-            while_down(cluster, learner, instructor)
+            blocked = [pool.submit(get, deployment.nodes[0].port, "/health") for _ in range(BLOCKED_REQUESTS)]
+            assert_healthy_but_not_ready(deployment)
         finally:
-            postgres.start()
-        recover(cluster, learner)
-
-        with concurrent.futures.ThreadPoolExecutor(BLOCKED_REQUESTS) as pool:
-            signal_postgres(postgres, signal.SIGSTOP)
-            try:
-                blocked = [pool.submit(get, cluster.nodes[0].port, "/health") for _ in range(BLOCKED_REQUESTS)]
-                expect_not_ready(cluster)
-            finally:
-                signal_postgres(postgres, signal.SIGCONT)
-        expect({request.result()[0] for request in blocked} <= {200, 503}, "a request that had to wait has failed")
-        recover(cluster, learner)
-    return "a database that is down, and one that hangs"
+            deployment.postgres.signal_all(signal.SIGCONT)
+    assert {request.result()[0] for request in blocked} <= {200, 503}
+    assert_recovery(deployment, learner)
 
 
-def expect_not_ready(cluster: Cluster):
-    for node in cluster.nodes:
-        wait_until(
-            lambda: get(node.port, "/readyz") == (503, "not ready: the database is not responding\n"),
-            f"{node.name} is ready without its database")
-        expect(get(node.port, "/healthz") == (200, "ok\n"), f"{node.name} is not healthy")
-        expect(scrape(node)["shardlab_store_up"] == 0, "the metrics say that the database is up")
+def assert_healthy_but_not_ready(deployment):
+    for node in deployment.nodes:
+        eventually(
+            lambda node=node: get(node.port, "/readyz") == (503, "not ready: the database is not responding\n"),
+            f"{node.name} to notice the outage")
+        assert get(node.port, "/healthz") == (200, "ok\n")
+        assert scrape(node)["shardlab_store_up"] == 0
 
 
-def while_down(cluster: Cluster, learner: Person, instructor: Person):
-    expect_not_ready(cluster)
-    wait_until(lambda: "backend 'ready' has no server" in cluster.proxy_log.read_text(), "HAProxy notices nothing")
-    form = {"do": "line", "n": learner.version, "line": 'db.kept.insertOne({ item: "refused" })'}
-    for person, method, path, fields in [
-        (learner, "GET", LAB, None), (learner, "POST", LAB, form), (instructor, "GET", "/classes/1", None),
-        (Person(cluster, "Visitor"), "POST", "/name", {"name": "Visitor"}), (learner, "GET", "/health", None),
+def assert_requests_are_refused(deployment, learner, instructor):
+    eventually(lambda: "backend 'ready' has no server" in deployment.proxy_log.read_text(), "HAProxy to notice")
+    for response in [
+        learner.request("GET", LAB_PATH, status=503),
+        learner.press("line", status=503, line='db.kept.insertOne({ item: "refused" })'),
+        instructor.request("GET", "/classes/1", status=503),
+        Person(deployment, "Visitor").post("/name", {"name": "Visitor"}, status=503),
+        learner.request("GET", "/health", status=503),
     ]:
-        status, _, page = person.ask(method, path, fields)
-        expect(status == 503 and "cannot reach its database" in page, f"{path} gets {status}: {message(page)}")
-        expect(person.headers.get("Retry-After", "").isdigit(), f"{path} does not say when to try again")
-        for secret in [PASSWORD, "postgres:", str(cluster.postgres.port)]:
-            expect(secret not in page, f"{path} shows {secret}")
-
-    late = Node(cluster, "late", cluster.nodes[0].options)
-    cluster.others.append(late)
-    status, text = late.start().process.wait(LIMIT_SECONDS), late.log.read_text()
-    expect(status == 2 and "Cannot reach" in text and PASSWORD not in text, f"a new server ends with {status}: {text}")
-
-    # Its replacement cannot start until the database is back.
-    cluster.nodes[0].kill_worker()
-    get(cluster.nodes[0].port, "/labs/sample/shop/thumbnail.svg")
+        assert "cannot reach its database" in response.text
+        assert response.headers.get("Retry-After", "").isdigit()
+        for secret in [PASSWORD, "postgres:", str(deployment.postgres.port)]:
+            assert secret not in response.text
 
 
-def recover(cluster: Cluster, learner: Person):
-    for node in cluster.nodes:
+def assert_new_server_exits(deployment):
+    late = Node(deployment, "late", ["--store", deployment.store])
+    try:
+        assert late.start().process.wait(TIMEOUT) == 2
+    finally:
+        late.kill()
+    assert "Cannot reach" in late.log
+    assert PASSWORD not in late.log
+
+
+def assert_recovery(deployment, learner):
+    for node in deployment.nodes:
         node.wait_until_ready()
-        messages = [event["message"] for event in node.events() if event["message"] in LOGGED]
-        expect(messages[-2:] == LOGGED, f"logged: {messages}")
-    cluster.wait_for_proxy()
+        assert [event["message"] for event in node.events() if event["message"] in LOGGED][-2:] == LOGGED
+    deployment.wait_for_proxy()
     learner.insert()
     learner.insert()
-    learner.check()
+    learner.assert_items_are_stored_once()

@@ -20,7 +20,8 @@ class Program:
     folder: Path
 
     def environment(self, extra: Mapping[str, str] | None = None) -> dict[str, str]:
-        inherited = {name: value for name, value in os.environ.items() if not name.startswith(("SHARDLAB_", "XDG_"))}
+        settings = ("SHARDLAB_", "XDG_", "PG", "NOTIFY_SOCKET")
+        inherited = {name: value for name, value in os.environ.items() if not name.startswith(settings)}
         return {**inherited, "HOME": str(self.folder), **(extra or {})}
 
     def start(self, *arguments: object, env: Mapping[str, str] | None = None, **options: Any) -> subprocess.Popen:

@@ -2,6 +2,7 @@
 
 import contextlib
 import http.client
+import re
 import urllib.parse
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -20,12 +21,22 @@ class Response:
     headers: http.client.HTTPMessage
     text: str
 
+    @property
+    def message(self) -> str:
+        """What the page says about the request, or the end of the text."""
+        found = re.search(r'role="(?:status|alert)"[^>]*>([^<]+)', self.text)
+        return found[1] if found else self.text[-500:]
+
 
 class Visitor:
     def __init__(self, port: int, headers: Mapping[str, str] | None = None):
         """`headers` are sent with every request."""
         self.port, self.headers = port, dict(headers or {})
         self.cookies: dict[str, str] = {}
+
+    def connection(self) -> contextlib.AbstractContextManager[http.client.HTTPConnection]:
+        """Each request has its own connection."""
+        return contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=TIMEOUT))
 
     def request(
         self, method: str, path: str, body: str | bytes | None = None, headers: Mapping[str, str] | None = None,
@@ -34,17 +45,17 @@ class Visitor:
         """Asserts the status, if one is given."""
         cookies = "; ".join(f"{name}={value}" for name, value in self.cookies.items())
         headers = {**({"Cookie": cookies} if cookies else {}), **self.headers, **(headers or {})}
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=TIMEOUT)) as connection:
-            try:
+        try:
+            with self.connection() as connection:
                 connection.request(method, path, body, headers)
                 reply = connection.getresponse()
                 response = Response(reply.status, reply.headers, reply.read().decode(errors="replace"))
-            except (ConnectionError, http.client.HTTPException) as error:
-                raise NoResponse(f"{method} {path} got no response") from error
+        except (ConnectionError, http.client.HTTPException) as error:
+            raise NoResponse(f"{method} {path} got no response") from error
         for cookie in response.headers.get_all("Set-Cookie", []):
             name, _, value = cookie.partition(";")[0].partition("=")
             self.cookies[name] = value
-        assert status in (None, response.status), f"{method} {path} got {response.status}: {response.text[-500:]}"
+        assert status in (None, response.status), f"{method} {path} got {response.status}: {response.message}"
         return response
 
     def get(self, path: str) -> str:

@@ -1,0 +1,1 @@
+"""Every acknowledged input survives kills and power failures, and one learner cannot disturb another."""

@@ -1,0 +1,1 @@
+"""Two servers that share a PostgreSQL database, behind HAProxy."""
