@@ -2,7 +2,7 @@
 
 import yaml
 
-from project import Project
+from .project import Project
 
 LAB = "title: A lab\ndifficulty: beginner\nminutes: 5\nmodes: [lab, demo]\nsandbox: { shards: 2 }\n"
 STEP = "## Read\n\n```step\nminutes: 5\npoints: 0\n```\n"

@@ -5,11 +5,14 @@ import json
 import re
 from collections.abc import Iterator
 
+import pytest
 import yaml
 from jsonschema import Draft7Validator
+from support.paths import ROOT
+from support.program import Program
 
-import samples
-from project import SOURCES, Project, blocks, expect
+from .docs import blocks
+from .samples import samples, save, save_attachments
 
 # The rules for mistakes that a schema can express.
 RULES = {"unknown-key", "missing-key", "value", "empty-text", "variable-value", "unknown-scene", "unknown-metric"}
@@ -67,23 +70,70 @@ def combinations(found: list[tuple[str, dict]]) -> Iterator[tuple[str, dict]]:
             yield from ((kind, sample | {key: other[key]}) for key in other if key not in sample)
 
 
-def check_samples_are_complete(schemas: dict, found: list[tuple[str, dict]]):
-    for kind, schema in schemas.items():
-        declared = {key for path, value in paths(schema) if path[-1:] == ("properties",) for key in value}
+@pytest.fixture(scope="module")
+def print_schema(program_path, tmp_path_factory):
+    program = Program(program_path, tmp_path_factory.mktemp("schema"))
+    return lambda *kind: json.loads(program.output("schema", *kind))
+
+
+@pytest.fixture(scope="module")
+def validators(print_schema):
+    """A validator for each kind of YAML."""
+    return {kind: Draft7Validator(print_schema(kind)) for kind in print_schema()["definitions"]}
+
+
+@pytest.mark.quick
+def test_schemas_are_valid_draft_7(print_schema, validators):
+    for schema in [print_schema(), *(validator.schema for validator in validators.values())]:
+        assert schema["$schema"] == Draft7Validator.META_SCHEMA["$id"]
+        Draft7Validator.check_schema(schema)
+
+
+@pytest.mark.quick
+def test_combined_schema_accepts_every_kind(print_schema):
+    validator = Draft7Validator(print_schema())
+    assert [sample for _, sample in samples() if not validator.is_valid(sample)] == []
+    assert not validator.is_valid({"unknown": "a"})
+
+
+@pytest.mark.quick
+def test_samples_use_every_key(validators):
+    found = samples()
+    for kind, validator in validators.items():
+        declared = {key for path, value in paths(validator.schema) if path[-1:] == ("properties",) for key in value}
         used = {path[-1] for name, sample in found if name == kind for path, _ in paths(sample) if path}
-        expect(declared <= used, f"no sample of {kind} has {sorted(declared - used)}. Add it to samples.py.")
+        assert declared <= used, f"No sample of {kind} has {sorted(declared - used)}. Add it to samples.py."
 
 
-def check_agreement(project: Project, validators: dict, found: list[tuple[str, dict]]) -> int:
+@pytest.mark.quick
+def test_schema_accepts_the_shipped_labs(validators):
+    assert (files := sorted(ROOT.glob("labs/*/*.md")))
+    for path in files:
+        text = path.read_text()
+        kind = "enhancements" if path.stem == "enhancements" else "course" if path.parent.name == "courses" else "lab"
+        parts = [(kind, text[4 : text.index("\n---\n")])] + [block for block in blocks(text) if block[0] in validators]
+        for kind, content in parts:
+            # An expression may contain ": " without quotes, which is not valid YAML.
+            quoted = re.sub(r"(?m)^(answer|value|rows|atLeast|atMost): ([^'\"|>].*: .*)$", quote, content)
+            errors = validators[kind].iter_errors(yaml.safe_load(quoted))
+            assert [f"{error.json_path}: {error.message}" for error in errors] == [], f"{kind} in {path}"
+
+
+def quote(line: re.Match) -> str:
+    return f"{line[1]}: {json.dumps(line[2])}"
+
+
+def test_schema_agrees_with_lint(project, validators):
+    found = samples()
     cases = found + list(combinations(found)) + [(kind, each) for kind, sample in found for each in mutations(sample)]
-    files = [samples.save(project, number, kind, value) for number, (kind, value) in enumerate(cases)]
-    samples.save_attachments(project)
+    files = [save(project, number, kind, value) for number, (kind, value) in enumerate(cases)]
+    save_attachments(project)
     messages = {}
     for diagnostic in json.loads(project.run("shardlab", "lint", "--json", status=1)):
         if diagnostic["rule"] in RULES:
             messages.setdefault(diagnostic["path"], []).append(diagnostic["message"])
     for file in files[: len(found)]:
-        expect(file not in messages, f"a sample has mistakes: {messages.get(file)}")
+        assert file not in messages, f"a sample has mistakes: {messages[file]}"
     differences = []
     for file, (kind, value) in zip(files, cases):
         error = next(validators[kind].iter_errors(value), None)
@@ -92,39 +142,4 @@ def check_agreement(project: Project, validators: dict, found: list[tuple[str, d
             differences.append(f"{kind}: only the schema refuses {error.json_path}: {error.message[:150]}")
         elif expressible and not error:
             differences.append(f"{kind}: only lint says: {expressible[0]}")
-    expect(not differences, "the schema and lint disagree:\n" + "\n".join(dict.fromkeys(differences)))
-    return len(cases)
-
-
-def check_shipped_labs(validators: dict) -> int:
-    count = 0
-    for path in sorted(SOURCES.glob("labs/*/*.md")):
-        text = path.read_text()
-        kind = "enhancements" if path.stem == "enhancements" else "course" if path.parent.name == "courses" else "lab"
-        parts = [(kind, text[4 : text.index("\n---\n")])] + [block for block in blocks(text) if block[0] in validators]
-        for kind, content in parts:
-            # An expression may contain ": " without quotes, which is not valid YAML.
-            quoted = re.sub(r"(?m)^(answer|value|rows|atLeast|atMost): ([^'\"|>].*: .*)$", quote, content)
-            for error in validators[kind].iter_errors(yaml.safe_load(quoted)):
-                expect(False, f"{path}: the schema of {kind} refuses {error.json_path}: {error.message}")
-            count += 1
-    return count
-
-
-def quote(line: re.Match) -> str:
-    return f"{line[1]}: {json.dumps(line[2])}"
-
-
-def check(project: Project) -> str:
-    combined = json.loads(project.run("shardlab", "schema"))
-    schemas = {kind: json.loads(project.run("shardlab", "schema", kind)) for kind in combined["definitions"]}
-    for schema in [combined, *schemas.values()]:
-        expect(schema["$schema"] == Draft7Validator.META_SCHEMA["$id"], "the schema does not declare draft 7")
-        Draft7Validator.check_schema(schema)
-    found = samples.samples()
-    expect(all(Draft7Validator(combined).is_valid(sample) for _, sample in found), "the whole schema refuses a sample")
-    expect(not Draft7Validator(combined).is_valid({"unknown": "a"}), "the whole schema accepts anything")
-    check_samples_are_complete(schemas, found)
-    validators = {kind: Draft7Validator(schema) for kind, schema in schemas.items()}
-    shipped = check_shipped_labs(validators)
-    return f"the schema accepts {shipped} blocks, agrees with lint on {check_agreement(project, validators, found)}"
+    assert not differences, "the schema and lint disagree:\n" + "\n".join(dict.fromkeys(differences))

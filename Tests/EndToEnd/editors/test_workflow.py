@@ -1,36 +1,35 @@
-"""Lints the workflow of Docs/Editors.md, and runs its shardlab commands on a new course."""
+"""The GitHub Actions workflow of the docs."""
 
-import shutil
 from xml.etree import ElementTree
 
+import pytest
 import yaml
+from support.tools import require
 
-from project import Project, example, expect
+from .docs import example
 
 FILE = ".github/workflows/course.yml"
 
 
-def check(project: Project) -> str:
-    text = example("yaml", "runs-on")
-    project.write(FILE, text)
-    if shutil.which("actionlint"):
-        project.run("actionlint", FILE)
-    else:
-        print("actionlint: skipped, since it is not installed. Put it on PATH, or install micromamba.")
+def test_workflow_passes_actionlint(project):
+    project.write(FILE, example("yaml", "runs-on"))
+    project.run(require("actionlint"), FILE)
 
-    (job,) = yaml.safe_load(text)["jobs"].values()
+
+@pytest.mark.quick
+def test_workflow_runs_on_a_new_course(project):
+    [job] = yaml.safe_load(example("yaml", "runs-on"))["jobs"].values()
     project.environment |= job["env"]
     project.run("shardlab", "new", "shop/first")
     course = "---\ntitle: A course\nlabs: [shop/first]\nmodes: [lab]\n---\n"
     project.write(f"labs/courses/{job['env']['COURSE']}.md", course)
     commands = [step["run"] for step in job["steps"] if step.get("run", "").startswith("shardlab ")]
-    expect([command.split()[1] for command in commands] == ["lint", "test", "pack", "export"], f"it runs {commands}")
+    assert [command.split()[1] for command in commands] == ["lint", "test", "pack", "export"]
     for command in commands:
         project.run("sh", "-e", "-c", command)
 
     for path in (step["with"]["path"] for step in job["steps"] if "upload-artifact" in step.get("uses", "")):
-        expect((project.folder / path).exists(), f"no step writes the artifact {path}")
-    (report,) = project.folder.rglob("*.xml")
+        assert (project.folder / path).exists(), f"no step writes the artifact {path}"
+    [report] = project.folder.rglob("*.xml")
     cases = ElementTree.parse(report).findall("testsuite/testcase")
-    expect({case.get("file") for case in cases} == {"labs/shop/first.md"}, "the JUnit report names other files")
-    return "the workflow runs"
+    assert {case.get("file") for case in cases} == {"labs/shop/first.md"}

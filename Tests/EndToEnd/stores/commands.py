@@ -1,87 +1,53 @@
-"""Runs shardlab in its own folder, and fails if it ever prints the database's password."""
+"""The commands that the tests of stores share."""
 
-import json
 import subprocess
-import tempfile
-import unittest
+from collections.abc import Mapping
 from pathlib import Path
+from typing import Any
 
-from postgres import PASSWORD, Postgres
+from support.learners import LAB, SOLUTION
+from support.postgres import PASSWORD, Postgres
+from support.program import Program
+from support.server import Server
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-PROGRAM = ROOT / ".build/release/shardlab"
-LIMIT_SECONDS = 300
-SOLUTION = "db.items.insertOne({ _id: 1 })"
-LAB = f"""---
-title: One item
-difficulty: beginner
-minutes: 5
-modes: [lab]
-sandbox: {{ shards: 1 }}
-database: shop
----
+Environment = Mapping[str, str] | None
 
-## Add it
 
-```step
-minutes: 5
-points: 4
-```
+class StoreProgram(Program):
+    """Fails if a command prints the database's password."""
 
-```check points=4 "An item"
-db.items.countDocuments() == 1   // There is no item.
-```
+    @property
+    def default_data_folder(self) -> Path:
+        return self.folder / ".local/share/shardlab"
 
-```shell solution
-{SOLUTION}
-```
-"""
+    def run(self, *arguments: object, **options: Any) -> subprocess.CompletedProcess[str]:
+        result = super().run(*arguments, **options)
+        assert PASSWORD not in result.stdout + result.stderr, f"{arguments} prints the password"
+        return result
+
+    def refusal(self, *arguments: object, env: Environment = None) -> str:
+        """The error message of a command that must exit with 2."""
+        result = self.run(*arguments, env=env)
+        assert result.returncode == 2, f"{arguments} exited with {result.returncode}: {result.stdout}{result.stderr}"
+        return result.stderr
+
+    def solve(self, learner: str, *options: object, env: Environment = None) -> str:
+        """Solves the sample lab, and returns the warnings."""
+        script = f"{SOLUTION}\n:check\n"
+        result = self.run("run", LAB, "--learner", learner, "--script", "-", *options, input=script, env=env)
+        assert result.returncode == 0, result.stdout + result.stderr
+        return result.stderr
+
+    def learners(self, *options: object) -> list[str]:
+        return [learner["id"] for learner in self.json("learners", "list", *options)]
+
+    def server(self, *options: object, env: Environment = None) -> Server:
+        return Server(self, "serve", "--host", "127.0.0.1", "--workers", "1", *options, env=env)
 
 
 def without_password(url: str) -> str:
     return url.replace(":" + PASSWORD, "")
 
 
-class StoreCase(unittest.TestCase):
-    postgres: Postgres
-    maxDiff = None
-
-    def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="shardlab-stores-")))
-        self.default_folder = self.folder / "home/.local/share/shardlab"
-        self.environment = {"HOME": str(self.folder / "home"), "PATH": "/usr/bin:/bin"}
-        (self.folder / "labs/sample").mkdir(parents=True)
-        (self.folder / "labs/sample/item.md").write_text(LAB)
-        self.url = self.postgres.new_database()
-
-    def start(self, *words, env=None, **options) -> subprocess.Popen:
-        """It is killed at the end of the test."""
-        options = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE} | options
-        process = self.enterContext(subprocess.Popen(
-            [PROGRAM, *words], cwd=self.folder, env=self.environment | (env or {}), text=True, **options))
-        self.addCleanup(process.kill)
-        return process
-
-    def call(self, *words, status: int | None = 0, typed="", env=None) -> subprocess.CompletedProcess:
-        process = self.start(*words, env=env)
-        output, error = process.communicate(typed, timeout=LIMIT_SECONDS)
-        self.assertNotIn(PASSWORD, output + error, words)
-        if status is not None:
-            self.assertEqual(process.returncode, status, (words, output[-500:], error))
-        return subprocess.CompletedProcess(words, process.returncode, output, error)
-
-    def json(self, *words, **options):
-        return json.loads(self.call(*words, "--json", **options).stdout)
-
-    def refusal(self, *words, **options) -> str:
-        return self.call(*words, status=2, **options).stderr
-
-    def solve(self, learner: str, *options, env=None):
-        typed = f"{SOLUTION}\n:check\n"
-        return self.call("run", "sample/item", "--learner", learner, "--script", "-", *options, typed=typed, env=env)
-
-    def names(self, *options, env=None) -> list[str]:
-        return [learner["id"] for learner in self.json("learners", "list", *options, env=env)]
-
-    def tables(self, url: str) -> list[str]:
-        return self.postgres.query(url, "SELECT tablename FROM pg_tables WHERE schemaname = 'public'")
+def tables(postgres: Postgres, url: str) -> list[str]:
+    return postgres.query(url, "SELECT tablename FROM pg_tables WHERE schemaname = 'public'")

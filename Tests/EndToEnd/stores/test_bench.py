@@ -1,52 +1,54 @@
-"""bench serve --store leaves the database and the machine as it found them."""
+"""`bench serve --store` leaves the database and the machine as it found them."""
 
 import signal
-import time
 
-from case import LIMIT_SECONDS, PASSWORD, StoreCase
+import pytest
+from support.postgres import PASSWORD
+from support.waiting import TIMEOUT, eventually
 
 SCHEMAS = "SELECT nspname FROM pg_namespace WHERE nspname LIKE 'shardlab_bench_%'"
 
 
-class BenchTests(StoreCase):
-    def setUp(self):
-        super().setUp()
-        self.temporary = self.folder / "tmp"
-        self.temporary.mkdir()
-        self.environment |= {"TMPDIR": str(self.temporary), "SHARDLAB_STORE": self.url}
+@pytest.fixture
+def env(url, tmp_path):
+    (tmp_path / "tmp").mkdir()
+    return {"TMPDIR": str(tmp_path / "tmp"), "SHARDLAB_STORE": url}
 
-    def assert_nothing_is_left(self):
-        self.assertEqual(self.postgres.query(self.url, SCHEMAS), [])
-        self.assertEqual(list(self.temporary.glob("shardlab-bench-*")), [])
 
-    def test_existing_data_stays_as_it_is(self):
-        self.solve("Ann")
-        before = self.call("learners", "export", "Ann").stdout
-        parts = ["--part", "moving", "--part", "campus", "--part", "database"]
-        url = self.url + "?options=-csearch_path%3Dpublic"
-        results = {each["name"]: each for each in self.json("bench", "serve", "--store", url, *parts, "--divisor", "50")}
-        self.assertEqual((self.names(), self.call("learners", "export", "Ann").stdout), (["Ann"], before))
-        self.assertEqual(self.postgres.query(self.url, "SELECT COUNT(*) FROM class"), ["0"])
-        self.assert_nothing_is_left()
-        self.assertLessEqual({"sqlite-campus", "postgres-campus", "postgres-server-cpu"}, set(results))
-        moved = results["move-replayed"]
-        self.assertEqual((moved["value"], moved["wanted"]), (3, 3))
-        self.assertGreater(moved["peers"][0]["value"], 3)
+@pytest.fixture
+def leftovers(postgres, url, tmp_path):
+    return lambda: [*postgres.query(url, SCHEMAS), *tmp_path.glob("tmp/shardlab-bench-*")]
 
-    def test_an_interruption_drops_the_schema(self):
-        bench = self.start("bench", "serve", "--store", "env:SHARDLAB_STORE", "--part", "database")
-        deadline = time.monotonic() + LIMIT_SECONDS
-        while not self.postgres.query(self.url, "SELECT 1 FROM pg_tables WHERE tablename = 'line'"):
-            self.assertTrue(bench.poll() is None and time.monotonic() < deadline)
-            time.sleep(0.1)
-        bench.send_signal(signal.SIGTERM)
-        # The server shares this standard error, so it has ended too when this returns.
-        output, error = bench.communicate(timeout=LIMIT_SECONDS)
-        self.assertNotIn(PASSWORD, output + error)
-        self.assertEqual(bench.returncode, 128 + signal.SIGTERM, error)
-        self.assert_nothing_is_left()
 
-    def test_refusals(self):
-        self.assertIn("requires --store", self.refusal("bench", "serve", "--part", "stores"))
-        self.assertIn("only be used with serve", self.refusal("bench", "kernel", "--store", self.url))
-        self.assertIn("absent", self.refusal("bench", "serve", "--store", self.postgres.url("absent")))
+def test_existing_data_is_unchanged(program, postgres, url, env, leftovers):
+    program.solve("Ann", env=env)
+    before = program.output("learners", "export", "Ann", env=env)
+    options = ["--part", "moving", "--part", "campus", "--part", "database", "--divisor", "50"]
+    store = url + "?options=-csearch_path%3Dpublic"
+    results = {each["name"]: each for each in program.json("bench", "serve", "--store", store, *options, env=env)}
+    assert program.learners("--store", url) == ["Ann"]
+    assert program.output("learners", "export", "Ann", env=env) == before
+    assert postgres.query(url, "SELECT COUNT(*) FROM class") == ["0"]
+    assert leftovers() == []
+    assert {"sqlite-campus", "postgres-campus", "postgres-server-cpu"} <= set(results)
+    moved = results["move-replayed"]
+    assert (moved["value"], moved["wanted"]) == (3, 3)
+    assert moved["peers"][0]["value"] > 3
+
+
+def test_interruption_drops_the_schema(start, postgres, url, env, leftovers):
+    bench = start("bench", "serve", "--store", "env:SHARDLAB_STORE", "--part", "database", env=env)
+    created = "SELECT 1 FROM pg_tables WHERE tablename = 'line'"
+    eventually(lambda: bench.poll() is not None or postgres.query(url, created), "the tables", interval=0.1)
+    bench.send_signal(signal.SIGTERM)
+    # The server shares this standard error, so it has ended too when this returns.
+    output, error = bench.communicate(timeout=TIMEOUT)
+    assert PASSWORD not in output + error
+    assert bench.returncode == 128 + signal.SIGTERM, error
+    assert leftovers() == []
+
+
+def test_refusals(program, postgres, url, env):
+    assert "requires --store" in program.refusal("bench", "serve", "--part", "stores", env=env)
+    assert "only be used with serve" in program.refusal("bench", "kernel", "--store", url, env=env)
+    assert "absent" in program.refusal("bench", "serve", "--store", postgres.url("absent"), env=env)

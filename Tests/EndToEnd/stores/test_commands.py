@@ -5,89 +5,107 @@ import json
 import re
 import shlex
 import zipfile
+from pathlib import Path
 
-from case import LAB, SOLUTION, StoreCase, without_password
-from postgres import PASSWORD
-from serving import Server, wait_until
+from support.learners import LAB, LAB_TEXT, SOLUTION, Learner
+from support.postgres import PASSWORD
+from support.visitor import Visitor
+from support.waiting import eventually
+
+from .commands import tables, without_password
 
 
-class Commands(StoreCase):
-    def test_work_at_a_terminal_needs_no_data_folder(self):
-        store = ["--store", self.url]
-        for name in ("Ada", "Bo", "Cy"):
-            self.solve(name, *store)
-        self.call("learners", "rename", "Ada", "Ada L.", *store)
-        self.call("learners", "merge", "Cy", "Bo", *store)
-        self.assertEqual(len(json.loads(self.call("learners", "export", "Bo", *store).stdout)["attempts"]), 2)
-        self.call("learners", "forget", "Bo", *store)
-        self.assertEqual([row["points"] for row in self.json("progress", *store)], [4])
+def test_work_at_a_terminal_needs_no_data_folder(program, url):
+    store = ["--store", url]
+    for name in ("Ada", "Bo", "Cy"):
+        program.solve(name, *store)
+    program.output("learners", "rename", "Ada", "Ada L.", *store)
+    program.output("learners", "merge", "Cy", "Bo", *store)
+    assert len(json.loads(program.output("learners", "export", "Bo", *store))["attempts"]) == 2
+    program.output("learners", "forget", "Bo", *store)
+    assert [row["points"] for row in program.json("progress", *store)] == [4]
 
-        self.call("submit", "--all", "-o", "handed-in", *store)
-        self.call("report", "sample/item", "--learner", "Ada L.", "-o", "evidence", "--json", *store)
-        self.call("export", "sample/item", "--learner", "Ada L.", *store)
-        variable = {"SHARDLAB_STORE": self.url}
-        for words, env in (([self.url], {}), (store, {}), (["env:DB"], {"DB": self.url}), ([], variable)):
-            [verdict] = self.json("verify", *words, env=env)
-            self.assertEqual((verdict["file"], verdict["result"]["points"]), (without_password(self.url), 4))
-        self.assertEqual([verdict["file"][:9] for verdict in self.json("verify", "handed-in", env=variable)], ["handed-in"])
-        self.assertIn("Ada L.", self.call("class", *store).stdout)
+    program.output("submit", "--all", "-o", "handed-in", *store)
+    program.output("report", LAB, "--learner", "Ada L.", "-o", "evidence", "--json", *store)
+    program.output("export", LAB, "--learner", "Ada L.", *store)
+    variable = {"SHARDLAB_STORE": url}
+    for arguments, env in (([url], {}), (store, {}), (["env:DB"], {"DB": url}), ([], variable)):
+        [verdict] = program.json("verify", *arguments, env=env)
+        assert (verdict["file"], verdict["result"]["points"]) == (without_password(url), 4)
+    [verdict] = program.json("verify", "handed-in", env=variable)
+    assert verdict["file"].startswith("handed-in")
+    assert "Ada L." in program.output("class", *store)
 
-        self.assertFalse(self.default_folder.exists())
-        for file in filter(lambda path: path.is_file(), self.folder.rglob("*")):
-            self.assertNotIn(PASSWORD.encode(), file.read_bytes(), file)
+    assert not program.default_data_folder.exists()
+    for file in filter(Path.is_file, program.folder.rglob("*")):
+        assert PASSWORD.encode() not in file.read_bytes(), file
 
-    def test_server_checks_and_grades_an_uploaded_pack(self):
-        server = Server(self, "--store", self.url)
-        self.assertIn(f"Work is stored in {without_password(self.url)}\n", server.greeting)
-        instructor = server.sign_in(self.call("learners", "link", "--instructor", "--store", self.url).stdout)
+
+def test_server_checks_and_grades_an_uploaded_pack(program, url):
+    with program.server("--store", url) as server:
+        assert f"Work is stored in {without_password(url)}\n" in server.greeting
+        link = program.output("learners", "link", "--instructor", "--store", url)
+        instructor = Visitor(server.port).sign_in(re.search(r"/me/\S+", link)[0])
         with zipfile.ZipFile(pack := io.BytesIO(), "w") as archive:
-            archive.writestr("labs/uploaded/item.md", LAB)
-        page = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", pack.getvalue())
-        wait_until(lambda: not instructor.get(page.partition("?")[0] + "/progress"), "the check of the pack")
+            archive.writestr("labs/uploaded/shop.md", LAB_TEXT)
+        page = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", pack.getvalue()).headers["Location"]
+        eventually(lambda: not instructor.get(page.partition("?")[0] + "/progress"), "the check of the pack")
 
-        learner = server.join("Ada")
-        learner.press("uploaded/item", "line", line=SOLUTION)
-        learner.press("uploaded/item", "check")
-        self.assertGreater(len(lines := server.command_lines()), 1)
-        self.assertNotIn(PASSWORD, "".join(lines) + server.greeting)
+        learner = Learner("Ada").enter(server)
+        learner.path = "/labs/uploaded/shop"
+        learner.type(SOLUTION)
+        learner.press("check")
+        assert (workers := server.workers())
+        for pid in [server.process.pid, *workers]:
+            assert PASSWORD not in command_line(pid)
+        assert PASSWORD not in server.greeting
 
-        self.assertEqual([verdict["result"]["points"] for verdict in self.json("verify", self.url)], [4])
-        self.call("submit", "uploaded/item", "--learner", "Ada", "-o", "a.submission", "--store", self.url)
-        self.call("verify", "a.submission", status=1)
-        self.call("verify", "a.submission", "--store", self.url)
-        self.assertFalse(self.default_folder.exists())
+        assert [verdict["result"]["points"] for verdict in program.json("verify", url)] == [4]
+        program.output("submit", "uploaded/shop", "--learner", "Ada", "-o", "a.submission", "--store", url)
+        assert program.run("verify", "a.submission").returncode == 1
+        program.output("verify", "a.submission", "--store", url)
+    assert not program.default_data_folder.exists()
 
-    def test_options_come_before_the_variable(self):
-        other = self.postgres.new_database()
-        env = {"SHARDLAB_STORE": self.url}
-        self.assertEqual(self.solve("Variable", env=env).stderr, "")
-        self.solve("Option", "--store", other, "--data-dir", "packs", env=env)
-        warning = self.solve("Folder", "--data-dir", "data", env=env).stderr
-        self.assertEqual(warning.count("SHARDLAB_STORE is ignored"), 1)
-        self.solve("Default", env={"SHARDLAB_STORE": ""})
-        stores = (["--store", self.url], ["--store", other], ["--data-dir", "data"], [])
-        self.assertEqual([self.names(*store) for store in stores], [["Variable"], ["Option"], ["Folder"], ["Default"]])
-        self.assertFalse((self.folder / "packs").exists())
 
-        self.assertIn("--store env:SHARDLAB_STORE", self.refusal("serve", "--port", "0", "--data-dir", "data", env=env))
-        server = Server(self, "--data-dir", "data", "--store", "env:SHARDLAB_STORE", env=env)
-        server.join("Browser").press("sample/item", "line", line=SOLUTION)
-        self.assertIn("Browser", [row["learner"] for row in self.json("progress", env=env)])
+def command_line(pid):
+    """What ps shows. A child process that replays grades may have ended meanwhile."""
+    try:
+        return Path(f"/proc/{pid}/cmdline").read_text()
+    except OSError:
+        return ""
 
-    def test_reading_creates_no_tables(self):
-        self.assertEqual(self.json("progress", "--store", self.url), [])
-        for words in (["verify"], ["class"], ["learners", "link", "--instructor"]):
-            self.assertIn("has no ShardLab tables", self.refusal(*words, "--store", self.url))
-        self.assertEqual(self.tables(self.url), [])
 
-    def test_suggested_commands_repeat_the_store(self):
-        url = self.url + "?sslmode=disable"
-        self.call("pack", "--name", "mine", "--store", url)
-        calls = (["list"], ["show", "sample/item"], ["add", "mine.labs"], ["run", "sample/item", "--script", "-"])
-        for words in calls:
-            output = self.call(*words, "--store", url, typed=":quit\n").stdout
-            suggested = shlex.split(re.findall(r"shardlab (run .*)", output)[-1])
-            self.assertEqual(suggested[-2:], ["--store", without_password(url)])
-        self.call(*suggested, "--script", "-", env={"PGPASSWORD": PASSWORD})
-        self.call("remove", "mine", "--store", url)
-        self.assertIn("--store env:DB\n", self.call("show", "sample/item", "--store", "env:DB", env={"DB": url}).stdout)
+def test_options_take_precedence_over_the_variable(program, postgres, url):
+    other = postgres.new_database()
+    env = {"SHARDLAB_STORE": url}
+    assert program.solve("Variable", env=env) == ""
+    program.solve("Option", "--store", other, "--data-dir", "packs", env=env)
+    assert program.solve("Folder", "--data-dir", "data", env=env).count("SHARDLAB_STORE is ignored") == 1
+    program.solve("Default", env={"SHARDLAB_STORE": ""})
+    stores = (["--store", url], ["--store", other], ["--data-dir", "data"], [])
+    assert [program.learners(*store) for store in stores] == [["Variable"], ["Option"], ["Folder"], ["Default"]]
+    assert not (program.folder / "packs").exists()
+
+    assert "--store env:SHARDLAB_STORE" in program.refusal("serve", "--port", "0", "--data-dir", "data", env=env)
+    with program.server("--data-dir", "data", "--store", "env:SHARDLAB_STORE", env=env) as server:
+        Learner("Browser").enter(server).type(SOLUTION)
+        assert "Browser" in [row["learner"] for row in program.json("progress", env=env)]
+
+
+def test_reading_creates_no_tables(program, postgres, url):
+    assert program.json("progress", "--store", url) == []
+    for arguments in (["verify"], ["class"], ["learners", "link", "--instructor"]):
+        assert "has no ShardLab tables" in program.refusal(*arguments, "--store", url)
+    assert tables(postgres, url) == []
+
+
+def test_suggested_commands_repeat_the_store(program, url):
+    url += "?sslmode=disable"
+    program.output("pack", "--name", "mine", "--store", url)
+    for arguments in (["list"], ["show", LAB], ["add", "mine.labs"], ["run", LAB, "--script", "-"]):
+        output = program.output(*arguments, "--store", url, input=":quit\n")
+        suggested = shlex.split(re.findall(r"shardlab (run .*)", output)[-1])
+        assert suggested[-2:] == ["--store", without_password(url)]
+    program.output(*suggested, "--script", "-", env={"PGPASSWORD": PASSWORD})
+    program.output("remove", "mine", "--store", url)
+    assert "--store env:DB\n" in program.output("show", LAB, "--store", "env:DB", env={"DB": url})

@@ -1,143 +1,161 @@
-"""store copy copies everything or nothing, and does not change its source."""
+"""`store copy` copies everything or nothing, and does not change its source."""
 
 import concurrent.futures
 import contextlib
+import json
 import os
+import re
 import shutil
 import sqlite3
 import subprocess
+import sys
 import threading
 
-from case import ROOT, StoreCase
-from serving import Server, wait_until
+import pytest
+from support.learners import LAB, Learner
+from support.paths import ROOT
+from support.visitor import Visitor
+from support.waiting import TIMEOUT, eventually
+
+from .commands import tables
 
 RELEASED = ROOT / "Tests/CommandLineTests/Released"
 # A personal link in the data folder from version 0.2.0.
 LINK = "/me/4EJUH39k-VcJBo7gn93p4g"
+# A process inherits its parent's peak memory, so the parent must be smaller than pytest.
+PRINT_PEAK_MIB = """
+import resource, subprocess, sys
+subprocess.run(sys.argv[2:], check=True, stdout=subprocess.DEVNULL, timeout=float(sys.argv[1]))
+print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss >> 10)
+"""
 
 
-class Copying(StoreCase):
-    def sqlite(self, folder: str) -> sqlite3.Connection:
-        connection = sqlite3.connect(self.folder / folder / "progress.sqlite", isolation_level=None)
-        return self.enterContext(contextlib.closing(connection))
+def database_in(folder):
+    return contextlib.closing(sqlite3.connect(folder / "progress.sqlite", isolation_level=None))
 
-    def add_files(self, count: int):
-        """Files of 1 MiB in a new data folder."""
-        self.solve("Ada", "--data-dir", "data")
-        self.sqlite("data").execute(
-            "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?) "
-            "INSERT INTO lab_file SELECT i, randomblob(1 << 20) FROM n", [count])
 
-    def verdicts(self, store: str) -> list[dict]:
-        return [verdict | {"file": ""} for verdict in self.json("verify", store, status=None)]
+def verdicts(program, store):
+    return [verdict | {"file": ""} for verdict in json.loads(program.run("verify", store, "--json").stdout)]
 
-    def test_released_folders_verify_alike_and_their_links_work(self):
-        for version in ("0.1.0", "0.2.0"):
-            (self.folder / version).mkdir()
-            file = self.folder / version / "progress.sqlite"
-            shutil.copy(RELEASED / version / "progress.sqlite", file)
-            url, back = self.postgres.new_database(), f"backups/{version}"
-            there = self.json("store", "copy", version, url)
-            self.assertEqual(file.read_bytes(), (RELEASED / version / "progress.sqlite").read_bytes())
-            self.assertEqual(self.json("store", "copy", "env:DB", back, env={"DB": url})["tables"], there["tables"])
-            self.assertEqual(os.listdir(self.folder / back), ["progress.sqlite"])
-            modes = [(self.folder / path).stat().st_mode & 0o777 for path in (back, f"{back}/progress.sqlite")]
-            self.assertEqual(modes, [0o700, 0o600])
-            self.assertTrue(expected := self.verdicts(version))
-            progress = self.json("progress", "--data-dir", version)
-            for option, store in (("--store", url), ("--data-dir", back)):
-                self.assertEqual(self.verdicts(store), expected)
-                self.assertEqual(self.json("progress", option, store), progress)
-                if version == "0.2.0":
-                    self.assertIn("Zoë Müller", Server(self, option, store).sign_in(LINK).get("/"))
 
-    def test_copy_is_a_snapshot_while_a_learner_types(self):
-        for option, store, name in (("--data-dir", "data", "sqlite"), ("--store", self.url, "postgres")):
-            learner, has_ended = Server(self, option, store).join("Ada"), threading.Event()
+@pytest.mark.parametrize("version", ["0.1.0", "0.2.0"])
+def test_copies_of_released_folders_verify_alike(program, url, version):
+    original, file, back = RELEASED / version / "progress.sqlite", program.folder / "data/progress.sqlite", "backups/1"
+    file.parent.mkdir()
+    shutil.copy(original, file)
+    there = program.json("store", "copy", "data", url)
+    assert file.read_bytes() == original.read_bytes()
+    assert program.json("store", "copy", "env:DB", back, env={"DB": url})["tables"] == there["tables"]
+    assert os.listdir(program.folder / back) == ["progress.sqlite"]
+    modes = [(program.folder / path).stat().st_mode & 0o777 for path in (back, f"{back}/progress.sqlite")]
+    assert modes == [0o700, 0o600]
 
-            def work():
-                while not has_ended.is_set() and learner.inputs < 5000:
-                    learner.press("sample/item", "line", line="1 + 1")
+    assert (expected := verdicts(program, "data"))
+    progress = program.json("progress", "--data-dir", "data")
+    for option, store in (("--store", url), ("--data-dir", back)):
+        assert verdicts(program, store) == expected
+        assert program.json("progress", option, store) == progress
+        if version == "0.2.0":
+            with program.server(option, store) as server:
+                assert "Zoë Müller" in Visitor(server.port).sign_in(LINK).get("/")
 
-            with concurrent.futures.ThreadPoolExecutor() as pool:
-                working = pool.submit(work)
-                try:
-                    for copy in (f"{name}-1", f"{name}-2"):
-                        before = learner.inputs
-                        wait_until(lambda: learner.inputs > before or working.done(), "an input")
-                        acknowledged = learner.inputs
-                        self.call("store", "copy", store, copy)
-                        [lines] = self.sqlite(copy).execute("SELECT COUNT(*) FROM line").fetchone()
-                        self.assertGreaterEqual(lines, acknowledged)
-                        # The status is stored with each line, in another table.
-                        [attempt] = self.json("progress", "--data-dir", copy)
-                        self.assertEqual(attempt["inputs"], lines)
-                finally:
-                    has_ended.set()
-                working.result()
 
-    def test_refusals_change_nothing(self):
-        self.solve("Ada", "--data-dir", "data")
-        self.solve("Bo", "--store", self.url)
-        self.solve("Cy", "--data-dir", "other")
-        (self.folder / "alias").symlink_to("data")
-        empty = self.postgres.new_database()
-        for source, destination, message in (
-            ("data", self.url, "is not empty"), (self.url, "data", "already exists"), ("data", "other", "already exists"),
-            ("data", "alias", "the same store"), (self.url, self.url, "the same store"),
-            (self.url, self.url + "?sslmode=disable", "is not empty"), ("missing", empty, "has no progress file"),
-            (empty, "new", "has no ShardLab tables"), ("data", "labs/sample/item.md", "Cannot create the folder"),
-            ("env:UNSET", "new", "UNSET is not set"), ("data", "", "must be a folder"),
-        ):
-            self.assertIn(message, self.refusal("store", "copy", source, destination))
-        stores = (["--data-dir", "data"], ["--store", self.url], ["--data-dir", "other"])
-        self.assertEqual([self.names(*store) for store in stores], [["Ada"], ["Bo"], ["Cy"]])
-        self.assertEqual(self.tables(empty), [])
-        self.assertFalse((self.folder / "new").exists())
+@pytest.mark.parametrize("option", ["--data-dir", "--store"])
+def test_copy_is_a_snapshot_while_a_learner_types(program, url, option):
+    store, has_ended = url if option == "--store" else "data", threading.Event()
 
-    def test_failed_copy_leaves_nothing(self):
-        self.solve("Ada", "--data-dir", "data")
-        self.call("store", "copy", "data", self.url)
-        # A trigger drops one row, which the copy only detects after it has filled the other tables.
-        self.postgres.query(self.url, """
-            DELETE FROM learner; DELETE FROM logic; DELETE FROM setting;
-            CREATE FUNCTION drop_row() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
-            CREATE TRIGGER lossy BEFORE INSERT ON line FOR EACH ROW WHEN (NEW.n = 2) EXECUTE FUNCTION drop_row()""")
-        self.assertIn("line has 2 rows, but its copy has 1", self.refusal("store", "copy", "data", self.url))
-        self.assertEqual(self.names("--store", self.url), [])
+    def work():
+        while not has_ended.is_set() and learner.inputs < 5000:
+            learner.type("1 + 1")
 
-    def test_killed_copy_can_be_repeated(self):
-        self.solve("Ada", "--store", self.url)
-        # The copy waits for this table, after it has written others.
-        psql = [self.postgres.client("psql"), "--no-psqlrc", "-qAt", self.url]
-        with subprocess.Popen(psql, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as lock:
-            print("BEGIN; LOCK TABLE line; SELECT 1;", file=lock.stdin, flush=True)
-            lock.stdout.readline()
-            process = self.start("store", "copy", self.url, "backup")
-            waiting = "SELECT 1 FROM pg_locks WHERE NOT granted"
-            wait_until(lambda: self.postgres.query(self.url, waiting), "the copy to reach the lock")
-            process.kill()
-            process.wait()
-        self.assertIn("has no progress file", self.refusal("store", "copy", "backup", "other"))
-        self.call("store", "copy", self.url, "backup")
-        self.assertEqual(os.listdir(self.folder / "backup"), ["progress.sqlite"])
+    with program.server(option, store) as server, concurrent.futures.ThreadPoolExecutor(1) as pool:
+        learner = Learner("Ada").enter(server)
+        working = pool.submit(work)
+        try:
+            for copy in ("first", "second"):
+                before = learner.inputs
+                eventually(lambda before=before: learner.inputs > before or working.done(), "an input")
+                acknowledged = learner.inputs
+                program.output("store", "copy", store, copy)
+                with database_in(program.folder / copy) as database:
+                    [lines] = database.execute("SELECT COUNT(*) FROM line").fetchone()
+                assert lines >= acknowledged
+                # The status is stored with each line, in another table.
+                [attempt] = program.json("progress", "--data-dir", copy)
+                assert attempt["inputs"] == lines
+        finally:
+            has_ended.set()
+        working.result()
 
-    def test_large_rows_need_little_memory(self):
-        self.add_files(160)
-        for source, destination in (("data", self.url), (self.url, "back")):
-            process = self.start("store", "copy", source, destination)
-            _, status, usage = os.wait4(process.pid, 0)
-            self.assertEqual(status, 0, process.stderr.read())
-            self.assertLess(usage.ru_maxrss >> 10, 130, "MiB")
-        copy = self.sqlite("back")
-        copy.execute("ATTACH ? AS original", [str(self.folder / "data/progress.sqlite")])
+
+def test_refusals_change_nothing(program, postgres, url):
+    program.solve("Ada", "--data-dir", "data")
+    program.solve("Bo", "--store", url)
+    program.solve("Cy", "--data-dir", "other")
+    (program.folder / "alias").symlink_to("data")
+    empty = postgres.new_database()
+    for source, destination, message in (
+        ("data", url, "is not empty"), (url, "data", "already exists"), ("data", "other", "already exists"),
+        ("data", "alias", "the same store"), (url, url, "the same store"),
+        (url, url + "?sslmode=disable", "is not empty"), ("missing", empty, "has no progress file"),
+        (empty, "new", "has no ShardLab tables"), ("data", f"labs/{LAB}.md", "Cannot create the folder"),
+        ("env:UNSET", "new", "UNSET is not set"), ("data", "", "must be a folder"),
+    ):
+        assert message in program.refusal("store", "copy", source, destination)
+    stores = (["--data-dir", "data"], ["--store", url], ["--data-dir", "other"])
+    assert [program.learners(*store) for store in stores] == [["Ada"], ["Bo"], ["Cy"]]
+    assert tables(postgres, empty) == []
+    assert not (program.folder / "new").exists()
+
+
+def test_failed_copy_leaves_nothing(program, postgres, url):
+    program.solve("Ada", "--data-dir", "data")
+    program.output("store", "copy", "data", url)
+    # A trigger drops one row, which the copy only detects after it has filled the other tables.
+    postgres.query(url, """
+        DELETE FROM learner; DELETE FROM logic; DELETE FROM setting;
+        CREATE FUNCTION drop_row() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+        CREATE TRIGGER lossy BEFORE INSERT ON line FOR EACH ROW WHEN (NEW.n = 2) EXECUTE FUNCTION drop_row()""")
+    assert "line has 2 rows, but its copy has 1" in program.refusal("store", "copy", "data", url)
+    assert program.learners("--store", url) == []
+
+
+def test_killed_copy_can_be_repeated(program, start, postgres, url):
+    program.solve("Ada", "--store", url)
+    # The copy waits for this table, after it has written others.
+    psql = [postgres.programs / "psql", "--no-psqlrc", "-qAt", url]
+    with subprocess.Popen(psql, env=postgres.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as lock:
+        os.write(lock.stdin.fileno(), b"BEGIN; LOCK TABLE line; SELECT 1;\n")
+        lock.stdout.readline()
+        process = start("store", "copy", url, "backup")
+        eventually(lambda: postgres.query(url, "SELECT 1 FROM pg_locks WHERE NOT granted"), "the copy to reach the lock")
+        process.kill()
+        process.wait(TIMEOUT)
+    assert "has no progress file" in program.refusal("store", "copy", "backup", "other")
+    program.output("store", "copy", url, "backup")
+    assert os.listdir(program.folder / "backup") == ["progress.sqlite"]
+
+
+def test_large_rows_need_little_memory(program, url):
+    program.solve("Ada", "--data-dir", "data")
+    with database_in(program.folder / "data") as database:
+        database.execute(
+            "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 160) "
+            "INSERT INTO lab_file SELECT i, randomblob(1 << 20) FROM n")
+    for source, destination in (("data", url), (url, "back")):
+        command = [sys.executable, "-c", PRINT_PEAK_MIB, str(TIMEOUT), program.path, "store", "copy", source, destination]
+        assert int(subprocess.check_output(command, cwd=program.folder, env=program.environment())) < 130
+    with database_in(program.folder / "back") as copy:
+        copy.execute("ATTACH ? AS original", [str(program.folder / "data/progress.sqlite")])
         same = "SELECT COUNT(*) FROM lab_file JOIN original.lab_file USING (hash, content)"
-        self.assertEqual(copy.execute(same).fetchone(), (160,))
+        assert copy.execute(same).fetchone() == (160,)
 
-    def test_installed_packs_are_named(self):
-        self.solve("Ada", "--data-dir", "data")
-        self.call("pack", "--name", "mine")
-        self.call("add", "mine.labs", "--data-dir", "data")
-        result = self.call("store", "copy", "data/progress.sqlite", "backup")
-        self.assertRegex(result.stdout, r"^Copied 1 person, 0 classes and 1 attempt \(\d+ rows\) from data to backup\.\n$")
-        self.assertIn("were not copied: mine.", result.stderr)
+
+def test_warns_that_installed_packs_are_not_copied(program):
+    program.solve("Ada", "--data-dir", "data")
+    program.output("pack", "--name", "mine")
+    program.output("add", "mine.labs", "--data-dir", "data")
+    result = program.run("store", "copy", "data/progress.sqlite", "backup")
+    assert result.returncode == 0
+    assert re.fullmatch(r"Copied 1 person, 0 classes and 1 attempt \(\d+ rows\) from data to backup\.\n", result.stdout)
+    assert "were not copied: mine." in result.stderr

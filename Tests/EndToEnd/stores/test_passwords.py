@@ -6,32 +6,46 @@ import pty
 import select
 import socket
 
-from case import LIMIT_SECONDS, SOLUTION, StoreCase, without_password
-from postgres import PASSWORD
+import pytest
+from support.learners import LAB, SOLUTION
+from support.postgres import PASSWORD
+from support.waiting import TIMEOUT
 
-# It is bound but does not listen, so connections to it are refused.
-RESERVED = socket.socket()
-RESERVED.bind(("127.0.0.1", 0))
-PORT = RESERVED.getsockname()[1]
-CLOSED = f"127.0.0.1:{PORT}"
+from .commands import without_password
 
-# The two halves of a password.
-FIRST, SECOND = "alpha", "omega"
+# In these templates, "alpha" and "omega" are the two halves of a password.
+HOST = "127.0.0.1:{port}"
+MISTYPED = f"postgress://me:alpha@{HOST}/db"
 MALFORMED = [
-    *(f"postgres://me:{FIRST}{sign}{SECOND}@{CLOSED}/db" for sign in ("@", "/", "?", "%", "%00", "\n", "/x?y=")),
-    f"postgres://127.0.0.1:{FIRST}", f"postgres://[::1:{FIRST}/db", f"postgres://{CLOSED}/db?password={FIRST}&{SECOND}",
-    f"postgres://{CLOSED}/db?password={FIRST}@{SECOND}", f"postgres://{CLOSED}/db?password={FIRST}={SECOND}",
-    f"postgress://me:{FIRST}@{CLOSED}/db", f"postgres:/me:{FIRST}@{CLOSED}/db",
-    f"jdbc:postgresql://{CLOSED}/db?password={FIRST}", f"env:postgres://me:{FIRST}@{CLOSED}/db",
-    f"host=127.0.0.1 port={PORT} password={FIRST}",
+    *(f"postgres://me:alpha{sign}omega@{HOST}/db" for sign in ("@", "/", "?", "%", "%00", "\n", "/x?y=")),
+    "postgres://127.0.0.1:alpha", "postgres://[::1:alpha/db", f"postgres://{HOST}/db?password=alpha&omega",
+    f"postgres://{HOST}/db?password=alpha@omega", f"postgres://{HOST}/db?password=alpha=omega",
+    MISTYPED, f"postgres:/me:alpha@{HOST}/db", f"jdbc:postgresql://{HOST}/db?password=alpha",
+    f"env:postgres://me:alpha@{HOST}/db", "host=127.0.0.1 port={port} password=alpha",
 ]
 UNREACHABLE = [
-    f"postgres://me:{FIRST}%40{SECOND}@{CLOSED}/db", f"postgresql://{CLOSED}/db?password={FIRST}",
-    f"postgres://{CLOSED}/db?sslmode=disable&%70assword={FIRST}&sslpassword={SECOND}",
+    f"postgres://me:alpha%40omega@{HOST}/db", f"postgresql://{HOST}/db?password=alpha",
+    f"postgres://{HOST}/db?sslmode=disable&%70assword=alpha&sslpassword=omega",
 ]
 
 
-def commands(command: dict, words: tuple = ()):
+@pytest.fixture
+def port():
+    """It is bound but does not listen, so connections to it are refused."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield reserved.getsockname()[1]
+
+
+def refusal_without_password(program, *arguments, env=None):
+    result = program.run(*arguments, env=env)
+    assert result.returncode == 2, (arguments, result.stderr)
+    for half in ("alpha", "omega"):
+        assert half not in result.stdout + result.stderr, arguments
+    return result.stderr
+
+
+def commands(command, words=()):
     """The words and the options of each command, from the parser's description of itself."""
     if subcommands := command.get("subcommands"):
         for child in subcommands:
@@ -40,55 +54,52 @@ def commands(command: dict, words: tuple = ()):
         yield words, {name["name"] for argument in command["arguments"] for name in argument.get("names", [])}
 
 
-class Passwords(StoreCase):
-    def check(self, *words, **options) -> str:
-        result = self.call(*words, **options)
-        self.assertNotRegex(result.stdout + result.stderr, f"{FIRST}|{SECOND}", words)
-        return result.stderr
+def test_usage_errors_of_all_commands(program, port):
+    urls = [template.format(port=port) for template in [*UNREACHABLE, MISTYPED]]
+    for words, options in commands(json.loads(program.output("--experimental-dump-help"))["command"]):
+        if "data-dir" in options:
+            assert "store" in options, words
+        if words != ("help",):
+            refusal_without_password(program, *words, *urls)
 
-    def test_usage_errors_of_all_commands(self):
-        described = json.loads(self.call("--experimental-dump-help").stdout)["command"]
-        for words, options in commands(described):
-            if "data-dir" in options:
-                self.assertIn("store", options, words)
-            if words != ("help",):
-                self.check(*words, *UNREACHABLE, f"postgress://me:{FIRST}@{CLOSED}/db", status=2)
 
-    def test_malformed_urls(self):
-        for url in MALFORMED + UNREACHABLE:
-            with self.subTest(url):
-                error = self.check("progress", "--store", url, status=2)
-                self.assertEqual("Cannot reach" in error, url in UNREACHABLE, error)
-                self.check("progress", "--json", env={"SHARDLAB_STORE": url}, status=2)
-                self.check("version", url, status=2)
+@pytest.mark.parametrize("template", MALFORMED + UNREACHABLE)
+def test_unusable_url(program, port, template):
+    url = template.format(port=port)
+    error = refusal_without_password(program, "progress", "--store", url)
+    assert ("Cannot reach" in error) == (template in UNREACHABLE), error
+    refusal_without_password(program, "progress", "--json", env={"SHARDLAB_STORE": url})
+    refusal_without_password(program, "version", url)
 
-    def test_urls_in_the_wrong_place(self):
-        self.solve("Ada", "--data-dir", "data")
-        for url in (UNREACHABLE[0], f"postgress://me:{FIRST}@{CLOSED}/db"):
-            for words in (
-                [url], ["run", url], ["add", url], ["verify", url], ["verify", "data", url], ["serve", "--port", url],
-                ["run", "sample/item", "--data-dir", url], ["store", "copy", "data", url], ["store", "copy", url, "new"],
-            ):
-                self.check(*words, status=2)
-        self.check("store", "copy", "data", f"me:{FIRST}@{CLOSED}/db", status=2)
-        self.assertEqual(sorted(os.listdir(self.folder)), ["data", "home", "labs"])
 
-    def test_terminal_asks_for_a_missing_password_and_has_history(self):
-        main, terminal = pty.openpty()
-        self.addCleanup(os.close, main)
-        words = ["run", "sample/item", "--learner", "Ada", "--store", without_password(self.url)]
-        process = self.start(
-            *words, env={"TERM": "xterm"}, stdin=terminal, stdout=terminal, stderr=terminal, start_new_session=True)
-        os.close(terminal)
-        shown = ""
-        for prompt, line in (("Password for", PASSWORD), ("shop>", SOLUTION), ("acknowledged", ":quit")):
-            while prompt not in shown:
-                self.assertTrue(select.select([main], [], [], LIMIT_SECONDS)[0], shown)
-                shown += os.read(main, 1 << 16).decode(errors="replace")
-            os.write(main, line.encode() + b"\n")
-        process.wait(LIMIT_SECONDS)
-        self.assertNotIn(PASSWORD, shown)
-        [history] = self.default_folder.iterdir()
-        self.assertIn(SOLUTION, history.read_text())
-        self.call("learners", "forget", "Ada", "--store", self.url)
-        self.assertFalse(history.exists())
+def test_url_in_the_wrong_place(program, port):
+    program.solve("Ada", "--data-dir", "data")
+    for url in (UNREACHABLE[0].format(port=port), MISTYPED.format(port=port)):
+        for arguments in (
+            [url], ["run", url], ["add", url], ["verify", url], ["verify", "data", url], ["serve", "--port", url],
+            ["run", LAB, "--data-dir", url], ["store", "copy", "data", url], ["store", "copy", url, "new"],
+        ):
+            refusal_without_password(program, *arguments)
+    refusal_without_password(program, "store", "copy", "data", f"me:alpha@127.0.0.1:{port}/db")
+    assert set(os.listdir(program.folder)) <= {".local", "data", "labs"}
+
+
+def test_terminal_asks_for_a_missing_password_and_has_history(program, start, url, request):
+    main, terminal = pty.openpty()
+    request.addfinalizer(lambda: os.close(main))
+    process = start(
+        "run", LAB, "--learner", "Ada", "--store", without_password(url), env={"TERM": "xterm"},
+        stdin=terminal, stdout=terminal, stderr=terminal, start_new_session=True)
+    os.close(terminal)
+    shown = ""
+    for prompt, line in (("Password for", PASSWORD), ("shop>", SOLUTION), ("acknowledged", ":quit")):
+        while prompt not in shown:
+            assert select.select([main], [], [], TIMEOUT)[0], f"timed out waiting for {prompt}: {shown}"
+            shown += os.read(main, 1 << 16).decode(errors="replace")
+        os.write(main, line.encode() + b"\n")
+    process.wait(TIMEOUT)
+    assert PASSWORD not in shown
+    [history] = program.default_data_folder.iterdir()
+    assert SOLUTION in history.read_text()
+    program.output("learners", "forget", "Ada", "--store", url)
+    assert not history.exists()

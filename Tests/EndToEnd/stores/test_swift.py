@@ -1,38 +1,47 @@
-#!/usr/bin/env python3
-"""Runs the Swift tests that use a store again, on a temporary PostgreSQL with a schema for each test."""
+"""Runs the Swift tests that use a store again, on PostgreSQL. Each of them creates its own schema."""
 
-import argparse
 import os
+import re
 import subprocess
-import sys
-from pathlib import Path
 
-sys.dont_write_bytecode = True
-from postgres import Postgres  # noqa: E402
+import pytest
+from support.paths import BUILD, ROOT
+from support.postgres import Postgres
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-QUICK = ["ProgressTests", "ClassroomTests", "LabHostingTests"]
-SLOW = ["GradingTests", "PassbackTests", "LabServerTests"]
+TEST_PROGRAM = BUILD / "ShardLabPackageTests.xctest"
+TIMEOUT = 1200
 # They run separately, because rows would expire while their tasks wait for other tests.
 EXPIRING = "RemoteStopTests"
 
+pytestmark = pytest.mark.timeout(TIMEOUT + 60)
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--all", action="store_true", help=f"also run {', '.join(SLOW)}")
-    parser.add_argument("--tests", default=ROOT / ".build/release/ShardLabPackageTests.xctest", help="the test program")
-    parser.add_argument("filter", nargs="?", help="a regular expression for the tests to run")
-    options = parser.parse_args()
-    pattern = options.filter or rf"^({'|'.join(QUICK + SLOW if options.all else QUICK)})\."
+
+@pytest.fixture(scope="module")
+def postgres():
+    assert TEST_PROGRAM.exists(), f"{TEST_PROGRAM} does not exist. Run `make build-tests`."
     # Tests run in parallel, each with its own pool, and creating a store locks all of its tables.
-    settings = {"max_connections": 1000, "max_locks_per_transaction": 256, "autovacuum": "off", "fsync": "off"}
-    with Postgres(**settings) as postgres:
-        command = [options.tests, "--testing-library", "swift-testing"]
-        environment = {**os.environ, "SHARDLAB_TEST_POSTGRES": postgres.new_database()}
-        runs = [["--filter", pattern]]
-        if not options.filter:
-            runs = [["--filter", EXPIRING], ["--filter", pattern, "--skip", EXPIRING]]
-        return max(abs(subprocess.run(command + words, env=environment, check=False).returncode) for words in runs)
+    with Postgres(max_connections=1000, max_locks_per_transaction=256, autovacuum="off", fsync="off") as server:
+        yield server
 
 
-sys.exit(main())
+def run_swift_tests(url, *selection):
+    result = subprocess.run(
+        [TEST_PROGRAM, "--testing-library", "swift-testing", *selection], cwd=ROOT, stdin=subprocess.DEVNULL,
+        env=os.environ | {"SHARDLAB_TEST_POSTGRES": url}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+        errors="replace", timeout=TIMEOUT, check=False)
+    # pytest shows this if the test fails. The lines about started and passed tests would hide the failures.
+    print(re.sub(r"(?m)^[◇✔] .*\n", "", result.stdout))
+    assert result.returncode == 0
+    assert re.search(r"Test run with [1-9]", result.stdout), f"{selection} selects no tests"
+
+
+@pytest.mark.parametrize("target", [
+    "StorageTests", "ClassroomTests", "LabHostingTests",
+    pytest.param("GradingTests", marks=pytest.mark.full), pytest.param("LabServerTests", marks=pytest.mark.full),
+])
+def test_target(url, target):
+    run_swift_tests(url, "--filter", rf"^{target}\.", "--skip", EXPIRING)
+
+
+def test_suite_with_expiring_rows(url):
+    run_swift_tests(url, "--filter", EXPIRING)

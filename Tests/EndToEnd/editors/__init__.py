@@ -1,0 +1,1 @@
+"""What ShardLab provides to editors and CI, checked with third-party tools."""

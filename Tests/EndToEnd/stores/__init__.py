@@ -1,0 +1,1 @@
+"""The program and the Swift tests on PostgreSQL, and copies between stores."""
