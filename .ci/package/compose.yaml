@@ -1,4 +1,5 @@
-# PostgreSQL, two servers and a proxy. Docs/Deployment.md lists the variables.
+# PostgreSQL, two servers and a proxy. Docs/operate/Deployment.md lists the variables.
+# The servers' image is built from the Debian package, which must be in the folder that `context` names.
 name: shardlab
 
 x-server: &server
