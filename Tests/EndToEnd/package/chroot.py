@@ -1,31 +1,27 @@
 """Runs programs in a chroot."""
 
 import os
-import subprocess
 from pathlib import Path
 
-from using import output
+from support.tools import unavailable
+
+from .using import output, run
 
 # The mounts exist only in the command's own namespace.
 UNSHARE = ["unshare", "--mount", *([] if os.geteuid() == 0 else ["--map-root-user"])]
 MOUNTS = 'mount --rbind /proc "$0/proc" && mount --rbind /dev "$0/dev"'
+PATH = "/usr/local/bin:/usr/bin:/usr/sbin:/bin:/sbin"
 
 
-def is_possible() -> bool:
-    return subprocess.run([*UNSHARE, "true"], capture_output=True).returncode == 0
-
-
-def bootstrap(path: Path) -> "Chroot":
-    """A minimal Debian 12, from the mirror that apt uses here. This needs root."""
-    sites = output("apt-get", "indextargets", "--format", "$(REPO_URI)", "Origin: Debian", "Codename: bookworm")
-    output("debootstrap", "--variant=minbase", "bookworm", path, *sites.split()[:1])
-    return Chroot(path)
+def require_mount_namespaces() -> None:
+    if run(*UNSHARE, "true").returncode != 0:
+        unavailable("this system does not allow mount namespaces")
 
 
 class Chroot:
     def __init__(self, path: Path):
         self.path, self.user, self.folder = path, "0", "/home"
-        self.environment = {"HOME": "/home", "PATH": "/usr/local/bin:/usr/bin:/usr/sbin:/bin:/sbin", "LC_ALL": "C.UTF-8"}
+        self.environment = {"HOME": "/home", "PATH": PATH, "LC_ALL": "C.UTF-8"}
         for name in ["proc", "dev", "tmp", "home"]:
             (path / name).mkdir(exist_ok=True)
 
@@ -40,5 +36,5 @@ class Chroot:
         enter = ["env", "-i", *environment, "unshare", f"--root={self.path}", f"--wd={self.folder}", *user]
         return [*UNSHARE, "sh", "-c", " && ".join([*mounts, 'exec "$@"']), str(self.path), *enter, *words]
 
-    def run(self, *words: str, typed: str = "") -> str:
-        return output(*self.command(*words), input=typed)
+    def run(self, *words: str, input: str = "") -> str:
+        return output(*self.command(*words), input=input)

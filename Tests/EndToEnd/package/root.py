@@ -3,16 +3,15 @@
 import os
 import re
 import shutil
-import subprocess
 from pathlib import Path
+from typing import Self
 
-from using import fail, output
+from .using import output, run
 
 
 def installed(package: str, field: str) -> str:
     """A field of an installed package, or nothing."""
-    call = ["dpkg-query", "-W", "-f", f"${{{field}}}", package]
-    return subprocess.run(call, capture_output=True, text=True).stdout
+    return run("dpkg-query", "-W", "-f", f"${{{field}}}", package).stdout
 
 
 def with_dependencies(relations: str) -> list[str]:
@@ -33,9 +32,10 @@ class Root:
     def __init__(self, path: Path, relations: str):
         """Holds the libraries of the packages that `relations` asks for, as far as they are installed here."""
         self.path = path
-        for name in ["usr/lib", "usr/lib64", "usr/bin", "usr/sbin", "home", "var/lib/dpkg/info", "var/lib/dpkg/updates"]:
+        for name in ["home", "var/lib/dpkg/info", "var/lib/dpkg/updates"]:
             (path / name).mkdir(parents=True)
         for name in ["lib", "lib64", "bin", "sbin"]:
+            (path / "usr" / name).mkdir(parents=True)
             (path / name).symlink_to(f"usr/{name}")
 
         names = with_dependencies(relations)
@@ -46,16 +46,21 @@ class Root:
                 target.parent.mkdir(parents=True, exist_ok=True)
                 shutil.copy(file, target)
 
-    def dpkg(self, *arguments):
+    @classmethod
+    def with_package(cls, path: Path, package: Path) -> Self:
+        root = cls(path, output("dpkg-deb", "--field", package, "Depends"))
+        root.dpkg("--install", package)
+        return root
+
+    def dpkg(self, *arguments: object) -> None:
         """dpkg refuses a package whose dependencies the root does not have."""
         output("dpkg", f"--root={self.path}", "--force-not-root", "--force-script-chrootless", *arguments)
 
-    def run(self, *command: str, typed: str = "") -> str:
+    def run(self, *command: str, input: str = "") -> str:
         """What a program of the root prints. It runs in the root's folder /home, with the root's libraries."""
         program = self.path / "usr/bin" / command[0]
         folders = {str(file.parent) for file in self.path.glob("usr/lib/**/*.so*")}
         environment = {"HOME": str(self.path / "home"), "LC_ALL": "C.UTF-8", "LD_LIBRARY_PATH": ":".join(folders)}
         for library, file in re.findall(r"(\S+) => (.*?)(?: \(|$)", output("ldd", program, env=environment), re.M):
-            if not file.startswith(str(self.path)):
-                fail(f"no package that it depends on has {library}.")
-        return output(program, *command[1:], env=environment, input=typed, cwd=self.path / "home")
+            assert file.startswith(str(self.path)), f"no package that it depends on has {library}"
+        return output(program, *command[1:], env=environment, input=input, cwd=self.path / "home")

@@ -4,39 +4,61 @@ import re
 import shutil
 from pathlib import Path
 
-from chroot import Chroot
-from postgres import Postgres, free_port
-from using import SOURCES, expect, fail, output, play, serving, visit
+import pytest
+from support.paths import ROOT
+from support.program import free_port
+
+from .chroot import Chroot, require_mount_namespaces
+from .root import Root
+from .using import SCRIPTS, output, serving, solve_and_verify_a_lab, use_server
+
+PACK = ROOT / "Tests/CommandLineTests/Packs/format-1.labs"
 
 
-def prove(archive: Path, root: Chroot, database: Postgres):
-    """It is unpacked under /opt and started through a link, as Docs/Installing.md says."""
-    (root.path / "opt/shardlab").mkdir(parents=True)
-    output("tar", "-xf", archive, "-C", root.path / "opt/shardlab", "--strip-components=1")
-    (root.path / "usr/local/bin").mkdir(parents=True, exist_ok=True)
-    link = root.path / "usr/local/bin/shardlab"
-    link.symlink_to("/opt/shardlab/bin/shardlab")
-    prove_libraries(root.path / "opt/shardlab")
-
-    play(root.run)
-    shutil.copy(SOURCES / "Tests/CommandLineTests/Packs/format-1.labs", root.path / "home")
-    root.run("shardlab", "add", "format-1.labs")
-    store, port = database.new_database(), free_port()
-    server = root.command("shardlab", "serve", "--host=127.0.0.1", f"--port={port}", "--drain=0", SHARDLAB_STORE=store)
-    with serving(server, f"http://127.0.0.1:{port}/"):
-        visit(f"http://127.0.0.1:{port}/")
-    expect(root.run("shardlab", "learners", "list", "--store", store), "bo")
-    link.unlink()
+def unpack(archive, folder):
+    folder.mkdir(parents=True)
+    output("tar", "-xf", archive, "-C", folder, "--strip-components=1")
+    return folder
 
 
-def prove_libraries(folder: Path):
-    """Everything but glibc is included, and the docs name the version of glibc that is needed."""
+def test_includes_every_library_except_glibc(archive, tmp_path):
+    folder = unpack(archive, tmp_path / "shardlab")
     files = [folder / "bin/shardlab", *(folder / "lib/shardlab").iterdir()]
     headers = output("objdump", "--private-headers", *files)
     glibc = {Path(path).name for path in output("dpkg-query", "--listfiles", "libc6").split()}
     included = {file.name for file in files}
-    loaded = {Path(path).name for path in output(SOURCES / ".ci/package/loaded-libraries").split()[1::2]}
-    if wrong := ({*re.findall(r"NEEDED +(\S+)", headers), *loaded} - included - glibc) | (included & glibc):
-        fail(f"the archive lacks or must not include {sorted(wrong)}.")
+    loaded = {Path(path).name for path in output(SCRIPTS / "loaded-libraries").split()[1::2]}
+    assert {*re.findall(r"NEEDED +(\S+)", headers), *loaded} - glibc <= included
+    assert not included & glibc
     minor = max(map(int, re.findall(r"GLIBC_2\.(\d+)", headers)))
-    expect((SOURCES / "Docs/Installing.md").read_text(), f"glibc 2.{minor} or later")
+    assert f"glibc 2.{minor} or later" in (ROOT / "Docs/operate/Installing.md").read_text()
+
+
+def test_works_with_only_glibc(archive, postgres, tmp_path):
+    require_mount_namespaces()
+    root = Root(tmp_path / "root", "libc6")
+    for library in root.path.rglob("libgcc_s.*"):
+        library.unlink()
+    install_and_use(archive, Chroot(root.path), postgres.new_database())
+
+
+@pytest.mark.full
+@pytest.mark.timeout(1200)
+def test_works_in_a_minimal_debian(archive, postgres, copy_minimal_debian):
+    install_and_use(archive, copy_minimal_debian(), postgres.new_database())
+
+
+def install_and_use(archive, root, store):
+    """It is unpacked under /opt and started through a link, as the docs say."""
+    unpack(archive, root.path / "opt/shardlab")
+    (root.path / "usr/local/bin").mkdir(parents=True, exist_ok=True)
+    (root.path / "usr/local/bin/shardlab").symlink_to("/opt/shardlab/bin/shardlab")
+
+    solve_and_verify_a_lab(root.run)
+    shutil.copy(PACK, root.path / "home")
+    root.run("shardlab", "add", PACK.name)
+    port = free_port()
+    options = ["--host=127.0.0.1", f"--port={port}", "--drain=0"]
+    with serving(root.command("shardlab", "serve", *options, SHARDLAB_STORE=store), port):
+        use_server(port)
+    assert "bo" in root.run("shardlab", "learners", "list", "--store", store)

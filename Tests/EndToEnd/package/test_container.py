@@ -4,80 +4,72 @@ import contextlib
 import json
 import os
 import re
-import shutil
 from pathlib import Path
 
-from chroot import Chroot
-from postgres import PASSWORD, Postgres, free_port
-from using import SOURCES, expect, fail, output, serving, visit
+import pytest
+from support.postgres import PASSWORD
+from support.program import free_port
+from support.tools import require
 
-FOLDER = SOURCES / ".ci/package"
+from .using import SCRIPTS, output, serving, use_server
 
 
-def services(**variables: str) -> dict:
-    """As Docker Compose reads them."""
+def services(folder, **variables):
+    """The services of the compose file in a folder, as Docker Compose reads them."""
     environment = os.environ | {"SHARDLAB_DATABASE_PASSWORD": PASSWORD} | variables
-    text = output("docker-compose", "--file", FOLDER / "compose.yaml", "config", "--format=json", env=environment)
-    return json.loads(text)["services"]
+    command = [require("docker-compose"), "--file", folder / "compose.yaml", "config", "--format=json"]
+    return json.loads(output(*command, env=environment))["services"]
 
 
-def prove_compose_file():
-    """Only the proxy can be reached, and by default only from the same machine."""
-    found = services()
+def files_used(services):
+    build = services["server1"]["build"]
+    return [Path(build["context"], build["dockerfile"]), Path(services["proxy"]["volumes"][0]["source"])]
+
+
+def test_only_the_proxy_is_published_and_only_on_loopback():
+    found = services(SCRIPTS)
     published = [(name, port["host_ip"]) for name, service in found.items() for port in service.get("ports", [])]
-    if published != [("proxy", "127.0.0.1")]:
-        fail(f"the compose file publishes {published}.")
-    build = found["server1"]["build"]
-    for path in [Path(build["context"], build["dockerfile"]), Path(found["proxy"]["volumes"][0]["source"])]:
-        if not path.is_file():
-            fail(f"the compose file refers to {path}, which does not exist.")
+    assert published == [("proxy", "127.0.0.1")]
 
 
-def build_image(root: Chroot, package: Path) -> dict[str, str]:
-    """Follows the Dockerfile in a minimal Debian. Returns its instructions by name."""
-    text = (FOLDER / "Dockerfile").read_text().replace("\\\n", "")
-    instructions = re.findall(r"^([A-Z]+) (.*)", text, re.M)
-    for name, value in instructions:
-        if name == "COPY":
-            pattern, target = value.split()
-            if not package.match(pattern):
-                fail(f"the Dockerfile does not copy {package.name}.")
-            (root.path / target.lstrip("/")).mkdir()
-            shutil.copy(package, root.path / target.lstrip("/"))
-        elif name == "RUN":
-            root.run("sh", "-c", value)
-        elif name == "ENV":
-            root.environment |= dict(word.split("=") for word in value.split())
-        elif name == "USER":
-            root.user = value
-        elif name == "WORKDIR":
-            root.folder = value
-    return dict(instructions)
+def test_compose_file_finds_its_files_in_the_source_tree():
+    assert files_used(services(SCRIPTS)) == [SCRIPTS / "Dockerfile", SCRIPTS / "haproxy.cfg"]
 
 
-def prove_services(image: Chroot, instructions: dict[str, str], database: Postgres):
+def test_installed_compose_file_needs_no_source_tree(installed):
+    examples = installed.path / "usr/share/doc/shardlab/examples"
+    used = files_used(services(examples))
+    assert used == [examples / "Dockerfile", examples / "haproxy.cfg"]
+    assert all(file.is_file() for file in used)
+
+
+@pytest.mark.full
+@pytest.mark.timeout(1200)
+def test_services_work_together(image, postgres):
     """Runs the services with their commands and variables, but with addresses on loopback."""
     ports = {name: free_port() for name in ["server1", "server2", "proxy"]}
     url = f"http://127.0.0.1:{ports['proxy']}/"
-    found = services(SHARDLAB_PUBLIC_URL=url)
-    database.query(database.url(), f"CREATE DATABASE {found['database']['environment']['POSTGRES_USER']}")
+    found = services(SCRIPTS, SHARDLAB_PUBLIC_URL=url)
+    postgres.query(postgres.url(), f"CREATE DATABASE {found['database']['environment']['POSTGRES_USER']}")
 
-    def local(text: str, port: int = 0) -> str:
-        for name, number in (ports | {"database": database.port}).items():
+    def local(text, port=0):
+        for name, number in (ports | {"database": postgres.port}).items():
             text = re.sub(rf"\b{name}:\d+", f"127.0.0.1:{number}", text)
         return re.sub(r"(?<=[:=])8137\b", str(port), text).replace("0.0.0.0", "127.0.0.1")
 
-    def variables(name: str) -> dict[str, str]:
+    def variables(name):
         return {key: local(value) for key, value in found[name]["environment"].items() if value is not None}
 
+    entry_point = json.loads(image.instructions["ENTRYPOINT"])
+    health_check = json.loads(image.instructions["HEALTHCHECK"].partition("CMD")[2])
     with contextlib.ExitStack() as running:
         for name in ["server1", "server2"]:
-            words = json.loads(instructions["ENTRYPOINT"]) + [local(word, ports[name]) for word in found[name]["command"]]
-            running.enter_context(serving(image.command(*words, **variables(name)), f"http://127.0.0.1:{ports[name]}/"))
-            check = json.loads(instructions["HEALTHCHECK"].partition("CMD")[2])
-            image.run(*(local(word, ports[name]) for word in check))
-        proxy = [SOURCES / ".build/tools/haproxy/usr/sbin/haproxy", "-f", found["proxy"]["volumes"][0]["source"]]
+            words = entry_point + [local(word, ports[name]) for word in found[name]["command"]]
+            running.enter_context(serving(image.root.command(*words, **variables(name)), ports[name]))
+            image.root.run(*(local(word, ports[name]) for word in health_check))
+        proxy = [require("haproxy"), "-f", found["proxy"]["volumes"][0]["source"]]
         environment = variables("proxy") | {"SHARDLAB_LISTEN": f"127.0.0.1:{ports['proxy']}"}
-        running.enter_context(serving(proxy, url, env=environment))
-        visit(url)
-    expect(output(*image.command("shardlab", "learners", "link", "--instructor", **variables("server1"))), url + "me/")
+        running.enter_context(serving(proxy, ports["proxy"], env=environment))
+        use_server(ports["proxy"])
+    link = output(*image.root.command("shardlab", "learners", "link", "--instructor", **variables("server1")))
+    assert url + "me/" in link

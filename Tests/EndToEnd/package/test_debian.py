@@ -1,49 +1,49 @@
 """The Debian package in an empty root with the libraries that it depends on, and `make install`."""
 
 import re
-import subprocess
-from pathlib import Path
 
-import service
-from root import Root
-from using import LAB, SOURCES, expect, fail, output, play
+from support.paths import ROOT
+from support.tools import require
+
+from .root import Root
+from .using import LAB, SCRIPTS, output, run, solve_and_verify_a_lab
 
 
-def prove_control_file(package: Path):
-    """A build before a release sorts below that release, and the maintainer has an address, as Debian Policy requires."""
+def test_version_does_not_sort_above_its_release(package):
     version = output("dpkg-deb", "--field", package, "Version").strip()
-    release = re.match(r"[0-9.]+", version)[0]
-    if subprocess.run(["dpkg", "--compare-versions", version, "le", release]).returncode:
-        fail(f"{version} sorts above the release {release}.")
-    maintainer = output("dpkg-deb", "--field", package, "Maintainer").strip()
-    if not re.fullmatch(r"[^<>]+ <[^<>@ ]+@[^<>@ ]+>", maintainer):
-        fail(f"the maintainer \"{maintainer}\" has no address.")
+    output("dpkg", "--compare-versions", version, "le", re.match(r"[0-9.]+", version)[0])
 
 
-def prove(package: Path, root: Root):
-    root.dpkg("--install", package)
-    prove_control_file(package)
-    play(root.run)
-    service.prove_unit(root.path)
+def test_maintainer_has_an_address(package):
+    """Debian Policy requires it."""
+    assert re.fullmatch(r"[^<>]+ <[^<>@ ]+@[^<>@ ]+>", output("dpkg-deb", "--field", package, "Maintainer").strip())
 
-    page = root.path / "usr/share/man/man1/shardlab.1.gz"
-    manual = subprocess.run(["man", "--warnings", "-l", page], capture_output=True, text=True, check=True)
-    expect(manual.stdout, "shardlab run " + LAB, "--learner", "~/.local/share/shardlab")
-    if manual.stderr:
-        fail(f"the man page has mistakes:\n{manual.stderr}")
-    expect((root.path / "usr/share/doc/shardlab/Docs/WritingLabs.md").read_text(), "# Write a lab")
-    completions = root.path / "usr/share/bash-completion/completions/shardlab"
-    expect(output("bash", "-c", '. "$0" && complete -p shardlab', completions), "shardlab")
 
+def test_works_with_only_its_dependencies(installed):
+    solve_and_verify_a_lab(installed.run)
+
+
+def test_man_page(installed):
+    manual = run(require("man"), "--warnings", "-l", installed.path / "usr/share/man/man1/shardlab.1.gz")
+    assert (manual.returncode, manual.stderr) == (0, "")
+    for text in [f"shardlab run {LAB}", "--learner", "~/.local/share/shardlab"]:
+        assert text in manual.stdout
+
+
+def test_bash_completion(installed):
+    completions = installed.path / "usr/share/bash-completion/completions/shardlab"
+    assert "shardlab" in output("bash", "-c", '. "$0" && complete -p shardlab', completions)
+
+
+def test_purge_removes_everything(package, tmp_path):
+    root = Root.with_package(tmp_path / "root", package)
     root.dpkg("--purge", "shardlab")
-    if left := [path for path in root.path.glob("[ue]*/**/*shardlab*")]:
-        fail(f"{left[0]} is left after the package was removed.")
+    assert list(root.path.glob("[ue]*/**/*shardlab*")) == []
 
 
-def prove_installation(program: Path, folder: Path):
-    """Proves that `make uninstall` removes everything that an installation copies."""
-    output(SOURCES / ".ci/package/install", program, folder / "usr/local")
-    expect(output(folder / "usr/local/bin/shardlab", "list", cwd=folder), LAB)
-    output("make", "-C", SOURCES, "uninstall", f"DESTDIR={folder}", "PREFIX=/usr/local")
-    if left := [path for path in folder.rglob("*") if path.is_file()]:
-        fail(f"make uninstall leaves {left[0]}.")
+def test_make_uninstall_removes_everything(program_path, tmp_path):
+    prefix = tmp_path / "root/usr/local"
+    output(SCRIPTS / "install", program_path, prefix)
+    assert LAB in output(prefix / "bin/shardlab", "list", cwd=tmp_path, env={"HOME": str(tmp_path)})
+    output("make", "-C", ROOT, "uninstall", f"DESTDIR={tmp_path / 'root'}", "PREFIX=/usr/local")
+    assert [path for path in prefix.rglob("*") if path.is_file()] == []

@@ -1,0 +1,1 @@
+"""The Debian package, the archive, and the files for systemd and Docker."""
