@@ -29,7 +29,7 @@ def operations(program_path, tmp_path_factory):
     folder = tmp_path_factory.mktemp("recording")
     program, data, log, library = Program(program_path, folder), folder / "data", folder / "log", folder / "filelog.so"
     compiler, source = shutil.which("clang") or require("cc"), Path(__file__).with_name("filelog.c")
-    subprocess.run([compiler, "-Wall", "-Werror", "-shared", "-fPIC", "-o", library, source], check=True, timeout=TIMEOUT)
+    subprocess.check_call([compiler, "-Wall", "-Werror", "-shared", "-fPIC", "-o", library, source], timeout=TIMEOUT)
     write_lab(folder)
     data.mkdir()
     env = {"LD_PRELOAD": str(library), "LOGGED_FOLDER": str(data), "LOG": str(log)}

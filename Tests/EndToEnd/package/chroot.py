@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from support.tools import unavailable
+import pytest
 
 from .using import output, run
 
@@ -15,7 +15,7 @@ PATH = "/usr/local/bin:/usr/bin:/usr/sbin:/bin:/sbin"
 
 def require_mount_namespaces() -> None:
     if run(*UNSHARE, "true").returncode != 0:
-        unavailable("this system does not allow mount namespaces")
+        pytest.skip("this system does not allow mount namespaces")
 
 
 class Chroot:

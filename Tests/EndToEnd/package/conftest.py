@@ -2,7 +2,7 @@ import os
 from pathlib import Path
 
 import pytest
-from support.tools import require, unavailable
+from support.tools import require
 
 from .chroot import Chroot, require_mount_namespaces
 from .image import Image
@@ -39,7 +39,7 @@ def copy_minimal_debian(tmp_path_factory):
     """Downloads a minimal Debian 12 from the mirror that apt uses here. Returns a function that copies it."""
     require_mount_namespaces()
     if os.geteuid() != 0:
-        unavailable("debootstrap needs root")
+        pytest.skip("debootstrap needs root")
     original = tmp_path_factory.mktemp("debootstrap") / "root"
     sites = output("apt-get", "indextargets", "--format", "$(REPO_URI)", "Origin: Debian", "Codename: bookworm")
     output(require("debootstrap"), "--variant=minbase", "bookworm", original, *sites.split()[:1])

@@ -31,8 +31,8 @@ def test_journal_equals_that_of_a_single_server(program, postgres, rng, sample):
                 requests.append(learner.type(line).headers["X-Request-Id"])
                 twin.type(line)
             for number in range(len(lines) - len(LINES), len(lines)):
-                first, second, expected = (person.page(f"/output?n={number + 1}") for person in (learner, learner, twin))
-                assert first == second == expected, lines[number]
+                output = f"/output?n={number + 1}"
+                assert learner.page(output) == learner.page(output) == twin.page(output), lines[number]
 
         answered = {event.get("request"): node.name for node in deployment.nodes for event in node.events()}
         servers = [answered[request] for request in requests]

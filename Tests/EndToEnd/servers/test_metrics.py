@@ -30,7 +30,9 @@ def test_request_is_logged_without_its_query(deployment):
     deployment.secrets.add("in-the-query")
     learner = Person(deployment, "Learner 01").join()
     request = learner.request("GET", f"{LAB_PATH}?line=in-the-query").headers["X-Request-Id"]
-    logged = [event for node in deployment.nodes for event in node.events() if event.get("request") == request]
+    logged = eventually(
+        lambda: [event for node in deployment.nodes for event in node.events() if event.get("request") == request],
+        "the request to be logged")
     assert [(event["route"], event["status"]) for event in logged] == [(ROUTE, 200)]
 
 
@@ -66,5 +68,5 @@ def test_counts_survive_the_replacement_of_a_worker(deployment):
     eventually(lambda: scrape(node)["shardlab_inputs_total"] == 1, "the input to be counted")
     node.kill_worker()
     eventually(lambda: scrape(node)["shardlab_workers"] == 1, "the worker to be replaced")
-    after = scrape(node)
-    assert [after[f"shardlab_{name}"] for name in ["inputs_total", "worker_failures_total", "open_attempts"]] == [1, 1, 0]
+    expected = {"shardlab_inputs_total": 1, "shardlab_worker_failures_total": 1, "shardlab_open_attempts": 0}
+    assert {key: value for key, value in scrape(node).items() if key in expected} == expected

@@ -128,7 +128,7 @@ def test_killed_copy_can_be_repeated(program, start, postgres, url):
         os.write(lock.stdin.fileno(), b"BEGIN; LOCK TABLE line; SELECT 1;\n")
         lock.stdout.readline()
         process = start("store", "copy", url, "backup")
-        eventually(lambda: postgres.query(url, "SELECT 1 FROM pg_locks WHERE NOT granted"), "the copy to reach the lock")
+        eventually(lambda: postgres.query(url, "SELECT 1 FROM pg_locks WHERE NOT granted"), "the copy to block")
         process.kill()
         process.wait(TIMEOUT)
     assert "has no progress file" in program.refusal("store", "copy", "backup", "other")
@@ -143,12 +143,13 @@ def test_large_rows_need_little_memory(program, url):
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 160) "
             "INSERT INTO lab_file SELECT i, randomblob(1 << 20) FROM n")
     for source, destination in (("data", url), (url, "back")):
-        command = [sys.executable, "-c", PRINT_PEAK_MIB, str(TIMEOUT), program.path, "store", "copy", source, destination]
+        copy = [program.path, "store", "copy", source, destination]
+        command = [sys.executable, "-c", PRINT_PEAK_MIB, str(TIMEOUT), *copy]
         assert int(subprocess.check_output(command, cwd=program.folder, env=program.environment())) < 130
-    with database_in(program.folder / "back") as copy:
-        copy.execute("ATTACH ? AS original", [str(program.folder / "data/progress.sqlite")])
+    with database_in(program.folder / "back") as database:
+        database.execute("ATTACH ? AS original", [str(program.folder / "data/progress.sqlite")])
         same = "SELECT COUNT(*) FROM lab_file JOIN original.lab_file USING (hash, content)"
-        assert copy.execute(same).fetchone() == (160,)
+        assert database.execute(same).fetchone() == (160,)
 
 
 def test_warns_that_installed_packs_are_not_copied(program):
