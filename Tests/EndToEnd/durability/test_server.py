@@ -7,9 +7,9 @@ import signal
 import time
 
 import pytest
-from support.learners import one_in_each_place, working
+from support.learners import SOLUTION, Learner, one_in_each_place, working
 from support.processes import is_running
-from support.visitor import NoResponse
+from support.visitor import NoResponse, Visitor
 from support.waiting import eventually
 
 from .rounds import rounds
@@ -25,6 +25,19 @@ def server(serve):
     server = serve("--workers", "2")
     yield server
     server.kill()
+
+
+@pytest.mark.quick
+def test_solved_lab_is_graded_after_a_kill(program, data, server):
+    with server:
+        learner = Learner("Learner 01").enter(server)
+        learner.type(SOLUTION)
+        learner.press("check")
+    with server:
+        assert "acknowledged" in learner.enter(server).page()
+        assert learner.name in Visitor(server.port).sign_in(server.instructor_link).get("/classes/1")
+    [verdict] = program.json("verify", data)
+    assert verdict["result"]["points"] == 4
 
 
 @rounds(quick=1, sampled=3, full=20)

@@ -43,6 +43,8 @@ db.items.countDocuments() == 1   // There is no item.
 # Where a learner can type. Each is stored in its own way.
 PLACES = ["lab", "copy", "sandbox"]
 LIST_KEPT = "EJSON.stringify(db.kept.find().toArray().map((kept) => kept.item).sort())"
+# How many inputs a working learner may be ahead. Otherwise one slow replay would make all later replays longer.
+MAX_LEAD = 3
 # A single command, which ends only at the step limit.
 RUNAWAY = (
     "db.t.insertMany(Array.from({ length: 4000 }, (_, i) => ({ i })));"
@@ -138,6 +140,9 @@ def working(learners: list[Learner], pause: float = 0) -> Iterator[Callable[[int
 
     def work(learner: Learner) -> None:
         while not has_ended.wait(pause):
+            if learner.acknowledged >= min(other.acknowledged for other in learners) + MAX_LEAD:
+                has_ended.wait(0.005)
+                continue
             learner.insert()
             learner.page()
 
