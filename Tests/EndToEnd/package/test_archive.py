@@ -12,7 +12,7 @@ from .chroot import Chroot, require_mount_namespaces
 from .root import Root
 from .using import SCRIPTS, output, serving, solve_and_verify_a_lab, use_server
 
-PACK = ROOT / "Tests/CommandLineTests/Packs/format-1.labs"
+PACK = ROOT / "Tests/Apps/CommandLineTests/Packs/format-1.labs"
 
 
 def unpack(archive, folder):

@@ -19,7 +19,7 @@ from support.waiting import TIMEOUT, eventually
 
 from .commands import tables
 
-RELEASED = ROOT / "Tests/CommandLineTests/Released"
+RELEASED = ROOT / "Tests/Support/Released"
 # A personal link in the data folder from version 0.2.0.
 LINK = "/me/4EJUH39k-VcJBo7gn93p4g"
 # A process inherits its parent's peak memory, so the parent must be smaller than pytest.
