@@ -2,6 +2,7 @@
 
 import os
 import random
+import re
 import signal
 from pathlib import Path
 
@@ -9,6 +10,7 @@ import pytest
 from support.paths import BUILD
 
 pytest.register_assert_rewrite("support.program")
+from support.browser import Browser, launch_chromium  # noqa: E402
 from support.postgres import Postgres  # noqa: E402
 from support.program import Program  # noqa: E402
 
@@ -55,6 +57,34 @@ def postgres():
     """Shared by all tests: each takes a `new_database()`. A test that stops or crashes PostgreSQL starts its own."""
     with Postgres(fsync="off") as server:
         yield server
+
+
+@pytest.fixture(scope="session")
+def chromium():
+    with launch_chromium() as chromium:
+        yield chromium
+
+
+@pytest.fixture
+def browser(chromium, request):
+    """Creates people with browser profiles of their own. If the test fails, it saves screenshots of their pages."""
+    browser, failures = Browser(chromium), request.session.testsfailed
+    yield browser
+    if request.session.testsfailed > failures:
+        browser.save_screenshots(BUILD.parent / "browser-failures", re.sub(r"\W+", "-", request.node.name))
+    browser.close()
+
+
+@pytest.fixture
+def screenshot(pytestconfig):
+    """`screenshot(person, name)` saves the person's page if --screenshots is given."""
+
+    def save(person, name):
+        if folder := pytestconfig.getoption("screenshots"):
+            person.page.wait_for_load_state()
+            person.page.screenshot(path=folder / f"{name}.png")
+
+    return save
 
 
 @pytest.fixture(scope="session")

@@ -1,9 +1,10 @@
 """What is in view, in windows of different sizes."""
 
-from abilities import World, ability, expect
-from every_step import TEXT_PROBLEMS, out_of_view
-from first_lab import PATH
-from previewing import LAB, write
+from support.browser import LEARNER
+from support.first_lab import PATH
+
+from .layout import TEXT_PROBLEMS, out_of_view
+from .samples import LAB, write_lab
 
 PHONE = {"width": 360, "height": 740, "has_touch": True, "is_mobile": True}
 CHECK = """
@@ -21,97 +22,92 @@ atLeast: {0}
 """
 
 
-@ability("see all of eight tasks with the main button, the scene and the command field in a small window")
-def many_tasks(world: World):
+def test_many_tasks(browser, site, tmp_path):
+    """A learner can see all of eight tasks with the main button, the scene and the command field in a small window."""
     tasks = "".join(CHECK.format(number) + (QUANTITY.format(number) if number < 6 else "") for number in range(2, 9))
-    write(world, LAB.replace("points: 4", "points: 8").replace("```hint", tasks + "\n```hint"))
-    with world.site() as site:
-        person = world.person(site, "Ada", width=1093, height=520)
-        person.open("/labs/shop/first")
-        expect(person.page.locator(".task").count() == 8, "The step does not have eight tasks.")
-        expect(not out_of_view(person), f"Out of view: {out_of_view(person)}")
-        person.press("Check")
-        expect(not out_of_view(person), f"Out of view after a failed check: {out_of_view(person)}")
+    write_lab(tmp_path, LAB.replace("points: 4", "points: 8").replace("```hint", tasks + "\n```hint"))
+    person = browser.person(site.address, LEARNER, width=1093, height=520)
+    person.open("/labs/shop/first")
+    assert person.page.locator(".task").count() == 8, "The step does not have eight tasks."
+    assert not out_of_view(person), f"Out of view: {out_of_view(person)}"
+    person.press("Check")
+    assert not out_of_view(person), f"Out of view after a failed check: {out_of_view(person)}"
 
-        scene = person.page.locator("#sandbox [data-scene]")
-        scene.evaluate("scene => { const text = scene.querySelector('text'); text.after(text.cloneNode(true)) }")
-        expect(scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing.")
-
-
-@ability("read some lines of an answer in a low window")
-def low_windows(world: World):
-    with world.site() as site:
-        person = world.person(site, "Ada")
-        person.open(PATH)
-        for width, height in ((1366, 650), (1093, 520), (911, 433), (683, 325)):
-            person.page.set_viewport_size({"width": width, "height": height})
-            person.type("sh.status()")
-            entry = person.page.locator("#entries > li").last
-            log, value = person.page.get_by_role("log").bounding_box(), entry.locator(".value").first.bounding_box()
-            room = log["y"] + log["height"] - value["y"]
-            expect(person.sees(entry.locator(".typed")) and room >= 72, f"At {width} x {height} the answer has {room} pixels.")
+    scene = person.page.locator("#sandbox [data-scene]")
+    scene.evaluate("scene => { const text = scene.querySelector('text'); text.after(text.cloneNode(true)) }")
+    assert scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing."
 
 
-@ability("resize the panes with the mouse and the keyboard, and keep their sizes")
-def resizing(world: World):
-    with world.site() as site:
-        person = world.person(site, "Ada", width=1366, height=768)
-        person.open(PATH)
-        page = person.page
-
-        def sizes() -> tuple[int, int]:
-            return round(page.locator("#reading").bounding_box()["width"]), round(page.get_by_role("log").bounding_box()["height"])
-
-        width, height = sizes()
-        person.key(page.get_by_role("separator", name="Width of the text"), "ArrowRight")
-        divider = page.get_by_role("separator", name="Height of the scene")
-        divider.hover()
-        page.mouse.down()
-        page.mouse.move(900, 0)
-        page.mouse.up()
-        resized = sizes()
-        expect(resized[0] == width + 32 and resized[1] > height + 200, f"The sizes go from {width, height} to {resized}.")
-        expect(not out_of_view(person), f"Resizing hides {out_of_view(person)}.")
-        person.type("1 + 1")
-        page.reload()
-        expect(sizes() == resized, "The sizes are lost after an input and a reload.")
-        divider.press("Enter")
-        expect(sizes()[1] == height, "Enter does not reset the size.")
-
-
-@ability("see a hint, the explanation, the next button and a new chart without searching for them")
-def feedback(world: World):
-    with world.site() as site:
-        person = world.person(site, "Ada", width=1366, height=768, reduced_motion="reduce")
-        person.open(PATH)
-        person.press("Hint")
-        expect(person.sees(person.page.get_by_role("heading", name="Hint 1")), "The hint is out of view.")
-        person.type(":solution run")
-        person.type('charts.create({ title: "Batches", metric: "batch_execution_times" })')
-        expect(person.sees(person.page.get_by_role("log").get_by_role("img", name="Batches")), "The new chart is out of view.")
-        person.press("Check")
-        expect(person.sees(person.page.get_by_role("heading", name="Step 1 passed")), "The explanation is out of view.")
-        expect(person.sees(person.button("Next")), "Next is out of view.")
-        person.press("Next")
-        expect(person.sees(person.page.get_by_role("heading", name="Step 2")), "The next step does not begin in view.")
-
-
-@ability("keep the scene and the main button in view on a phone, and see answers without searching for them")
-def on_a_phone(world: World):
-    with world.site() as site:
-        person = world.person(site, "Ada", reduced_motion="reduce", **PHONE)
-        person.open(PATH)
-        scene = person.page.locator("#scene")
-        expect(scene.bounding_box()["y"] < person.page.locator("#step").bounding_box()["y"], "The scene is not above the text.")
-        picture = person.page.locator("#scene > svg")
-        expect(picture.bounding_box()["width"] <= PHONE["width"], "The scene is cut off.")
-        person.page.get_by_text("Zoom").tap()
-        expect(picture.bounding_box()["width"] > 2 * PHONE["width"], "Zoom does not enlarge the scene.")
-        person.page.get_by_text("Zoom").tap()
-        person.press("Run line 2")
-        answer = person.page.locator("#line-2").get_by_text("Load is running")
-        for name, part in (("scene", scene), ("main button", person.button("Check")), ("answer", answer)):
-            expect(person.sees(part), f"The {name} is out of view after a line has run.")
+def test_low_windows(browser, site):
+    """A learner can read some lines of an answer in a low window."""
+    person = browser.person(site.address, LEARNER)
+    person.open(PATH)
+    for width, height in ((1366, 650), (1093, 520), (911, 433), (683, 325)):
+        person.page.set_viewport_size({"width": width, "height": height})
         person.type("sh.status()")
-        expect(person.sees(person.page.locator(".typed").last), "The shell's answer is out of view.")
-        expect(person.sees(person.field("Command")), "The command field is out of view after a command.")
+        entry = person.page.locator("#entries > li").last
+        log, value = person.page.get_by_role("log").bounding_box(), entry.locator(".value").first.bounding_box()
+        room = log["y"] + log["height"] - value["y"]
+        assert person.sees(entry.locator(".typed")) and room >= 72, f"At {width} x {height} the answer has {room} pixels."
+
+
+def test_resizing(browser, site):
+    """A learner can resize the panes with the mouse and the keyboard, and keep their sizes."""
+    person = browser.person(site.address, LEARNER, width=1366, height=768)
+    person.open(PATH)
+    page = person.page
+
+    def sizes() -> tuple[int, int]:
+        return round(page.locator("#reading").bounding_box()["width"]), round(page.get_by_role("log").bounding_box()["height"])
+
+    width, height = sizes()
+    person.key(page.get_by_role("separator", name="Width of the text"), "ArrowRight")
+    divider = page.get_by_role("separator", name="Height of the scene")
+    divider.hover()
+    page.mouse.down()
+    page.mouse.move(900, 0)
+    page.mouse.up()
+    resized = sizes()
+    assert resized[0] == width + 32 and resized[1] > height + 200, f"The sizes go from {width, height} to {resized}."
+    assert not out_of_view(person), f"Resizing hides {out_of_view(person)}."
+    person.type("1 + 1")
+    page.reload()
+    assert sizes() == resized, "The sizes are lost after an input and a reload."
+    divider.press("Enter")
+    assert sizes()[1] == height, "Enter does not reset the size."
+
+
+def test_feedback(browser, site):
+    """A learner can see a hint, the explanation, the next button and a new chart without searching for them."""
+    person = browser.person(site.address, LEARNER, width=1366, height=768, reduced_motion="reduce")
+    person.open(PATH)
+    person.press("Hint")
+    assert person.sees(person.page.get_by_role("heading", name="Hint 1")), "The hint is out of view."
+    person.type(":solution run")
+    person.type('charts.create({ title: "Batches", metric: "batch_execution_times" })')
+    assert person.sees(person.page.get_by_role("log").get_by_role("img", name="Batches")), "The new chart is out of view."
+    person.press("Check")
+    assert person.sees(person.page.get_by_role("heading", name="Step 1 passed")), "The explanation is out of view."
+    assert person.sees(person.button("Next")), "Next is out of view."
+    person.press("Next")
+    assert person.sees(person.page.get_by_role("heading", name="Step 2")), "The next step does not begin in view."
+
+
+def test_on_a_phone(browser, site):
+    """A learner can keep the scene and the main button in view on a phone, and see answers without searching for them."""
+    person = browser.person(site.address, LEARNER, reduced_motion="reduce", **PHONE)
+    person.open(PATH)
+    scene = person.page.locator("#scene")
+    assert scene.bounding_box()["y"] < person.page.locator("#step").bounding_box()["y"], "The scene is not above the text."
+    picture = person.page.locator("#scene > svg")
+    assert picture.bounding_box()["width"] <= PHONE["width"], "The scene is cut off."
+    person.page.get_by_text("Zoom").tap()
+    assert picture.bounding_box()["width"] > 2 * PHONE["width"], "Zoom does not enlarge the scene."
+    person.page.get_by_text("Zoom").tap()
+    person.press("Run line 2")
+    answer = person.page.locator("#line-2").get_by_text("Load is running")
+    for name, part in (("scene", scene), ("main button", person.button("Check")), ("answer", answer)):
+        assert person.sees(part), f"The {name} is out of view after a line has run."
+    person.type("sh.status()")
+    assert person.sees(person.page.locator(".typed").last), "The shell's answer is out of view."
+    assert person.sees(person.field("Command")), "The command field is out of view after a command."

@@ -2,14 +2,11 @@
 
 import csv
 import re
-from pathlib import Path
 
-from playwright.sync_api import expect as eventually
-
-from abilities import Ability, World, expect
-from accessibility import findings
-from browser import Person
-from first_lab import PATH, Player
+import pytest
+from support.accessibility import findings
+from support.browser import Person
+from support.first_lab import PATH, Player
 
 TITLE = "Add a shard under load"
 QUESTION = "Why is <b>nothing</b> moving?"
@@ -25,19 +22,18 @@ Participant 05,105,l05,A,
 
 
 class Lesson:
-    def __init__(self, world: World, site, screenshots: Path | None):
-        self.world, self.site, self.screenshots = world, site, screenshots
+    def __init__(self, browser, site, screenshot):
+        self.browser, self.site, self.screenshot = browser, site, screenshot
         self.instructor = self.person()
         self.problems: list[str] = []
 
     def person(self) -> Person:
-        return self.world.person(self.site, width=1366, height=768, reduced_motion="reduce")
+        return self.browser.person(self.site.address, width=1366, height=768, reduced_motion="reduce")
 
-    def examine(self, person: Person, name: str):
+    def check(self, person: Person, name: str):
         person.page.wait_for_load_state()
         self.problems += [f"{name}: {finding}" for finding in findings(person)]
-        if self.screenshots:
-            person.page.screenshot(path=self.screenshots / f"lesson-{name}.png")
+        self.screenshot(person, f"lesson-{name}")
 
     def follow(self, name: str):
         self.instructor.page.get_by_role("link", name=name, exact=True).first.click()
@@ -49,53 +45,49 @@ class Lesson:
     def prepare(self) -> str:
         """Returns the join code."""
         instructor, page = self.instructor, self.instructor.page
-        instructor.open(self.site.instructor_link())
-        self.examine(instructor, "empty-dashboard")
+        instructor.open(self.site.instructor_link)
+        self.check(instructor, "empty-dashboard")
         self.follow("Settings")
         page.locator("input[name=admission][value=code]").check()
         instructor.press("Save")
-        self.examine(instructor, "settings")
+        self.check(instructor, "settings")
         self.follow("Labs and deadlines")
         page.get_by_label(f"Deadline of {TITLE}").fill("2099-06-01T18:00")
         instructor.button("Save").first.click()
-        self.examine(instructor, "labs")
+        self.check(instructor, "labs")
         self.follow("People")
         export = {"name": "grades.csv", "mimeType": "text/csv", "buffer": CANVAS_EXPORT.encode()}
         page.locator("input[type=file]").set_input_files(export)
         instructor.press("Upload")
         self.follow("Show on the projector")
-        self.examine(instructor, "projector")
+        self.check(instructor, "projector")
         code = re.search(r"\b\w{3}-\w{3}\b", instructor.text)[0]
         page.go_back()
         self.follow("Live")
         return code
 
-    def join(self, name: str, code: str, is_examined: bool = False) -> Person:
+    def join(self, name: str, code: str, is_checked: bool = False) -> Person:
         learner = self.person()
         learner.open("/")
-        if is_examined:
-            self.examine(learner, "join")
+        if is_checked:
+            self.check(learner, "join")
         learner.field("Join code").fill(code)
         learner.press("Continue")
         learner.field("Name").fill(name)
         learner.press("Join")
-        expect("1 Jun 2099" in learner.text, f"{name} does not see the deadline.")
-        if is_examined:
-            self.examine(learner, "catalogue")
+        assert "1 Jun 2099" in learner.text, f"{name} does not see the deadline."
+        if is_checked:
+            self.check(learner, "catalogue")
         return learner
 
     def work(self, code: str):
-        first = self.join("Participant 01", code, is_examined=True)
+        first = self.join("Participant 01", code, is_checked=True)
         asking, stuck, _ = (self.join(f"Participant 0{number}", code) for number in (2, 3, 4))
         for learner in (first, asking, stuck):
             learner.open(PATH)
 
-        def press(button):
-            button.click()
-            first.wait()
-
-        Player(first, press, lambda field, text: field.fill(text), lambda option: option.check()).play()
-        self.examine(first, "results")
+        Player(first).play()
+        self.check(first, "results")
         for _ in range(5):
             stuck.type("sh.shardColection()")
         asking.press("Run line 1")
@@ -108,31 +100,31 @@ class Lesson:
             ("Participant 01", "finished"), ("Participant 02", "asks for help"), ("Participant 03", "5 errors in a row"),
             ("Participant 04", "has not started"), ("Participant 05", "has not joined"),
         ):
-            eventually(self.row(name)).to_contain_text(remark, timeout=30_000)
-        expect(QUESTION in self.instructor.text, "The dashboard does not show the question as it was typed.")
-        self.examine(self.instructor, "dashboard")
+            self.row(name).filter(has_text=remark).wait_for()
+        assert QUESTION in self.instructor.text, "The dashboard does not show the question as it was typed."
+        self.check(self.instructor, "dashboard")
         self.instructor.field("Reply to Participant 02").fill(REPLY)
         self.instructor.press("Reply")
         asking.page.get_by_text(REPLY).first.wait_for()
-        self.examine(asking, "reply")
+        self.check(asking, "reply")
         for line in (":solution run", ":check"):
             asking.type(line)
-        expect(not asking.faults + stuck.faults, f"The browser reports {asking.faults + stuck.faults}.")
+        assert not asking.faults + stuck.faults, f"The browser reports {asking.faults + stuck.faults}."
 
     def review(self):
         self.follow("Hide names")
-        expect("Participant 03" not in self.instructor.page.content(), "Hide names leaves a name on the page.")
+        assert "Participant 03" not in self.instructor.page.content(), "Hide names leaves a name on the page."
         self.follow("Show names")
         self.follow("Participant 01")
-        expect("25 of 25 points" in self.instructor.text, "The read-only page does not show the learner's work.")
+        assert "25 of 25 points" in self.instructor.text, "The read-only page does not show the learner's work."
         self.follow("Start")
-        eventually(self.instructor.page.locator("#bar")).to_contain_text("0 of 25 points", timeout=30_000)
-        self.examine(self.instructor, "read-only")
+        self.instructor.page.locator("#bar", has_text="0 of 25 points").wait_for()
+        self.check(self.instructor, "read-only")
         self.follow("Back to the dashboard")
         self.follow("People")
-        self.examine(self.instructor, "people")
+        self.check(self.instructor, "people")
         self.follow("Participant 02")
-        self.examine(self.instructor, "person")
+        self.check(self.instructor, "person")
 
     def grades(self) -> dict[str, str]:
         instructor = self.instructor
@@ -140,29 +132,25 @@ class Lesson:
         self.follow("Verify")
         instructor.press("Verify now")
         instructor.button("Verify again").wait_for()
-        expect("Attempts that differ" not in instructor.text, "Verify rejects honest work.")
-        self.examine(instructor, "verify")
+        assert "Attempts that differ" not in instructor.text, "Verify rejects honest work."
+        self.check(instructor, "verify")
         self.follow("Gradebook")
-        self.examine(instructor, "gradebook")
+        self.check(instructor, "gradebook")
         self.follow("Download grades")
-        self.examine(instructor, "preview")
+        self.check(instructor, "preview")
         with instructor.page.expect_download() as download:
             instructor.button("Download CSV").click()
         with open(download.value.path(), encoding="utf-8-sig", newline="") as file:
             return {row["Student"].strip(): row[f"{TITLE} (71)"] for row in csv.DictReader(file)}
 
 
-def whole_lesson(screenshots: Path | None) -> Ability:
-    def prove(world: World):
-        with world.site("--host", "127.0.0.1") as site:
-            lesson = Lesson(world, site, screenshots)
-            lesson.work(lesson.prepare())
-            lesson.review()
-            grades = lesson.grades()
-            # Points are scaled to the column's maximum, and the higher grade in the export stays.
-            wanted = {"Points Possible": "50", "Participant 01": "50", "Participant 02": "30", "Participant 03": "0"}
-            expect(grades == wanted, f"The downloaded grades are {grades}.")
-            problems = lesson.problems + lesson.instructor.faults
-            expect(not problems, "\n".join(problems))
-
-    return Ability("take part in a whole lesson, get help, and be graded", prove)
+@pytest.mark.timeout(900)
+def test_whole_lesson(browser, shared_site, screenshot):
+    """A learner can take part in a whole lesson, get help, and be graded."""
+    lesson = Lesson(browser, shared_site, screenshot)
+    lesson.work(lesson.prepare())
+    lesson.review()
+    # Points are scaled to the column's maximum, and the higher grade in the export stays.
+    wanted = {"Points Possible": "50", "Participant 01": "50", "Participant 02": "30", "Participant 03": "0"}
+    assert lesson.grades() == wanted
+    assert lesson.problems + lesson.instructor.faults == []

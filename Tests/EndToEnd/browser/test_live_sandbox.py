@@ -1,23 +1,18 @@
 """The page of `shardlab sandbox --web`."""
 
-import sys
-from pathlib import Path
 
-from abilities import World, ability, expect
-from accessibility import examine
-
-sys.path.append(str(Path(__file__).resolve().parent.parent / "Wire"))
-from sandbox import Sandbox  # noqa: E402
+from support.accessibility import assert_accessible
+from support.sandbox import Sandbox
 
 MARKUP = "<img src=x onerror=alert(1)>"
 
 
-@ability("watch the cluster while their application uses it")
-def watching(world: World):
-    with Sandbox("--web", program=world.program) as sandbox:
-        learner = world.browser.person(sandbox.ready["web"], width=1366, height=768)
+def test_watching(browser, program):
+    """A learner can watch the cluster while their application uses it."""
+    with Sandbox(program, "--web") as sandbox:
+        learner = browser.person(sandbox.ready["web"], width=1366, height=768)
         learner.open("/")
-        expect(sandbox.uri in learner.text, f"The page lacks the connection string: {learner.text}")
+        assert sandbox.uri in learner.text, f"The page lacks the connection string: {learner.text}"
         client, page = sandbox.client(), learner.page
         for name, count in (MARKUP, 7), ("orders", 321):
             client.admin.command("shardCollection", f"shop.{name}", key={"customer": "hashed"})
@@ -32,8 +27,8 @@ def watching(world: World):
         page.locator("#scene-replicas svg").get_by_text("shard-02").first.wait_for()
         sandbox.admin("wait", "15s")
         page.locator("#events li").filter(has_text="primary").first.wait_for()
-        examine(learner, "The live scenes")
-        expect(not learner.faults, f"The page has errors: {learner.faults}")
+        assert_accessible(learner, "The live scenes")
+        assert not learner.faults, f"The page has errors: {learner.faults}"
         status = page.request.get("/", headers={"Host": "other.example"}).status
-        expect(status == 421, f"A request for another host name got status {status}.")
+        assert status == 421, f"A request for another host name got status {status}."
     page.get_by_text("The sandbox is not responding").wait_for()

@@ -1,39 +1,37 @@
 """A server whose database becomes unreachable."""
 
-import sys
-from pathlib import Path
 
-from abilities import World, ability, expect
-from accessibility import findings
+from support.accessibility import findings
+from support.first_lab import PATH
+from support.postgres import Postgres
+from support.waiting import eventually
 
-sys.path.append(str(Path(__file__).resolve().parent.parent / "Postgres"))
-from postgres import Postgres  # noqa: E402
+from .samples import SHARED, serve
 
-LAB = "/labs/scale-out/overview"
 COMMAND = "db.items.insertOne({ name: 'typed' })"
 
 
-@ability("keep what they typed while the database is down")
-def database_down(world: World):
-    with Postgres(fsync="off") as postgres, world.site("--host", "127.0.0.1", "--store", postgres.new_database()) as site:
-        learner = world.person(site, "Learner 07")
-        learner.open(LAB)
-        postgres.stop()
+def test_database_down(browser, program):
+    """A learner can keep what they typed while the database is down."""
+    with Postgres(fsync="off") as database, serve(program, *SHARED, "--store", database.new_database()) as site:
+        learner = browser.person(site.address, "Learner 07")
+        learner.open(PATH)
+        database.stop()
         learner.type(COMMAND)
-        expect("cannot reach its database" in learner.status, f"The page says: {learner.status}")
-        expect(learner.field("Command").input_value() == COMMAND, "The command is gone.")
+        assert "cannot reach its database" in learner.status, f"The page says: {learner.status}"
+        assert learner.field("Command").input_value() == COMMAND, "The command is gone."
         window = learner.second_window()
-        window.open(LAB)
+        window.open(PATH)
         found = findings(window)
-        expect("Temporarily unavailable" in window.text and not found, "\n".join([window.text, *found]))
+        assert "Temporarily unavailable" in window.text and not found, "\n".join([window.text, *found])
 
-        postgres.start()
-        for _ in range(100):
+        def try_again() -> bool:
             window.page.get_by_role("link", name="Try again").click()
             window.wait()
-            if window.field("Command").count():
-                break
-            window.page.wait_for_timeout(100)
+            return window.field("Command").count() > 0
+
+        database.start()
+        eventually(try_again, "the lab's page", interval=0.1)
         learner.press("Run")
         learner.type("db.items.countDocuments()")
-        expect(learner.answers[-1].endswith("1"), f"The command has not run once: {learner.answers}")
+        assert learner.answers[-1].endswith("1"), f"The command has not run once: {learner.answers}"

@@ -1,9 +1,7 @@
 """Several learners on one server."""
 
-from abilities import World, ability, expect
-from browser import Person
-
-LAB = "/labs/scale-out/overview"
+from support.browser import Person
+from support.first_lab import PATH
 
 
 def own_link(person: Person) -> str:
@@ -11,32 +9,31 @@ def own_link(person: Person) -> str:
     return person.page.get_by_role("link", name="/me/").inner_text()
 
 
-@ability("share a server with others, and come back by a personal link")
-def two_learners(world: World):
-    with world.site("--host", "127.0.0.1") as site:
-        ada, bo = world.person(site, "Ada"), world.person(site, "Bo")
-        expect("/me/" in ada.text, "A newcomer does not see a personal link.")
-        for person, name in ((ada, "Ada"), (bo, "Bo")):
-            person.open(LAB)
-            person.type(f"db.items.insertOne({{ _id: '{name}' }})")
-        for person, other in ((ada, "Bo"), (bo, "Ada")):
-            person.type("db.items.distinct('_id')")
-            person.page.locator("#menu > summary").click()
-            expect(person.sees(person.page.get_by_role("link", name="Your personal link")), "The menu does not have the personal link.")
-            expect(f"'{other}'" not in person.text, f"A learner sees the work of {other}.")
-        expect(own_link(ada) != own_link(bo), "Two learners have the same link.")
+def test_two_learners(browser, shared_site):
+    """A learner can share a server with others, and come back by a personal link."""
+    first, second = browser.person(shared_site.address, "Learner 1"), browser.person(shared_site.address, "Learner 2")
+    assert "/me/" in first.text, "A newcomer does not see a personal link."
+    for person, name in ((first, "Learner 1"), (second, "Learner 2")):
+        person.open(PATH)
+        person.type(f"db.items.insertOne({{ _id: '{name}' }})")
+    for person, other in ((first, "Learner 2"), (second, "Learner 1")):
+        person.type("db.items.distinct('_id')")
+        person.page.locator("#menu > summary").click()
+        assert person.sees(person.page.get_by_role("link", name="Your personal link")), "The menu does not have the personal link."
+        assert f"'{other}'" not in person.text, f"A learner sees the work of {other}."
+    assert own_link(first) != own_link(second), "Two learners have the same link."
 
-        elsewhere = world.person(site)
-        elsewhere.open(own_link(ada))
-        elsewhere.open(LAB)
-        expect("'Ada'" in elsewhere.answers[-1], "The personal link does not bring the learner's work to another browser.")
+    elsewhere = browser.person(shared_site.address)
+    elsewhere.open(own_link(first))
+    elsewhere.open(PATH)
+    assert "'Learner 1'" in elsewhere.answers[-1], "The personal link does not bring the learner's work to another browser."
 
-        elsewhere.page.locator("#menu > summary").click()
-        elsewhere.page.get_by_role("link", name="Not Ada?").click()
-        elsewhere.press("Sign out")
-        expect("Ada" not in elsewhere.text, "The next user of a browser still works as the one before.")
+    elsewhere.page.locator("#menu > summary").click()
+    elsewhere.page.get_by_role("link", name="Not Learner 1?").click()
+    elsewhere.press("Sign out")
+    assert "Learner 1" not in elsewhere.text, "The next user of a browser still works as the one before."
 
-        late = world.person(site, "Ada")
-        expect("Ada is already taken" in late.text, "Nobody says that the name is taken.")
-        late.join("Ada Byron")
-        expect("Labs" in late.page.title(), "There is no way back from a name that is taken.")
+    late = browser.person(shared_site.address, "Learner 1")
+    assert "Learner 1 is already taken" in late.text, "Nobody says that the name is taken."
+    late.join("Learner 3")
+    assert "Labs" in late.page.title(), "There is no way back from a name that is taken."

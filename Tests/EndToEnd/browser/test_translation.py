@@ -1,7 +1,7 @@
 """The page under a browser's translation."""
 
-from abilities import World, ability, expect
-from first_lab import PATH
+from support.browser import LEARNER
+from support.first_lab import PATH
 
 # Like Chrome, this replaces text nodes by <font> elements, except in code and where the page forbids it.
 TRANSLATE = """() => {
@@ -14,24 +14,23 @@ TRANSLATE = """() => {
 }"""
 
 
-@ability("work with a translated page, whose commands and values stay as they are")
-def translated(world: World):
-    with world.site() as site:
-        person = world.person(site, "Ada")
-        person.open(PATH)
-        page = person.page
-        for command in ("({ name: 'tea' })", "cluster.tiers()", "missing"):
-            person.type(command)
-        answers = person.answers
-        page.evaluate(TRANSLATE)
-        expect(person.answers == answers, f"The shell was translated: {person.answers}")
-        text = page.locator("#text > .prose > p").all_inner_texts()
-        expect("xxx" in text[0], "The text was not translated.")
+def test_translated(browser, site):
+    """A learner can work with a translated page, whose commands and values stay as they are."""
+    person = browser.person(site.address, LEARNER)
+    person.open(PATH)
+    page = person.page
+    for command in ("({ name: 'tea' })", "cluster.tiers()", "missing"):
+        person.type(command)
+    answers = person.answers
+    page.evaluate(TRANSLATE)
+    assert person.answers == answers, f"The shell was translated: {person.answers}"
+    text = page.locator("#text > .prose > p").all_inner_texts()
+    assert "xxx" in text[0], "The text was not translated."
 
-        page.keyboard.press("Alt+h")
-        page.locator("#hint-1").wait_for()
-        page.locator("#command").fill("1 + 1")
-        page.keyboard.press("Enter")
-        person.wait()
-        expect(page.locator("#text > .prose > p").all_inner_texts() == text, "An input brings back the English text.")
-        expect(page.locator("#task-check-1 .title").inner_text().startswith("xxx"), "An unchanged task is English again.")
+    page.keyboard.press("Alt+h")
+    page.locator("#hint-1").wait_for()
+    page.locator("#command").fill("1 + 1")
+    page.keyboard.press("Enter")
+    person.wait()
+    assert page.locator("#text > .prose > p").all_inner_texts() == text, "An input brings back the English text."
+    assert page.locator("#task-check-1 .title").inner_text().startswith("xxx"), "An unchanged task is English again."

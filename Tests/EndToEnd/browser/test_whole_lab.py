@@ -1,59 +1,74 @@
 """A lab from its first page to the last."""
 
-from abilities import World, ability, expect
-from first_lab import PATH, Player
+import time
 
-LEARNER = "Ada Lovelace"
-DOUBLE_TAP_MS = 500
+from support.browser import LEARNER
+from support.first_lab import PATH, Player
 
+from .terminal import verified_points
 
-@ability("finish a lab with the keyboard alone, on a wide dark screen, and submit it for its course")
-def with_keyboard(world: World):
-    with world.site() as site:
-        person = world.person(site, color_scheme="dark")
-        person.open("/")
-        person.tab_to(person.field("Name"))
-        person.page.keyboard.type(LEARNER)
-        person.page.keyboard.press("Enter")
-        person.page.wait_for_selector(f"li a[href^='{PATH}']")
-        person.tab_to(person.page.locator(f"li a[href^='{PATH}']"))
-        person.page.keyboard.press("Enter")
-        person.page.wait_for_selector("#tasks")
-
-        def fill(field, text: str):
-            person.tab_to(field)
-            person.page.keyboard.type(text)
-
-        def tick(option):
-            if option.get_attribute("type") == "checkbox":
-                return person.key(option, "Space")
-            # Radio buttons are one tab stop.
-            person.key(option.locator("xpath=ancestor::fieldset").get_by_role("radio").first, "Space")
-            for _ in range(option.locator("xpath=../preceding-sibling::label").count()):
-                person.page.keyboard.press("ArrowDown")
-
-        Player(person, press=lambda button: person.key(button, "Enter"), fill=fill, tick=tick).play()
-        points = [file["result"]["points"] for file in site.terminal.submit("scale-out", LEARNER)]
-        expect(points == [25], f"The course's submissions have {points} points.")
+DOUBLE_TAP_SECONDS = 0.5
 
 
-@ability("finish a lab by touch alone, on a phone")
-def with_fingers(world: World):
-    with world.site() as site:
-        person = world.person(site, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)
-        person.page.locator(f"li a[href^='{PATH}']").tap()
-        person.page.wait_for_selector("#tasks")
+class KeyboardPlayer(Player):
+    def press(self, button):
+        self.person.key(button, "Enter")
 
-        def press(button):
-            # Two taps on one spot within this time are a double tap, of which the page ignores the second.
-            person.page.wait_for_timeout(DOUBLE_TAP_MS)
-            button.tap()
-            person.wait()
+    def fill(self, field, text):
+        self.person.tab_to(field)
+        self.person.page.keyboard.type(text)
 
-        def fill(field, text: str):
-            field.tap()
-            person.page.keyboard.type(text)
+    def tick(self, option):
+        if option.get_attribute("type") == "checkbox":
+            return self.person.key(option, "Space")
+        # Radio buttons are one tab stop.
+        self.person.key(option.locator("xpath=ancestor::fieldset").get_by_role("radio").first, "Space")
+        for _ in range(option.locator("xpath=../preceding-sibling::label").count()):
+            self.person.page.keyboard.press("ArrowDown")
 
-        Player(person, press, fill, tick=lambda box: box.tap()).play()
-        width = person.page.evaluate("document.documentElement.scrollWidth")
-        expect(width <= 320, f"The page is {width} pixels wide and has to be pushed sideways.")
+
+class TouchPlayer(Player):
+    last_tap = 0.0
+
+    def press(self, button):
+        # The page ignores the second tap of a double tap, so taps need a minimum interval. A longer one does no harm.
+        time.sleep(max(0, self.last_tap + DOUBLE_TAP_SECONDS - time.monotonic()))
+        button.tap()
+        self.last_tap = time.monotonic()
+        self.person.wait()
+
+    def fill(self, field, text):
+        field.tap()
+        self.person.page.keyboard.type(text)
+
+    def tick(self, option):
+        option.tap()
+
+
+def test_with_keyboard(browser, site, program):
+    """A learner can finish a lab with the keyboard alone, on a wide dark screen, and submit it for its course."""
+    person = browser.person(site.address, color_scheme="dark")
+    person.open("/")
+    person.tab_to(person.field("Name"))
+    person.page.keyboard.type(LEARNER)
+    person.page.keyboard.press("Enter")
+    person.page.wait_for_selector(f"li a[href^='{PATH}']")
+    person.tab_to(person.page.locator(f"li a[href^='{PATH}']"))
+    person.page.keyboard.press("Enter")
+    person.page.wait_for_selector("#tasks")
+
+    KeyboardPlayer(person).play()
+    program.output("submit", "--course", "scale-out", "--learner", LEARNER, "--data-dir", "data", "-o", "submitted/")
+    points = verified_points(program, "submitted")
+    assert points == [25], f"The course's submissions have {points} points."
+
+
+def test_with_fingers(browser, site):
+    """A learner can finish a lab by touch alone, on a phone."""
+    person = browser.person(site.address, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)
+    person.page.locator(f"li a[href^='{PATH}']").tap()
+    person.page.wait_for_selector("#tasks")
+
+    TouchPlayer(person).play()
+    width = person.page.evaluate("document.documentElement.scrollWidth")
+    assert width <= 320, f"The page is {width} pixels wide and has to be pushed sideways."

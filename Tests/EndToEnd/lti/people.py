@@ -2,23 +2,23 @@
 
 import json
 import re
-import time
 
-from abilities import expect
-from checks import World, eventually
-from lms import Client, names
-from lms.client import Page
-from lms.courses import Course, Link, User
-from lms.model import Model
-from servers import LAB, ShardLab
+from support.waiting import eventually
+
+from .lms import Client, names
+from .lms.client import Page
+from .lms.courses import Course, Link, User
+from .lms.model import Model
+from .servers import LAB, ShardLab
+from .world import World
 
 
-def expect_refusal(world: World, page: Page, reason: str):
+def assert_refused(world: World, page: Page, reason: str):
     """The page must give the reason, and so must the log for the same request."""
-    expect(page.status in (400, 401, 403), f"Expected a refusal for {reason!r}, found {page.status} at {page.url}: {page.text[:300]}")
-    expect(reason in page.text, f"The page does not mention {reason!r}: {page.text[:300]}")
+    assert page.status in (400, 401, 403), f"Expected a refusal for {reason!r}, found {page.status} at {page.url}: {page.text[:300]}"
+    assert reason in page.text, f"The page does not mention {reason!r}: {page.text[:300]}"
     request = page.headers["X-Request-ID"]
-    eventually(lambda: any(request in line and reason in line for line in world.log.splitlines()), True, f"{reason!r} is in the log")
+    eventually(lambda: any(request in line and reason in line for line in world.log.splitlines()), f"{reason!r} in the log")
 
 
 class Visitor(Client):
@@ -27,7 +27,7 @@ class Visitor(Client):
     def __init__(self, platform: Model, link: Link, user: User, **options):
         super().__init__()
         self.user, self.page = user, self.open(platform.launch(link, user, **options).url)
-        expect(self.page.status == 200, f"The launch ends with {self.page.status}: {self.page.text[:300]}")
+        assert self.page.status == 200, f"The launch ends with {self.page.status}: {self.page.text[:300]}"
         self.site = platform.tool.launch_url.removesuffix("/lti/launch")
 
     def get(self, path: str) -> Page:
@@ -35,7 +35,7 @@ class Visitor(Client):
 
     def post(self, path: str, **fields):
         page = self.send(self.site + path, fields)
-        expect(page.status in (200, 303), f"{path} answers {fields} with {page.status}: {page.text[:300]}")
+        assert page.status in (200, 303), f"{path} answers {fields} with {page.status}: {page.text[:300]}"
 
     def solve_steps(self, count: int = 1):
         for _ in range(count):
@@ -49,7 +49,7 @@ class Instructor(Visitor):
         """Launches a link without a lab, which leads to the dashboard."""
         super().__init__(platform, Link(course, "ShardLab", {}), user or course.enrol("Instructor", names.INSTRUCTOR))
         found = re.search(r"/classes/\d+", self.page.url)
-        expect(found, f"An instructor arrives at {self.page.url}.")
+        assert found, f"An instructor arrives at {self.page.url}."
         self.path = found[0]
 
     @property
@@ -64,10 +64,10 @@ class Instructor(Visitor):
         self.post(f"{self.path}/platform", do=action)
 
     def wait_until_idle(self):
-        eventually(lambda: self.queue["isIdle"], True, "The queue is idle")
+        eventually(lambda: self.queue["isIdle"], "the queue to be idle", interval=0.1)
 
     def wait_for_text(self, text: str):
-        eventually(lambda: text in self.get(f"{self.path}/platform").text, True, f"The instructor sees {text!r}")
+        eventually(lambda: text in self.get(f"{self.path}/platform").text, repr(text), interval=0.1)
 
 
 class Class:
@@ -84,18 +84,18 @@ class Class:
         return Visitor(self.platform, self.link, self.course.enrol(name))
 
     def wait_for_grade(self, learner: Visitor, grade: float):
-        eventually(lambda: self.column.grade(learner.user), grade, f"The grade of {learner.user.name}")
+        eventually(lambda: self.column.grade(learner.user) == grade, f"the grade {grade} of {learner.user.name}")
 
     def send_again_until(self, learner: Visitor, grade: float):
         """Presses Send again repeatedly, because the failure may not have been recorded yet."""
-        def grade_after_sending() -> float | None:
+
+        def has_arrived() -> bool:
             self.instructor.press("send")
-            time.sleep(0.5)
-            return self.column.grade(learner.user)
+            return self.column.grade(learner.user) == grade
 
-        eventually(grade_after_sending, grade, f"The grade of {learner.user.name}")
+        eventually(has_arrived, f"the grade {grade}", interval=0.5)
 
-    def expect_rising_scores(self):
+    def assert_rising_scores(self):
         for user in self.column.results:
             sent = [score["scoreGiven"] for score in self.column.scores if score["userId"] == user]
-            expect(sent == sorted(sent), f"An older score has replaced a newer one: {sent}")
+            assert sent == sorted(sent), f"An older score has replaced a newer one: {sent}"

@@ -2,15 +2,15 @@
 
 import itertools
 import json
-import subprocess
 from http.client import HTTPConnection
-from pathlib import Path
 from urllib.parse import urlsplit
 
-from abilities import expect
-from lms import Listener
-from lms.listener import Request, Response
-from serving import LIMIT_SECONDS, Server
+from support.program import Program
+from support.server import Server
+from support.waiting import TIMEOUT
+
+from .lms import Listener
+from .lms.listener import Request, Response
 
 LAB = "test/items"
 HEAD = """---
@@ -48,29 +48,22 @@ def lab_text(title: str) -> str:
 class ShardLab(Server):
     """`shardlab serve`. Servers in the same folder share their store and their log."""
 
-    def __init__(self, program: Path, folder: Path, public_url: str | None = None, store: str | None = None):
-        self.program, self.public_url = program, public_url
-        self.store = ["--store", store] if store else ["--data-dir", folder / "data"]
+    def __init__(self, program: Program, public_url: str | None = None, store: str | None = None):
+        self.public_url = public_url
+        self.store = ["--store", store] if store else ["--data-dir", program.folder / "data"]
         reach = ["--public-url", public_url] if public_url else ["--host", "127.0.0.1"]
-        super().__init__(program, folder, "serve", *self.store, *reach, *(["--drain", "0"] if store else []))
-        lab = folder / f"labs/{LAB}.md"
+        super().__init__(program, "serve", *self.store, *reach, log_file=program.folder / "server.log")
+        lab = program.folder / f"labs/{LAB}.md"
         if not lab.exists():
             lab.parent.mkdir(parents=True)
             lab.write_text(lab_text("Four items"))
-
-    def __enter__(self):
-        with (self.folder / "server.log").open("a") as self.log:
-            return super().__enter__()
 
     @property
     def url(self) -> str:
         return (self.public_url or self.address).rstrip("/")
 
     def lti(self, *arguments: str) -> str:
-        done = subprocess.run(
-            [self.program, "lti", *arguments, *self.store], cwd=self.folder, capture_output=True, text=True, timeout=LIMIT_SECONDS)
-        expect(done.returncode == 0, f"shardlab lti {arguments[0]} failed: {done.stderr}")
-        return done.stdout
+        return self.program.output("lti", *arguments, *self.store)
 
     def platform_number(self, client_id: str) -> str | None:
         platforms = json.loads(self.lti("list", "--json"))["platforms"]
@@ -88,13 +81,13 @@ class Balancer(Listener):
         self.turns = itertools.count()
 
     def forward(self, request: Request) -> Response:
-        running = [server for server in self.servers if server.process.poll() is None]
+        running = [server for server in self.servers if server.is_running]
         if not running:
             return Response("No server is running.", 503)
         # A platform fetches the keys at any time, which must not change whose turn it is.
         server = running[0 if request.path == "/lti/jwks" else next(self.turns) % len(running)]
         self.routed.append((request.path, server))
-        connection = HTTPConnection(urlsplit(server.address).netloc, timeout=LIMIT_SECONDS)
+        connection = HTTPConnection(urlsplit(server.address).netloc, timeout=TIMEOUT)
         try:
             connection.request(request.method, request.target, request.body or None, dict(request.headers))
             answer = connection.getresponse()

@@ -1,19 +1,22 @@
 """Platforms that are down, slow, or name addresses that nobody has registered."""
 
-from abilities import expect
-from checks import World, check, eventually, expect_equal
-from lms import Canvas, Moodle, names
-from lms.listener import Response
-from people import Class, Visitor
-from servers import Balancer
+import signal
+
+import pytest
+from support.waiting import eventually
+
+from .lms import Canvas, Moodle, names
+from .lms.listener import Response
+from .people import Class, Visitor
+from .servers import Balancer
 
 
 def wait_for_problem(lesson: Class):
-    eventually(lambda: "problem" in lesson.instructor.queue, True, "The instructor sees a problem")
+    eventually(lambda: "problem" in lesson.instructor.queue, "a problem on the instructor's page", interval=0.1)
 
 
-@check("an outage, a crash of the server and a new key lose no grade")
-def outage(world: World):
+def test_outage(world):
+    """An outage, a crash of the server and a new key lose no grade."""
     balancer = world.start(Balancer())
     balancer.servers.append(world.own_server(public_url=balancer.address))
     lesson = Class(world, Moodle(), balancer.servers[0])
@@ -23,18 +26,17 @@ def outage(world: World):
     for steps, learner in enumerate(learners, start=1):
         learner.solve_steps(steps)
     wait_for_problem(lesson)
-    lesson.server.process.kill()
-    lesson.server.process.wait()
+    lesson.server.stop(signal.SIGKILL)
     balancer.servers.append(world.own_server(public_url=balancer.address))
     lesson.server.lti("rotate-key")
     lesson.platform.switch_on()
     for steps, learner in enumerate(learners, start=1):
         lesson.wait_for_grade(learner, 25 * steps)
-    lesson.expect_rising_scores()
+    lesson.assert_rising_scores()
 
 
-@check("throttling and server errors only delay a grade")
-def throttled(world: World):
+def test_throttled(world):
+    """Throttling and server errors only delay a grade."""
     lesson = Class(world, Canvas())
     learner, platform = lesson.learner(), lesson.platform
     faults = [lambda: platform.throttle("/scores", 403), lambda: platform.throttle("/scores", 429)]
@@ -43,11 +45,11 @@ def throttled(world: World):
         fault = start_fault()
         learner.solve_steps()
         lesson.wait_for_grade(learner, 25 * steps)
-        expect_equal(fault.times, 0, "Faults that are left")
+        assert fault.times == 0
 
 
-@check("a score whose response is lost counts once", Canvas, Moodle)
-def lost_response(world: World, kind):
+def test_lost_response(world, kind):
+    """A score whose response is lost counts once."""
     lesson = Class(world, kind())
     lesson.column.allowed_attempts = 1
     learner = lesson.learner()
@@ -55,11 +57,11 @@ def lost_response(world: World, kind):
     learner.solve_steps()
     lesson.wait_for_grade(learner, 25)
     lesson.instructor.wait_until_idle()
-    expect_equal([lesson.instructor.queue[state] for state in ("sent", "refused", "kept")], [1, 0, 0], "Sent, refused and kept")
+    assert [lesson.instructor.queue[state] for state in ("sent", "refused", "kept")] == [1, 0, 0]
 
 
-@check("a score that arrives late does not replace a newer one", Canvas, Moodle)
-def late_score(world: World, kind):
+def test_late_score(world, kind):
+    """A score that arrives late does not replace a newer one."""
     lesson = Class(world, kind())
     learner, platform = lesson.learner(), lesson.platform
     learner.solve_steps()
@@ -67,16 +69,16 @@ def late_score(world: World, kind):
     # A gateway answers with an error, but delivers the request afterwards.
     fault = platform.fail("/scores", Response("Timeout", 504), times=1)
     learner.solve_steps()
-    eventually(lambda: fault.times, 0, "Faults that are left")
+    eventually(lambda: fault.times == 0, "the fault to be triggered")
     delayed = platform.requests("/scores")[-1]
     learner.solve_steps()
     lesson.wait_for_grade(learner, 75)
-    expect(platform.handle(delayed).status in (400, 409), "The platform cannot tell that the delayed score is older.")
-    expect_equal(lesson.column.grade(learner.user), 75, "The grade")
+    assert platform.handle(delayed).status in (400, 409), "The platform cannot tell that the delayed score is older."
+    assert lesson.column.grade(learner.user) == 75
 
 
-@check("addresses that are not registered are never called")
-def unregistered(world: World):
+def test_unregistered(world):
+    """Addresses that are not registered are never called."""
     lesson, stranger = Class(world, Moodle()), world.stranger()
     lesson.instructor.wait_until_idle()
     claims = {
@@ -85,12 +87,12 @@ def unregistered(world: World):
     lesson.course.line_items.clear()
     Visitor(lesson.platform, lesson.link, lesson.course.enrol("Learner 01"), claims=claims).solve_steps()
     lesson.instructor.press("roster")
-    eventually(lambda: "not a registered address" in lesson.instructor.queue["roster"].get("problem", ""), True, "The roster's problem")
-    eventually(lambda: lesson.instructor.queue["refused"] > 0 or "problem" in lesson.instructor.queue, True, "The score's problem")
+    eventually(lambda: "not a registered address" in lesson.instructor.queue["roster"].get("problem", ""), "the roster's problem", interval=0.1)
+    eventually(lambda: lesson.instructor.queue["refused"] > 0 or "problem" in lesson.instructor.queue, "the score's problem", interval=0.1)
 
 
-@check("redirects are not followed, and responses are limited")
-def redirects(world: World):
+def test_redirects(world):
+    """Redirects are not followed, and responses are limited."""
     lesson, stranger = Class(world, Moodle()), world.stranger()
     learner, platform = lesson.learner(), lesson.platform
     lesson.instructor.wait_until_idle()
@@ -99,19 +101,20 @@ def redirects(world: World):
         platform.expire_tokens()
         fault = start_fault()
         learner.solve_steps()
-        eventually(lambda: fault.times < -1, True, "The fault has happened")
+        eventually(lambda: fault.times < -1, "the fault to be triggered")
         fault.times = 0
         lesson.send_again_until(learner, 25 * steps)
 
 
-@check("a platform that hangs delays neither learners nor other platforms", is_slow=True)
-def hanging(world: World):
+@pytest.mark.full
+def test_hanging(world):
+    """A platform that hangs delays neither learners nor other platforms."""
     slow = Class(world, Moodle())
     other = Class(world, Canvas(), slow.server)
     first, second = slow.learner(), other.learner()
     fault = slow.platform.hang("/scores")
     first.solve_steps()
-    eventually(lambda: fault.times < -1, True, "A score hangs")
+    eventually(lambda: fault.times < -1, "a score to hang")
     first.solve_steps()
     second.solve_steps()
     other.wait_for_grade(second, 25)

@@ -1,40 +1,41 @@
 """The class's people come from the platform."""
 
-from abilities import expect
-from checks import World, check, eventually, expect_equal
-from lms import Canvas, Moodle, names
-from people import Class, Visitor
+from support.waiting import eventually
+
+from .lms import Canvas, names
+from .people import Class, Visitor
 
 
 def update(lesson: Class, members: int):
-    lesson.instructor.wait_until_idle()
     lesson.instructor.press("roster")
-    eventually(lambda: lesson.instructor.queue["roster"]["members"], members, "Members in the roster")
+    # The count alone could be that of an earlier fetch, and the platform's members must not change during a fetch.
+    lesson.instructor.wait_until_idle()
+    assert lesson.instructor.queue["roster"] == {"members": members}
 
 
-@check("all pages arrive, with roles, and people can leave", Canvas, Moodle)
-def pages(world: World, kind):
+def test_pages(world, kind):
+    """All pages arrive, with roles, and people can leave."""
     lesson = Class(world, kind())
     users = [lesson.course.enrol(f"Learner {number:03}") for number in range(120)]
     lesson.course.enrol("Teaching assistant", names.ASSISTANT)
     update(lesson, 122)
     listed = lesson.instructor.people
-    expect(all(name in listed for name in ("Learner 000", "Learner 119", "Teaching assistant")), "The page lacks people.")
+    assert all(name in listed for name in ("Learner 000", "Learner 119", "Teaching assistant")), "The page lacks people."
     Visitor(lesson.platform, lesson.link, users[0]).solve_steps()
-    expect_equal(lesson.instructor.people.count("Learner 000"), listed.count("Learner 000"), "Entries of a learner who has launched")
+    assert lesson.instructor.people.count("Learner 000") == listed.count("Learner 000")
     del lesson.course.roles[users[0]], lesson.course.roles[users[1]]
     update(lesson, 120)
     listed = lesson.instructor.people
-    expect_equal(["Learner 000" in listed, "Learner 001" in listed], [True, False], "Listed after leaving, with and without work")
+    assert ["Learner 000" in listed, "Learner 001" in listed] == [True, False]
 
 
-@check("a next page on another origin is not fetched, and removes nobody")
-def foreign_page(world: World):
+def test_foreign_page(world):
+    """A next page on another origin is not fetched, and removes nobody."""
     lesson = Class(world, Canvas())
     for number in range(60):
         lesson.course.enrol(f"Learner {number:03}")
     update(lesson, 61)
     lesson.platform.next_page_origin = world.stranger().address
     lesson.instructor.press("roster")
-    eventually(lambda: "another server" in lesson.instructor.queue["roster"].get("problem", ""), True, "The roster's problem")
-    expect("Learner 059" in lesson.instructor.people, "People of the missing page were removed.")
+    eventually(lambda: "another server" in lesson.instructor.queue["roster"].get("problem", ""), "the roster's problem", interval=0.1)
+    assert "Learner 059" in lesson.instructor.people, "People of the missing page were removed."

@@ -2,16 +2,16 @@
 
 from datetime import UTC, datetime, timedelta
 
-from abilities import expect
-from checks import World, check, eventually, expect_equal
-from lms import Canvas, Moodle, names
-from lms.courses import Result
-from people import Class, Instructor, Visitor
-from servers import LAB
+from support.waiting import eventually
+
+from .lms import Canvas, Moodle, names
+from .lms.courses import Result
+from .people import Class, Instructor, Visitor
+from .servers import LAB
 
 
-@check("grades rise with each step, and staff get none", Canvas, Moodle)
-def rising(world: World, kind):
+def test_rising(world, kind):
+    """Grades rise with each step, and staff get none."""
     lesson = Class(world, kind())
     lesson.column.allowed_attempts = 1
     learner = lesson.learner()
@@ -24,41 +24,41 @@ def rising(world: World, kind):
     learner.solve_steps(2)
     lesson.wait_for_grade(learner, 100)
     lesson.instructor.wait_until_idle()
-    lesson.expect_rising_scores()
-    expect_equal({request.json["userId"] for request in lesson.platform.requests("/scores")}, {learner.user.id}, "Who was graded")
+    lesson.assert_rising_scores()
+    assert {request.json["userId"] for request in lesson.platform.requests("/scores")} == {learner.user.id}
     for score in lesson.column.scores:
-        expect(score["gradingProgress"] == "FullyGraded" and ("submission" in score or not score["scoreGiven"]), f"A score is incomplete: {score}")
+        assert score["gradingProgress"] == "FullyGraded" and ("submission" in score or not score["scoreGiven"]), f"A score is incomplete: {score}"
     comments = lesson.column.results[learner.user.id].comments
-    expect_equal(len(comments), len(set(comments)), "The number of comments")
+    assert len(comments) == len(set(comments))
 
 
-@check("a grade that was entered on the platform is kept", Canvas, Moodle)
-def manual_grade(world: World, kind):
+def test_manual_grade(world, kind):
+    """A grade that was entered on the platform is kept."""
     lesson = Class(world, kind())
     learner = lesson.learner()
     learner.solve_steps()
     lesson.wait_for_grade(learner, 25)
     lesson.column.grade_manually(learner.user, 90)
     learner.solve_steps()
-    eventually(lambda: lesson.instructor.queue["kept"], 1, "Kept grades")
+    eventually(lambda: lesson.instructor.queue["kept"] == 1, "a kept grade", interval=0.1)
     lesson.instructor.wait_for_text("90 of 100")
-    expect_equal(lesson.column.grade(learner.user), 90, "The grade")
+    assert lesson.column.grade(learner.user) == 90
 
 
-@check("a score with a later timestamp on the platform is kept", Canvas, Moodle)
-def later_timestamp(world: World, kind):
+def test_later_timestamp(world, kind):
+    """A score with a later timestamp on the platform is kept."""
     lesson = Class(world, kind())
     # Without the result scope, ShardLab only learns of the later timestamp from the refusal.
     lesson.platform.tool.scopes.remove(names.RESULT_SCOPE)
     learner = lesson.learner()
     lesson.column.results[learner.user.id] = Result(75, datetime.now(UTC) + timedelta(hours=1))
     learner.solve_steps()
-    eventually(lambda: lesson.instructor.queue["kept"], 1, "Kept grades")
-    expect_equal(lesson.column.grade(learner.user), 75, "The grade")
+    eventually(lambda: lesson.instructor.queue["kept"] == 1, "a kept grade", interval=0.1)
+    assert lesson.column.grade(learner.user) == 75
 
 
-@check("refusals are shown, and can be sent again")
-def refusals(world: World):
+def test_refusals(world):
+    """Refusals are shown, and can be sent again."""
     lesson = Class(world, Canvas())
     lesson.column.is_published = False
     learner, leaver = lesson.learner(), lesson.learner("Learner 02")
@@ -73,8 +73,8 @@ def refusals(world: World):
     lesson.wait_for_grade(learner, 25)
 
 
-@check("a withheld scope is shown, and stops nothing else", Canvas, Moodle)
-def withheld_scope(world: World, kind):
+def test_withheld_scope(world, kind):
+    """A withheld scope is shown, and stops nothing else."""
     lesson = Class(world, kind())
     learner = lesson.learner()
     lesson.instructor.wait_until_idle()
@@ -86,26 +86,26 @@ def withheld_scope(world: World, kind):
     lesson.send_again_until(learner, 25)
 
 
-@check("a column is found by its resource id, on any page")
-def column_without_launch(world: World):
+def test_column_without_launch(world):
+    """A column is found by its resource id, on any page."""
     platform, _ = world.connect(Canvas())
     course = platform.add_course()
     in_module = course.add_link(LAB, points=None)
     learner = Visitor(platform, in_module, course.enrol("Learner 01"))
     learner.solve_steps()
-    expect_equal(course.line_items, [], "Columns")
+    assert course.line_items == []
     for number in range(25):
         course.add_line_item({"label": f"Quiz {number}", "scoreMaximum": 10, "resourceId": f"quiz-{number}"})
     column = course.add_link(LAB).line_item
     Instructor(platform, course)
-    eventually(lambda: column.grade(learner.user), 25, "The grade")
+    eventually(lambda: column.grade(learner.user) == 25, "the grade")
 
 
-@check("a copied course gets its own grades")
-def copied_course(world: World):
+def test_copied_course(world):
+    """A copied course gets its own grades."""
     lesson = Class(world, Moodle())
     copy = lesson.platform.add_course("Next term", copy_of=lesson.course)
     learner = Visitor(lesson.platform, copy.links[0], copy.enrol("Next learner"))
     learner.solve_steps()
-    eventually(lambda: copy.line_items[0].grade(learner.user), 25, "The grade in the copy")
-    expect_equal(lesson.column.scores, [], "Scores in the old course")
+    eventually(lambda: copy.line_items[0].grade(learner.user) == 25, "the grade in the copy")
+    assert lesson.column.scores == []

@@ -1,78 +1,121 @@
-"""People who use the pages, each with a browser profile of their own."""
+"""Chromium, and the people who use the pages in it, each with a browser profile of their own."""
+
+from __future__ import annotations
 
 import os
-import re
+import tempfile
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
-from playwright.sync_api import Locator, sync_playwright
+from .tools import missing, require
+from .waiting import TIMEOUT, eventually
 
-LIMIT_MS = 60_000
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser as Chromium
+    from playwright.sync_api import BrowserContext, Locator, Page
+
+LEARNER = "Learner 1"
 PROXY_HOST = "labs.localhost"
-# The pages load nothing from elsewhere, and neither shall the browser.
-OPTIONS = [f"--host-resolver-rules=MAP {PROXY_HOST} 127.0.0.1, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
+OPTIONS = [
+    # The pages load nothing from other hosts, so no other name resolves.
+    f"--host-resolver-rules=MAP {PROXY_HOST} 127.0.0.1, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+    # A page in a learning platform's frame must work without third-party cookies.
+    "--test-third-party-cookie-phaseout",
+]
+DEJAVU = [
+    Path(f"/usr/share/fonts/truetype/dejavu/DejaVu{family}{weight}.ttf")
+    for family in ("Sans", "SansMono") for weight in ("", "-Bold")
+]
+FONT_SETTINGS = """<fontconfig>
+  <dir>{folder}/fonts</dir>
+  <cachedir>{folder}/cache</cachedir>
+  <alias binding="same"><family>monospace</family><prefer><family>DejaVu Sans Mono</family></prefer></alias>
+  <alias binding="same"><family>sans-serif</family><prefer><family>DejaVu Sans</family></prefer></alias>
+  <match><edit name="family" mode="append_last"><string>DejaVu Sans</string></edit></match>
+  <match><edit name="hintstyle"><const>hintslight</const></edit><edit name="rgba"><const>none</const></edit></match>
+</fontconfig>
+"""
 MAX_TABS = 200
 
 
+@contextmanager
+def launch_chromium(extra_fonts: Iterable[Path] = ()) -> Iterator[Chromium]:
+    """It sees only DejaVu and the given font files, so that layouts do not depend on the installed fonts."""
+    try:
+        from playwright.sync_api import sync_playwright
+    except ImportError:
+        missing("The Python package playwright")
+    executable = require("chromium")
+    if not all(font.exists() for font in DEJAVU):
+        missing("fonts-dejavu-core")
+    with tempfile.TemporaryDirectory(prefix="shardlab-fonts-") as folder, sync_playwright() as playwright:
+        Path(folder, "fonts").mkdir()
+        for font in (*DEJAVU, *extra_fonts):
+            Path(folder, "fonts", font.name).symlink_to(font)
+        settings = Path(folder, "fonts.conf")
+        settings.write_text(FONT_SETTINGS.format(folder=folder))
+        environment = {**os.environ, "FONTCONFIG_FILE": str(settings)}
+        with playwright.chromium.launch(executable_path=executable, args=OPTIONS, env=environment) as chromium:
+            yield chromium
+
+
 class Browser:
-    def __init__(self, *options: str):
-        self.options = list(options)
+    """The people of one test."""
 
-    def __enter__(self) -> "Browser":
-        self.playwright = sync_playwright().start()
-        options = OPTIONS + self.options + (["--no-sandbox"] if os.geteuid() == 0 else [])
-        self.chromium = self.playwright.chromium.launch(executable_path="/usr/bin/chromium", args=options)
+    def __init__(self, chromium: Chromium):
+        self.chromium = chromium
         self.people: list[Person] = []
-        return self
 
-    def __exit__(self, *_):
-        self.chromium.close()
-        self.playwright.stop()
-
-    def person(self, address: str, width: int = 1280, height: int = 900, **options) -> "Person":
+    def person(
+        self, address: str | None = None, name: str | None = None, width: int = 1280, height: int = 900, **options: Any
+    ) -> Person:
+        """Paths are relative to `address`. With a name, the person has joined. Options are those of `new_context`."""
         context = self.chromium.new_context(viewport={"width": width, "height": height}, base_url=address, **options)
-        context.set_default_timeout(LIMIT_MS)
+        context.set_default_timeout(1000 * TIMEOUT)
         person = Person(context, context.new_page())
         self.people.append(person)
+        if name:
+            person.join(name)
         return person
 
-    def keep_pictures(self, folder: Path, name: str) -> list[str]:
-        folder.mkdir(parents=True, exist_ok=True)
-        kept = []
+    def save_screenshots(self, folder: Path, name: str) -> None:
+        from playwright.sync_api import Error
+
         for number, person in enumerate(self.people, start=1):
             path = folder / f"{name}-{number}.png"
             try:
-                person.page.screenshot(path=path, full_page=True, timeout=5_000)
-                kept.append(f"Picture: {path}")
-            except Exception as error:  # The page may be what is broken.
-                kept.append(f"There is no picture: {str(error).splitlines()[0]}")
-        return kept
+                person.page.screenshot(path=path, full_page=True, timeout=10_000)
+                print(f"Screenshot: {path}")
+            except Error as error:  # The page may be what is broken.
+                print(f"No screenshot of person {number}: {error.message}")
 
-    def end_people(self):
-        for person in self.people:
-            person.context.close()
-        self.people = []
+    def close(self) -> None:
+        while self.people:
+            self.people.pop().context.close()
 
 
 class Person:
-    """Somebody at a page. Names are those that a screen reader says."""
+    """A user of a page. Buttons and fields are found by their accessible names."""
 
-    def __init__(self, context, page):
+    def __init__(self, context: BrowserContext, page: Page):
         self.context, self.page = context, page
         self.faults: list[str] = []
         page.on("pageerror", lambda error: self.faults.append(str(error)))
         page.on("console", lambda message: message.type == "error" and self.faults.append(message.text))
         page.on("dialog", lambda dialog: (self.faults.append(f"dialog: {dialog.message}"), dialog.dismiss()))
 
-    def open(self, path: str):
+    def open(self, path: str) -> None:
         self.page.goto(path)
 
-    def join(self, name: str):
+    def join(self, name: str) -> None:
         self.open("/")
         self.page.get_by_label("Name", exact=True).fill(name)
         self.page.locator("form button").click()
+        self.wait()
 
-    def second_window(self) -> "Person":
+    def second_window(self) -> Person:
         return Person(self.context, self.context.new_page())
 
     def button(self, name: str) -> Locator:
@@ -81,29 +124,33 @@ class Person:
     def field(self, name: str) -> Locator:
         return self.page.get_by_role("textbox", name=name, exact=True)
 
-    def press(self, name: str):
+    def press(self, name: str) -> None:
         self.button(name).click()
         self.wait()
 
-    def type(self, command: str):
+    def type(self, command: str) -> None:
         """Runs a command in the shell."""
         self.field("Command").fill(command)
         self.press("Run")
 
-    def wait(self):
-        """Until the answer is on the page."""
+    def wait(self) -> None:
+        """Waits until the response is on the page."""
         self.page.wait_for_load_state()
         self.page.wait_for_selector("body:not(.busy)")
 
     @contextmanager
-    def slow_network(self):
+    def slow_network(self) -> Iterator[None]:
         """Holds back the page's forms until the end of the `with` block."""
         held = []
-        self.page.route("**/*", lambda route: held.append(route) if route.request.method == "POST" else route.fallback())
-        yield
-        while self.page.locator("body.busy").count():
+
+        def release() -> bool:
             while held:
                 held.pop().fallback()
+            return not self.page.locator("body.busy").count()
+
+        self.page.route("**/*", lambda route: held.append(route) if route.request.method == "POST" else route.fallback())
+        yield
+        eventually(release, "the responses to the held forms")
         self.page.unroute("**/*")
 
     @property
@@ -116,7 +163,7 @@ class Person:
 
     @property
     def answers(self) -> list[str]:
-        """What the shell shows, an input with its answer each."""
+        """The shell's entries, each with an input and its output."""
         return self.page.get_by_role("log").locator("ol > li").all_inner_texts()
 
     @property
@@ -125,12 +172,12 @@ class Person:
         self.wait_for_scene()
         return self.page.locator("#clock").inner_text()
 
-    def wait_for_scene(self):
+    def wait_for_scene(self) -> None:
         """While a playback loads, the previous scene stays."""
         self.page.wait_for_selector("#sandbox:not([data-state=loading])")
 
-    def wait_for_present(self):
-        """Until no playback is loading or running."""
+    def wait_for_present(self) -> None:
+        """Waits until no playback is loading or running."""
         self.page.wait_for_selector("#sandbox:not([data-state=loading], [data-state=playing])")
 
     def sees(self, part: Locator) -> bool:
@@ -141,17 +188,15 @@ class Person:
             return left >= 0 && right <= innerWidth && isShownAt(top + 3) && isShownAt(bottom - 3)
         }""")
 
-    # The keyboard alone.
-
-    def tab_to(self, target: Locator, backwards: bool = False):
-        """Goes to something with the tab key."""
+    def tab_to(self, target: Locator) -> None:
+        """Moves the focus to the target with the Tab key."""
         for _ in range(MAX_TABS):
             if target.evaluate("element => element === document.activeElement"):
                 return
-            self.page.keyboard.press("Shift+Tab" if backwards else "Tab")
-        raise AssertionError(f"The tab key does not reach {re.sub('^Locator@', '', str(target))}.")
+            self.page.keyboard.press("Tab")
+        raise AssertionError(f"The Tab key does not reach {target}.")
 
-    def key(self, target: Locator, key: str):
+    def key(self, target: Locator, key: str) -> None:
         self.tab_to(target)
         self.page.keyboard.press(key)
         self.wait()

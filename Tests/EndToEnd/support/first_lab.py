@@ -1,39 +1,49 @@
 """The first lab, solved with nothing but what its page shows."""
 
+from __future__ import annotations
+
 import re
-from collections.abc import Callable
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
-from playwright.sync_api import Locator
+from .browser import Person
 
-from abilities import expect
-from browser import Person
+if TYPE_CHECKING:
+    from playwright.sync_api import Locator
 
-PATH = "/labs/scale-out/overview"
+LAB_ID = "scale-out/overview"
+PATH = f"/labs/{LAB_ID}"
 
 
 @dataclass
 class Player:
-    """`press`, `fill` and `tick` are how this person uses a button, a field and an option."""
+    """Uses the mouse. For another input device, override `press`, `fill` and `tick`."""
 
     person: Person
-    press: Callable[[Locator], None]
-    fill: Callable[[Locator, str], None]
-    tick: Callable[[Locator], None]
 
-    def play(self):
+    def press(self, button: Locator) -> None:
+        button.click()
+        self.person.wait()
+
+    def fill(self, field: Locator, text: str) -> None:
+        field.fill(text)
+
+    def tick(self, option: Locator) -> None:
+        option.check()
+
+    def play(self) -> None:
         self.divide()
         self.finish(1)
         shard = self.add_shard()
         self.finish(2)
         self.measure(shard)
         self.finish(3)
-        expect("25 of 25 points" in self.person.text, "The lab does not end with all points.")
+        assert "25 of 25 points" in self.person.text, "The lab does not end with all points."
         self.press(self.person.page.get_by_role("link", name="Finish", exact=True))
         self.person.page.wait_for_url("**/finish*")
-        expect(not self.person.faults, f"The page has faults: {self.person.faults}")
+        assert not self.person.faults, f"The page has faults: {self.person.faults}"
 
-    def divide(self):
+    def divide(self) -> None:
         self.run_lines(3)
         self.person.wait_for_present()
         first, second = map(float, re.findall(r"^([\d.]+) MB", "\n".join(self.scene_texts), re.MULTILINE)[:2])
@@ -48,7 +58,7 @@ class Player:
         self.run('wait("35m")')
         return shard
 
-    def measure(self, shard: str):
+    def measure(self, shard: str) -> None:
         self.choose(1, "has to read and send it", "has to store it")
         self.enter(2, self.run(f'load.p95({{ since: load.joined("{shard}"), for: "5m" }})').split()[-1])
         self.run('charts.create({ title: "Batches", metric: "batch_execution_times" })')
@@ -57,7 +67,7 @@ class Player:
     def scene_texts(self) -> list[str]:
         return self.person.page.locator("#scene text").all_text_contents()
 
-    def run_lines(self, count: int):
+    def run_lines(self, count: int) -> None:
         for line in range(1, count + 1):
             self.press(self.person.button(f"Run line {line}"))
 
@@ -66,22 +76,22 @@ class Player:
         self.press(self.person.button("Run"))
         return self.person.answers[-1]
 
-    def enter(self, question: int, value: str):
+    def enter(self, question: int, value: str) -> None:
         self.fill(self.person.page.locator(f"#question-{question}").get_by_role("textbox"), value)
         self.answer(question)
 
-    def choose(self, question: int, *options: str):
+    def choose(self, question: int, *options: str) -> None:
         for option in options:
             self.tick(self.person.page.get_by_label(option))
         self.answer(question)
 
-    def answer(self, question: int):
+    def answer(self, question: int) -> None:
         self.press(self.person.page.locator(f"#question-{question}").get_by_role("button", name="Answer"))
-        expect("Correct" in self.person.status, f"The right answer to question {question} is not taken: {self.person.status}")
+        assert "Correct" in self.person.status, f"The right answer to question {question} is rejected: {self.person.status}"
 
-    def finish(self, step: int):
-        expect("Press Check" in self.person.status, f"The tasks of step {step} are not done: {self.person.status}")
+    def finish(self, step: int) -> None:
+        assert "Press Check" in self.person.status, f"The tasks of step {step} are not done: {self.person.status}"
         self.press(self.person.button("Check"))
-        expect(f"Step {step} passed" in self.person.status, f"Step {step} does not pass: {self.person.status}")
+        assert f"Step {step} passed" in self.person.status, f"Step {step} does not pass: {self.person.status}"
         if step < 3:
             self.press(self.person.button("Next"))

@@ -6,10 +6,14 @@ from pathlib import Path
 from typing import Self
 from urllib.parse import urlencode
 
+from support.paths import TOOLS
+from support.tools import missing
+from support.waiting import TIMEOUT, eventually
+
 from .client import Client
 from .tool import Tool
 
-PYTHON = Path(__file__).resolve().parents[3] / ".build/tools/edx/bin/python"
+PYTHON = TOOLS / "edx/bin/python"
 
 
 class OpenEdX:
@@ -20,17 +24,29 @@ class OpenEdX:
         self.client_id: str | None = None
 
     def __enter__(self) -> Self:
-        assert PYTHON.exists(), "Open edX's package is not installed. Run .ci/setup test."
+        if not PYTHON.exists():
+            missing("Open edX's LTI package")
         # Isolated, so that the modules in this folder do not shadow its own.
         command = [PYTHON, "-I", Path(__file__).with_name("edx_site.py"), self.database]
-        with self.log.open("w") as log:
-            self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)
-        self.address = self.process.stdout.readline().strip()
-        assert self.address, f"Open edX did not start:\n{self.log.read_text()[-2000:]}"
+        output = self.log.with_suffix(".address")
+        with output.open("w") as stdout, self.log.open("w") as stderr:
+            self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=stdout, stderr=stderr)
+
+        def has_started() -> bool:
+            assert self.process.poll() is None, f"Open edX did not start:\n{self.log.read_text()[-2000:]}"
+            return output.read_text().endswith("\n")
+
+        try:
+            eventually(has_started, "Open edX to start")
+        except BaseException:
+            self.__exit__()
+            raise
+        self.address = output.read_text().strip()
         return self
 
     def __exit__(self, *_):
-        self.process.communicate()
+        self.process.kill()
+        self.process.communicate(timeout=TIMEOUT)
 
     def get(self, path: str, **query):
         page = Client().send(f"{self.address}/{path}?{urlencode(query)}")

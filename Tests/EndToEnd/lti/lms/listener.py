@@ -10,6 +10,8 @@ from email.message import Message
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl, urlsplit
 
+from support.waiting import TIMEOUT
+
 
 @dataclass
 class Request:
@@ -105,7 +107,7 @@ class Listener:
             return self.handle(request)
         fault.times -= 1
         if fault.release:
-            fault.release.wait()
+            fault.release.wait(TIMEOUT)
         if fault.is_handled:
             self.handle(request)
         return fault.response

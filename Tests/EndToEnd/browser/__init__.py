@@ -1,0 +1,1 @@
+"""The pages in Chromium, used as learners and instructors use them."""

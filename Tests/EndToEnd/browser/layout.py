@@ -1,0 +1,39 @@
+"""Finds parts of a lab's page that are out of view, clipped or overlapping."""
+
+from support.browser import Person
+
+# The box of a text includes room for accents and descenders, which neighbouring lines may share.
+TEXT_PROBLEMS = """scene => {
+    const toScene = scene.getScreenCTM().inverse()
+    const boxes = [...scene.querySelectorAll('text')]
+        .filter(text => text.textContent.trim() && text.checkVisibility({ opacityProperty: true }))
+        .map(text => {
+            const { x, y, width, height } = text.getBBox()
+            const matrix = toScene.multiply(text.getScreenCTM())
+            const from = new DOMPoint(x + .5, y + height * .15).matrixTransform(matrix)
+            const to = new DOMPoint(x + width - .5, y + height * .85).matrixTransform(matrix)
+            return { text: text.textContent, left: from.x, top: from.y, right: to.x, bottom: to.y }
+        })
+    const view = scene.viewBox.baseVal
+    const isClipped = a => a.left < view.x || a.top < view.y || a.right > view.x + view.width || a.bottom > view.y + view.height
+    const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+    return boxes.flatMap((a, index) => [
+        ...isClipped(a) ? [`"${a.text}" is clipped`] : [],
+        ...boxes.slice(0, index).filter(b => overlap(a, b)).map(b => `"${a.text}" overlaps "${b.text}"`)])
+}"""
+
+
+def out_of_view(person: Person) -> list[str]:
+    """Which of the parts that must always be in view are not."""
+    page = person.page
+    parts = {
+        "the main button": page.locator("#main-button"), "the scene": page.locator("#sandbox [data-scene]"),
+        "the command field": person.field("Command")}
+    tasks = page.get_by_role("list", name="Tasks").get_by_role("listitem").all()
+    parts |= {f"task {number}": task for number, task in enumerate(tasks, start=1)}
+    hidden = [name for name, part in parts.items() if not part.count() or not person.sees(part)]
+    if page.evaluate("document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth"):
+        hidden.append("a part of the page")
+    return hidden
+
+

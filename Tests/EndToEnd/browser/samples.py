@@ -1,0 +1,74 @@
+"""Servers, labs and images for tests and scripts."""
+
+import struct
+import zlib
+from pathlib import Path
+
+from support.paths import ROOT
+from support.program import Program
+from support.server import Server
+
+SHARED = ("--host", "127.0.0.1")
+LAB = """---
+title: The shop
+difficulty: beginner
+minutes: 5
+modes: [lab, demo]
+sandbox: { shards: 2 }
+---
+
+A shop.
+
+## Fill it
+
+```step
+minutes: 5
+points: 4
+```
+
+Insert one item.
+
+```shell
+db.items.insertOne({ _id: {{"tea" | what is sold}} })
+```
+
+```check "An item"
+db.items.countDocuments() == 1   // There must be exactly one item.
+```
+
+```hint
+Insert it.
+```
+
+```shell wrong "two items" fails="An item"
+db.items.insertMany([{ _id: 1 }, { _id: 2 }])
+```
+"""
+
+
+def serve(program: Program, *options: object) -> Server:
+    """Its data is in the folder `data`."""
+    return Server(program, "serve", "--data-dir", program.folder / "data", *options)
+
+
+def bundled_labs() -> list[str]:
+    files = (file for file in (ROOT / "labs").glob("*/*.md") if file.parent.name != "courses")
+    return sorted(f"{file.parent.name}/{file.stem}" for file in files if file.stem != "enhancements")
+
+
+def write_lab(folder: Path, text: str) -> Path:
+    """Saves the text as the lab shop/first."""
+    file = folder / "labs/shop/first.md"
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(text)
+    return file
+
+
+def png(width: int, height: int) -> bytes:
+    def chunk(kind: bytes, data: bytes) -> bytes:
+        return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
+
+    header = chunk(b"IHDR", struct.pack(">IIBBBBB", width, height, 8, 0, 0, 0, 0))
+    return b"\x89PNG\r\n\x1a\n" + header + chunk(b"IDAT", zlib.compress(bytes((width + 1) * height))) + chunk(b"IEND", b"")
+
+
