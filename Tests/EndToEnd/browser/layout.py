@@ -15,7 +15,8 @@ TEXT_PROBLEMS = """scene => {
             return { text: text.textContent, left: from.x, top: from.y, right: to.x, bottom: to.y }
         })
     const view = scene.viewBox.baseVal
-    const isClipped = a => a.left < view.x || a.top < view.y || a.right > view.x + view.width || a.bottom > view.y + view.height
+    const isClipped = a => a.left < view.x || a.top < view.y
+        || a.right > view.x + view.width || a.bottom > view.y + view.height
     const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
     return boxes.flatMap((a, index) => [
         ...isClipped(a) ? [`"${a.text}" is clipped`] : [],
@@ -27,13 +28,15 @@ def out_of_view(person: Person) -> list[str]:
     """Which of the parts that must always be in view are not."""
     page = person.page
     parts = {
-        "the main button": page.locator("#main-button"), "the scene": page.locator("#sandbox [data-scene]"),
-        "the command field": person.field("Command")}
+        "the main button": page.locator("#main-button"),
+        "the scene": page.locator("#sandbox [data-scene]"),
+        "the command field": person.field("Command"),
+    }
     tasks = page.get_by_role("list", name="Tasks").get_by_role("listitem").all()
     parts |= {f"task {number}": task for number, task in enumerate(tasks, start=1)}
     hidden = [name for name, part in parts.items() if not part.count() or not person.sees(part)]
-    if page.evaluate("document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth"):
+    if page.evaluate(
+        "document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth"
+    ):
         hidden.append("a part of the page")
     return hidden
-
-

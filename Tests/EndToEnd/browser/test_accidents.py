@@ -42,7 +42,9 @@ def restart_and_resume(person: Person):
     person.wait()
     assert "Step 2 of" in person.text and "Start a new attempt?" in person.text, "The lab restarts without asking."
     person.press("Yes, start over")
-    assert "Step 1 of" in person.text and "0 of 25 points" in person.text, "The new attempt does not start from nothing."
+    assert "Step 1 of" in person.text and "0 of 25 points" in person.text, (
+        "The new attempt does not start from nothing."
+    )
 
     person.type("1 + 1")
     open_menu()

@@ -9,7 +9,8 @@ from support.first_lab import LAB_ID, PATH
 from .terminal import run_lab, verified_points
 
 MAX_FIRST_PAGE_BYTES = 80_000
-LOADED = "[...document.images].filter(image => image.getBoundingClientRect().top < innerHeight).every(image => image.complete)"
+LOADED = """[...document.images]
+    .filter(image => image.getBoundingClientRect().top < innerHeight).every(image => image.complete)"""
 WIRE_BYTES = """[...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]
     .reduce((sum, entry) => sum + entry.encodedBodySize, 0)"""
 
@@ -55,11 +56,15 @@ def test_closing_views(browser, site, program, tmp_path):
     person.open(f"{PATH}/finish")
     assert "Lab complete" in person.text, "Nothing says that the lab is complete."
     points = int(person.page.locator(".score-ring b").inner_text())
-    assert verified_points(program, download(person, "Download submission", tmp_path)) == [points], "The lab's file has other points."
+    assert verified_points(program, download(person, "Download submission", tmp_path)) == [points], (
+        "The lab's file has other points."
+    )
     assert "scale-out/setup" in link(person, "Next lab").get_attribute("href"), "The next lab is not offered."
     assert_accessible(person, "The closing view")
     person.open("/courses/scale-out")
-    assert verified_points(program, download(person, "Download submissions", tmp_path)) == [points], "The course's file has other points."
+    assert verified_points(program, download(person, "Download submissions", tmp_path)) == [points], (
+        "The course's file has other points."
+    )
     assert_accessible(person, "A course")
 
 
@@ -69,7 +74,9 @@ def test_free_sandbox(browser, site):
     link(person, "Free sandbox").click()
     link(person, "Hash ring").click()
     person.type('nodes.add("extra")')
-    assert "extra" in person.page.locator("[data-scene=ring]").first.text_content(), "The scene does not show the new node."
+    assert "extra" in person.page.locator("[data-scene=ring]").first.text_content(), (
+        "The scene does not show the new node."
+    )
     assert_accessible(person, "The free sandbox")
     person.press("Reset")
     assert "extra" not in person.page.locator("[data-scene=ring]").first.text_content(), "Reset keeps the new node."
@@ -83,7 +90,10 @@ def test_exercises(browser, site):
         person.open(PATH)
         person.page.get_by_text("More on this").click()
         box = person.page.locator(".exercise").first
-        for option, verdict in (("From its own disk", "A router stores nothing."), ("From the config servers", "Correct.")):
+        for option, verdict in (
+            ("From its own disk", "A router stores nothing."),
+            ("From the config servers", "Correct."),
+        ):
             box.get_by_label(option).check()
             box.get_by_role("button", name="Check answer").click()
             box.get_by_text(verdict).wait_for()

@@ -68,7 +68,9 @@ def test_images(browser, program, tmp_path):
             assert_inert(person, address, "The image")
             person.page.route("**/cleaned", lambda route: route.fulfill(body=sent.body(), content_type="image/svg+xml"))
             assert_inert(person, "/cleaned", "Without its headers, the image")
-            headers = {name: value for name, value in sent.headers.items() if "length" not in name and "encoding" not in name}
+            headers = {
+                name: value for name, value in sent.headers.items() if "length" not in name and "encoding" not in name
+            }
             person.page.route("**/original", lambda route: route.fulfill(body=active, headers=headers))
             assert_inert(person, "/original", "With only its headers, the image")
 

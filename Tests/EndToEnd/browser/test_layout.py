@@ -48,7 +48,9 @@ def test_low_windows(browser, site):
         entry = person.page.locator("#entries > li").last
         log, value = person.page.get_by_role("log").bounding_box(), entry.locator(".value").first.bounding_box()
         room = log["y"] + log["height"] - value["y"]
-        assert person.sees(entry.locator(".typed")) and room >= 72, f"At {width} x {height} the answer has {room} pixels."
+        assert person.sees(entry.locator(".typed")) and room >= 72, (
+            f"At {width} x {height} the answer has {room} pixels."
+        )
 
 
 def test_resizing(browser, site):
@@ -58,7 +60,9 @@ def test_resizing(browser, site):
     page = person.page
 
     def sizes() -> tuple[int, int]:
-        return round(page.locator("#reading").bounding_box()["width"]), round(page.get_by_role("log").bounding_box()["height"])
+        return round(page.locator("#reading").bounding_box()["width"]), round(
+            page.get_by_role("log").bounding_box()["height"]
+        )
 
     width, height = sizes()
     person.key(page.get_by_role("separator", name="Width of the text"), "ArrowRight")
@@ -85,7 +89,9 @@ def test_feedback(browser, site):
     assert person.sees(person.page.get_by_role("heading", name="Hint 1")), "The hint is out of view."
     person.type(":solution run")
     person.type('charts.create({ title: "Batches", metric: "batch_execution_times" })')
-    assert person.sees(person.page.get_by_role("log").get_by_role("img", name="Batches")), "The new chart is out of view."
+    assert person.sees(person.page.get_by_role("log").get_by_role("img", name="Batches")), (
+        "The new chart is out of view."
+    )
     person.press("Check")
     assert person.sees(person.page.get_by_role("heading", name="Step 1 passed")), "The explanation is out of view."
     assert person.sees(person.button("Next")), "Next is out of view."
@@ -94,11 +100,13 @@ def test_feedback(browser, site):
 
 
 def test_on_a_phone(browser, site):
-    """A learner can keep the scene and the main button in view on a phone, and see answers without searching for them."""
+    """A learner can keep the scene and the main button in view on a phone, and see answers without scrolling."""
     person = browser.person(site.address, LEARNER, reduced_motion="reduce", **PHONE)
     person.open(PATH)
     scene = person.page.locator("#scene")
-    assert scene.bounding_box()["y"] < person.page.locator("#step").bounding_box()["y"], "The scene is not above the text."
+    assert scene.bounding_box()["y"] < person.page.locator("#step").bounding_box()["y"], (
+        "The scene is not above the text."
+    )
     picture = person.page.locator("#scene > svg")
     assert picture.bounding_box()["width"] <= PHONE["width"], "The scene is cut off."
     person.page.get_by_text("Zoom").tap()

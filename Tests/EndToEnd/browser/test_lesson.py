@@ -97,8 +97,11 @@ class Lesson:
 
         # The dashboard has not been reloaded since before anybody joined.
         for name, remark in (
-            ("Participant 01", "finished"), ("Participant 02", "asks for help"), ("Participant 03", "5 errors in a row"),
-            ("Participant 04", "has not started"), ("Participant 05", "has not joined"),
+            ("Participant 01", "finished"),
+            ("Participant 02", "asks for help"),
+            ("Participant 03", "5 errors in a row"),
+            ("Participant 04", "has not started"),
+            ("Participant 05", "has not joined"),
         ):
             self.row(name).filter(has_text=remark).wait_for()
         assert QUESTION in self.instructor.text, "The dashboard does not show the question as it was typed."

@@ -15,7 +15,9 @@ LAB = "labs/scale-out/overview"
 def test_behind_nginx(browser, program, tmp_path):
     """A learner can work behind a proxy with TLS and a path prefix."""
     port = free_port()
-    command = shlex.split(example("--public-url https://example.org/shardlab/", {"example.org": f"{PROXY_HOST}:{port}"}), comments=True)
+    command = shlex.split(
+        example("--public-url https://example.org/shardlab/", {"example.org": f"{PROXY_HOST}:{port}"}), comments=True
+    )
     url = command[command.index("--public-url") + 1]
     with serve(program, "--public-url", url) as site, nginx(tmp_path, port, site.address):
         learner, instructor = (browser.person(url, ignore_https_errors=True) for _ in range(2))

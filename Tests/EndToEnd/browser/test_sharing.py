@@ -19,14 +19,18 @@ def test_two_learners(browser, shared_site):
     for person, other in ((first, "Learner 2"), (second, "Learner 1")):
         person.type("db.items.distinct('_id')")
         person.page.locator("#menu > summary").click()
-        assert person.sees(person.page.get_by_role("link", name="Your personal link")), "The menu does not have the personal link."
+        assert person.sees(person.page.get_by_role("link", name="Your personal link")), (
+            "The menu does not have the personal link."
+        )
         assert f"'{other}'" not in person.text, f"A learner sees the work of {other}."
     assert own_link(first) != own_link(second), "Two learners have the same link."
 
     elsewhere = browser.person(shared_site.address)
     elsewhere.open(own_link(first))
     elsewhere.open(PATH)
-    assert "'Learner 1'" in elsewhere.answers[-1], "The personal link does not bring the learner's work to another browser."
+    assert "'Learner 1'" in elsewhere.answers[-1], (
+        "The personal link does not bring the learner's work to another browser."
+    )
 
     elsewhere.page.locator("#menu > summary").click()
     elsewhere.page.get_by_role("link", name="Not Learner 1?").click()

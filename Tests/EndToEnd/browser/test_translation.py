@@ -9,7 +9,8 @@ TRANSLATE = """() => {
     const nodes = []
     while (walker.nextNode()) nodes.push(walker.currentNode)
     for (const node of nodes.filter(node => !node.parentElement.closest('code, textarea, svg, [translate=no]'))) {
-        node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.data.replace(/[a-z]/gi, 'x') }))
+        const textContent = node.data.replace(/[a-z]/gi, 'x')
+        node.replaceWith(Object.assign(document.createElement('font'), { textContent }))
     }
 }"""
 

@@ -15,10 +15,14 @@ from .world import World
 
 def assert_refused(world: World, page: Page, reason: str):
     """The page must give the reason, and so must the log for the same request."""
-    assert page.status in (400, 401, 403), f"Expected a refusal for {reason!r}, found {page.status} at {page.url}: {page.text[:300]}"
+    assert page.status in (400, 401, 403), (
+        f"Expected a refusal for {reason!r}, found {page.status} at {page.url}: {page.text[:300]}"
+    )
     assert reason in page.text, f"The page does not mention {reason!r}: {page.text[:300]}"
     request = page.headers["X-Request-ID"]
-    eventually(lambda: any(request in line and reason in line for line in world.log.splitlines()), f"{reason!r} in the log")
+    eventually(
+        lambda: any(request in line and reason in line for line in world.log.splitlines()), f"{reason!r} in the log"
+    )
 
 
 class Visitor(Client):

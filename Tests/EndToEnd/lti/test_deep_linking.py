@@ -18,8 +18,13 @@ def test_one_link(world, kind):
     """A link has the lab, a column and a new window."""
     lesson = Class(world, kind())
     expected = {
-        "type": "ltiResourceLink", "title": "Four items", "url": f"{lesson.server.url}/lti/launch", "custom": {"lab": LAB},
-        "lineItem": {"scoreMaximum": 20, "label": "Four items", "resourceId": LAB}, "window": {"targetName": "_blank"}}
+        "type": "ltiResourceLink",
+        "title": "Four items",
+        "url": f"{lesson.server.url}/lti/launch",
+        "custom": {"lab": LAB},
+        "lineItem": {"scoreMaximum": 20, "label": "Four items", "resourceId": LAB},
+        "window": {"targetName": "_blank"},
+    }
     assert choose(lesson, lab=LAB)[1] == [expected]
     learner = Visitor(lesson.platform, lesson.course.links[-1], lesson.course.enrol("Learner 01"))
     assert "Item 1 is stored" in learner.page.text, "The link does not open its lab."
@@ -34,11 +39,16 @@ def test_settings(world):
     plain = {"accept_lineitem": False, "accept_presentation_document_targets": ["iframe"], "data": None}
     assert set(choose(lesson, plain, lab=LAB)[1][0]) == {"type", "title", "url", "custom"}
     cases = [
-        ({"accept_multiple": False}, [LAB, OTHER_LAB], "only one lab"), ({"accept_multiple": None}, [LAB, OTHER_LAB], "only one lab"),
-        ({}, [], "Choose a lab first"), ({}, [LAB, "../missing"], "no longer available")]
+        ({"accept_multiple": False}, [LAB, OTHER_LAB], "only one lab"),
+        ({"accept_multiple": None}, [LAB, OTHER_LAB], "only one lab"),
+        ({}, [], "Choose a lab first"),
+        ({}, [LAB, "../missing"], "no longer available"),
+    ]
     for changes, labs, message in cases:
         page, items = choose(lesson, changes, lab=labs)
-        assert page.status == 400 and message in page.text and items is None, f"{labs} with {changes} gives {page.status}, {items}."
+        assert page.status == 400 and message in page.text and items is None, (
+            f"{labs} with {changes} gives {page.status}, {items}."
+        )
 
 
 def test_refused(world):
@@ -46,14 +56,25 @@ def test_refused(world):
     lesson = Class(world, Moodle())
     platform, course = lesson.platform, lesson.course
     for roles in (names.INSTITUTION + names.LEARNER, names.ASSISTANT):
-        assert_refused(world, Client().open(platform.launch(course, course.enrol("Refused", roles)).url), "Only an instructor")
-    for reason, changes in {"return address": {"deep_link_return_url": "javascript:alert(1)"}, "LTI links": {"accept_types": ["file"]}}.items():
-        assert_refused(world, Client().open(platform.launch(course, lesson.instructor.user, settings=changes).url), reason)
+        assert_refused(
+            world, Client().open(platform.launch(course, course.enrol("Refused", roles)).url), "Only an instructor"
+        )
+    for reason, changes in {
+        "return address": {"deep_link_return_url": "javascript:alert(1)"},
+        "LTI links": {"accept_types": ["file"]},
+    }.items():
+        assert_refused(
+            world, Client().open(platform.launch(course, lesson.instructor.user, settings=changes).url), reason
+        )
 
     colleague, client = course.enrol("Colleague", names.INSTRUCTOR), Client()
     picker = client.open(platform.launch(course, colleague).url)
     assert client.send(f"{lesson.server.url}/account").status != 200, "Deep linking has signed somebody in."
-    assert_refused(world, client.submit(picker, do="add", lab=LAB, ticket="X" + picker.forms[0].fields["ticket"][1:]), "not started")
+    assert_refused(
+        world,
+        client.submit(picker, do="add", lab=LAB, ticket="X" + picker.forms[0].fields["ticket"][1:]),
+        "not started",
+    )
     Visitor(platform, lesson.link, course.enrol(colleague, names.LEARNER))
     assert_refused(world, client.submit(picker, do="add", lab=LAB), "Only an instructor")
     assert len(course.links) == 1

@@ -48,7 +48,9 @@ def test_shared_issuer(world):
     user, links = courses[0][1].enrol("Learner 01"), [course.add_link(LAB) for _, course in courses]
     courses[1][1].enrol(user)
     Visitor(first, links[0], user).solve_steps()
-    assert "Item 1 is stored" in Visitor(second, links[1], user).page.text, "A user of another site has got the learner's work."
+    assert "Item 1 is stored" in Visitor(second, links[1], user).page.text, (
+        "A user of another site has got the learner's work."
+    )
     assert_refused(world, Client().open(second.launch(links[1], user, sign=first.key.sign).url), "has no key")
 
 
@@ -66,8 +68,12 @@ def test_roles(world):
     colleague = course.enrol("Colleague", names.INSTRUCTOR)
     assert access(colleague) == [True, True]
     assert access(course.enrol(colleague, names.LEARNER)) == [False, False]
-    assert_refused(world, Client().open(platform.launch(lesson.link, course.enrol("Outsider", names.INSTITUTION)).url), "role")
-    assert lesson.instructor.send(f"{lesson.server.url}/classes", {"do": "create", "name": "X"}).status == 403, "An instructor administers."
+    assert_refused(
+        world, Client().open(platform.launch(lesson.link, course.enrol("Outsider", names.INSTITUTION)).url), "role"
+    )
+    assert lesson.instructor.send(f"{lesson.server.url}/classes", {"do": "create", "name": "X"}).status == 403, (
+        "An instructor administers."
+    )
 
 
 def test_same_names(world):
@@ -86,5 +92,7 @@ def test_copied_course(world):
     Visitor(lesson.platform, copy.links[0], copy.enrol("Next learner"))
     instructor = Instructor(lesson.platform, copy)
     assert instructor.path != lesson.instructor.path, "The copy leads to the old class."
-    assert "Next learner" in instructor.people and "Next learner" not in lesson.instructor.people, "The learner is in the wrong class."
+    assert "Next learner" in instructor.people and "Next learner" not in lesson.instructor.people, (
+        "The learner is in the wrong class."
+    )
     assert instructor.get(lesson.instructor.path).status != 200, "The copy's instructor can open the old class."

@@ -82,13 +82,26 @@ def test_unregistered(world):
     lesson, stranger = Class(world, Moodle()), world.stranger()
     lesson.instructor.wait_until_idle()
     claims = {
-        names.GRADES: {"scope": sorted(names.GRADE_SCOPES), "lineitem": f"{stranger.address}/items/1", "lineitems": f"{stranger.address}/items"},
-        names.ROSTER: {"context_memberships_url": f"{stranger.address}/members", "service_versions": ["2.0"]}}
+        names.GRADES: {
+            "scope": sorted(names.GRADE_SCOPES),
+            "lineitem": f"{stranger.address}/items/1",
+            "lineitems": f"{stranger.address}/items",
+        },
+        names.ROSTER: {"context_memberships_url": f"{stranger.address}/members", "service_versions": ["2.0"]},
+    }
     lesson.course.line_items.clear()
     Visitor(lesson.platform, lesson.link, lesson.course.enrol("Learner 01"), claims=claims).solve_steps()
     lesson.instructor.press("roster")
-    eventually(lambda: "not a registered address" in lesson.instructor.queue["roster"].get("problem", ""), "the roster's problem", interval=0.1)
-    eventually(lambda: lesson.instructor.queue["refused"] > 0 or "problem" in lesson.instructor.queue, "the score's problem", interval=0.1)
+    eventually(
+        lambda: "not a registered address" in lesson.instructor.queue["roster"].get("problem", ""),
+        "the roster's problem",
+        interval=0.1,
+    )
+    eventually(
+        lambda: lesson.instructor.queue["refused"] > 0 or "problem" in lesson.instructor.queue,
+        "the score's problem",
+        interval=0.1,
+    )
 
 
 def test_redirects(world):
@@ -96,7 +109,11 @@ def test_redirects(world):
     lesson, stranger = Class(world, Moodle()), world.stranger()
     learner, platform = lesson.learner(), lesson.platform
     lesson.instructor.wait_until_idle()
-    faults = [lambda: platform.redirect("/scores", stranger), lambda: platform.redirect("/token", stranger), lambda: platform.flood("/scores")]
+    faults = [
+        lambda: platform.redirect("/scores", stranger),
+        lambda: platform.redirect("/token", stranger),
+        lambda: platform.flood("/scores"),
+    ]
     for steps, start_fault in enumerate(faults, start=1):
         platform.expire_tokens()
         fault = start_fault()

@@ -14,7 +14,9 @@ FRAME = {"width": 800, "height": 500}
 
 def test_cookies_are_blocked(world, browser):
     """This browser blocks third-party cookies. Otherwise the tests with frames would prove nothing."""
-    tool = world.start(Listener(lambda request: Response("", headers={"Set-Cookie": "a=1; SameSite=None; Secure"}), host="127.0.0.1"))
+    tool = world.start(
+        Listener(lambda request: Response("", headers={"Set-Cookie": "a=1; SameSite=None; Secure"}), host="127.0.0.1")
+    )
     platform = world.start(Listener(lambda request: Response(f'<iframe src="{tool.address}/framed"></iframe>')))
     person = browser.person()
     for url in (f"{tool.address}/first", f"{tool.address}/second", platform.address):
@@ -56,7 +58,9 @@ def test_plain(world, browser, screenshot):
 
     person = browser.person(java_script_enabled=False)
     form = Client().open(lesson.platform.launch(lesson.course, lesson.instructor.user).url, until="id_token")
-    page = world.start(Listener(lambda request: Response(form.source.replace("</form>", "<button>Launch</button></form>"))))
+    page = world.start(
+        Listener(lambda request: Response(form.source.replace("</form>", "<button>Launch</button></form>")))
+    )
     person.open(page.address)
     person.button("Launch").click()
     person.button("Add lab").click()

@@ -27,7 +27,10 @@ def test_wrong_tokens(world):
         ("signature", {"sign": impostor.sign}),
         ("signature", {"sign": changed_after_signing}),
         ("has no key", {"sign": signing.Key().sign}),
-        *(("algorithm", {"sign": lambda claims, name=name: platform.key.sign(claims, name)}) for name in ("none", "HS256", "RS512")),
+        *(
+            ("algorithm", {"sign": lambda claims, name=name: platform.key.sign(claims, name)})
+            for name in ("none", "HS256", "RS512")
+        ),
         ("not a valid JWT", {"sign": lambda claims: "a.b"}),
         ("issuer", {"claims": {"iss": platform.site.address}}),
         ("issuer", {"login": {"iss": platform.site.address}}),
@@ -79,22 +82,28 @@ def test_hostile_text(world):
     page = Client().open(lesson.platform.launch(lesson.link, lesson.course.enrol("Learner 01"), claims=claims).url)
     assert_refused(world, page, "forged line")
     assert "<script>alert" not in page.source, "The page contains the platform's markup."
-    assert "\nforged" not in world.log and "\x1b" not in world.log, "The log contains the platform's control characters."
+    assert "\nforged" not in world.log and "\x1b" not in world.log, (
+        "The log contains the platform's control characters."
+    )
 
 
 def test_bad_key_sets(world):
     """A key set that redirects, is too large or is down."""
     server, stranger = world.server, world.stranger()
     cases = {
-        "307": lambda platform: platform.redirect("/jwks", stranger), "larger than": lambda platform: platform.flood("/jwks"),
-        "Cannot reach": lambda platform: platform.fail("/jwks")}
+        "307": lambda platform: platform.redirect("/jwks", stranger),
+        "larger than": lambda platform: platform.flood("/jwks"),
+        "Cannot reach": lambda platform: platform.fail("/jwks"),
+    }
     for reason, start_fault in cases.items():
         platform, _ = world.connect(Moodle(), server)
         course, fault = platform.add_course(), start_fault(platform)
         link, user = course.add_link("test/items"), course.enrol("Learner 01")
         assert_refused(world, Client().open(platform.launch(link, user).url), reason)
         fault.times = 0
-        assert Client().open(platform.launch(link, user).url).status == 200, f"Launches do not recover after {reason!r}."
+        assert Client().open(platform.launch(link, user).url).status == 200, (
+            f"Launches do not recover after {reason!r}."
+        )
 
 
 @pytest.mark.full
@@ -103,4 +112,6 @@ def test_hanging_key_set(world):
     platform, _ = world.connect(Moodle())
     course = platform.add_course()
     platform.hang("/jwks")
-    assert_refused(world, Client().open(platform.launch(course.add_link("test/items"), course.enrol("Learner 01")).url), "Timeout")
+    assert_refused(
+        world, Client().open(platform.launch(course.add_link("test/items"), course.enrol("Learner 01")).url), "Timeout"
+    )

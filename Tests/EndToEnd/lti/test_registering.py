@@ -48,7 +48,11 @@ def test_no_code(world):
     server, stranger = world.server, world.stranger()
     invitation(server)
     for code in ("", "code=&", "code=guess&"):
-        assert_refused(world, Client().open(f"{server.url}/lti/register?{code}openid_configuration={stranger.address}/"), "not valid")
+        assert_refused(
+            world,
+            Client().open(f"{server.url}/lti/register?{code}openid_configuration={stranger.address}/"),
+            "not valid",
+        )
 
 
 def test_failures(world):
@@ -62,7 +66,8 @@ def test_failures(world):
         "307": lambda: platform.redirect("/openid-configuration", stranger, times=1),
         "larger than": lambda: platform.flood("/openid-configuration", times=1),
         "another issuer": lambda: platform.configuration.update(issuer=stranger.address),
-        "not a registered address": lambda: platform.configuration.update(registration_endpoint=stranger.address)}
+        "not a registered address": lambda: platform.configuration.update(registration_endpoint=stranger.address),
+    }
     for reason, start_fault in cases.items():
         start_fault()
         assert_refused(world, Client().open(url), reason)

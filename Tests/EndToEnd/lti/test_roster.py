@@ -20,7 +20,9 @@ def test_pages(world, kind):
     lesson.course.enrol("Teaching assistant", names.ASSISTANT)
     update(lesson, 122)
     listed = lesson.instructor.people
-    assert all(name in listed for name in ("Learner 000", "Learner 119", "Teaching assistant")), "The page lacks people."
+    assert all(name in listed for name in ("Learner 000", "Learner 119", "Teaching assistant")), (
+        "The page lacks people."
+    )
     Visitor(lesson.platform, lesson.link, users[0]).solve_steps()
     assert lesson.instructor.people.count("Learner 000") == listed.count("Learner 000")
     del lesson.course.roles[users[0]], lesson.course.roles[users[1]]
@@ -37,5 +39,9 @@ def test_foreign_page(world):
     update(lesson, 61)
     lesson.platform.next_page_origin = world.stranger().address
     lesson.instructor.press("roster")
-    eventually(lambda: "another server" in lesson.instructor.queue["roster"].get("problem", ""), "the roster's problem", interval=0.1)
+    eventually(
+        lambda: "another server" in lesson.instructor.queue["roster"].get("problem", ""),
+        "the roster's problem",
+        interval=0.1,
+    )
     assert "Learner 059" in lesson.instructor.people, "People of the missing page were removed."

@@ -27,7 +27,9 @@ def test_rising(world, kind):
     lesson.assert_rising_scores()
     assert {request.json["userId"] for request in lesson.platform.requests("/scores")} == {learner.user.id}
     for score in lesson.column.scores:
-        assert score["gradingProgress"] == "FullyGraded" and ("submission" in score or not score["scoreGiven"]), f"A score is incomplete: {score}"
+        assert score["gradingProgress"] == "FullyGraded" and ("submission" in score or not score["scoreGiven"]), (
+            f"A score is incomplete: {score}"
+        )
     comments = lesson.column.results[learner.user.id].comments
     assert len(comments) == len(set(comments))
 

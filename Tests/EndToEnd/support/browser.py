@@ -26,7 +26,8 @@ OPTIONS = [
 ]
 DEJAVU = [
     Path(f"/usr/share/fonts/truetype/dejavu/DejaVu{family}{weight}.ttf")
-    for family in ("Sans", "SansMono") for weight in ("", "-Bold")
+    for family in ("Sans", "SansMono")
+    for weight in ("", "-Bold")
 ]
 FONT_SETTINGS = """<fontconfig>
   <dir>{folder}/fonts</dir>
@@ -148,7 +149,9 @@ class Person:
                 held.pop().fallback()
             return not self.page.locator("body.busy").count()
 
-        self.page.route("**/*", lambda route: held.append(route) if route.request.method == "POST" else route.fallback())
+        self.page.route(
+            "**/*", lambda route: held.append(route) if route.request.method == "POST" else route.fallback()
+        )
         yield
         eventually(release, "the responses to the held forms")
         self.page.unroute("**/*")

@@ -87,7 +87,9 @@ class Player:
 
     def answer(self, question: int) -> None:
         self.press(self.person.page.locator(f"#question-{question}").get_by_role("button", name="Answer"))
-        assert "Correct" in self.person.status, f"The right answer to question {question} is rejected: {self.person.status}"
+        assert "Correct" in self.person.status, (
+            f"The right answer to question {question} is rejected: {self.person.status}"
+        )
 
     def finish(self, step: int) -> None:
         assert "Press Check" in self.person.status, f"The tasks of step {step} are not done: {self.person.status}"

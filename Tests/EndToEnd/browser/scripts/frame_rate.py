@@ -1,18 +1,13 @@
-#!/usr/bin/env python3
-"""Finds the step with the largest scene of each kind, and prints the frame rate of its playback in Chromium.
-
-Usage: Tests/Browser/frame-rate [PROGRAM]
-"""
+"""Finds the step with the largest scene of each kind, and prints the frame rate of its playback in Chromium."""
 
 import re
-import sys
-import tempfile
-from pathlib import Path
 from typing import NamedTuple
 
-import environment
+from support.browser import Person
 
-ROOT = Path(__file__).resolve().parent.parent.parent
+from ..samples import SHARED, bundled_labs, serve
+from .session import send, session, solve_steps
+
 COUNT_FRAMES = """() => new Promise(resolve => {
     const stage = document.getElementById('sandbox')
     const start = performance.now()
@@ -29,14 +24,7 @@ class Step(NamedTuple):
     number: int
 
 
-def send(person, lab: str, line: str) -> str:
-    """Types a line without rendering the page, and returns the page's source."""
-    path = f"/labs/{lab}"
-    version = re.search(r'data-version="(\d+)"', person.context.request.get(path).text())[1]
-    return person.context.request.post(path, form={"do": "line", "line": line, "n": version}).text()
-
-
-def largest_steps(person, labs: list[str]) -> dict[str, Step]:
+def largest_steps(person: Person, labs: list[str]) -> dict[str, Step]:
     """By kind of scene, among the steps whose solution has a playback."""
     largest: dict[str, Step] = {}
     for lab in labs:
@@ -52,10 +40,8 @@ def largest_steps(person, labs: list[str]) -> dict[str, Step]:
     return largest
 
 
-def frame_rate(person, step: Step) -> float:
-    for _ in range(step.number - 1):
-        for line in (":solution run", ":check", ":next"):
-            send(person, step.lab, line)
+def frame_rate(person: Person, step: Step) -> float:
+    solve_steps(person, step.lab, step.number - 1)
     person.open(f"/labs/{step.lab}")
     person.type(":solution run")
     person.page.wait_for_selector("#sandbox[data-state=playing]")
@@ -63,26 +49,15 @@ def frame_rate(person, step: Step) -> float:
 
 
 def main() -> None:
-    environment.enter(ROOT / ".build/tools/browser-python")
-    from browser import Browser
-    from every_step import shipped_labs
-    from serving import Site
+    with session(__doc__) as (program, browser), serve(program, *SHARED) as site:
 
-    program = Path(sys.argv[1] if len(sys.argv) > 1 else ROOT / ".build/release/shardlab").resolve()
-    with (
-        tempfile.TemporaryDirectory() as folder, Browser() as browser,
-        Site(program, Path(folder) / "data", "--host", "127.0.0.1") as site,
-    ):
-        def learner(name: str):
-            browser.end_people()
-            person = browser.person(site.address, width=1366, height=768, reduced_motion="no-preference")
-            person.join(name)
-            person.page.wait_for_load_state()
-            return person
+        def learner(name: str) -> Person:
+            browser.close()
+            return browser.person(site.address, name, width=1366, height=768, reduced_motion="no-preference")
 
-        for kind, step in sorted(largest_steps(learner("Search"), shipped_labs(ROOT)).items()):
+        for kind, step in sorted(largest_steps(learner("Search"), bundled_labs()).items()):
             rate = frame_rate(learner(kind), step)
-            print(f"{kind:13} {step.lab} step {step.number}, {step.elements} elements: {rate:.0f} frames a second")
+            print(f"{kind:13} {step.lab} step {step.number}, {step.elements} elements: {rate:.0f} fps")
 
 
 if __name__ == "__main__":

@@ -1,20 +1,15 @@
-#!/usr/bin/env python3
-"""Prints the time from saving a lab, an image, a data file or a script to seeing the change in the preview.
-
-Usage: Tests/Browser/preview-latency [PROGRAM]
-"""
+"""Prints the time from saving a lab, an image, a data file or a script to seeing the change in the preview."""
 
 import random
 import statistics
-import sys
-import tempfile
 import time
 from collections.abc import Callable
-from pathlib import Path
 
-import environment
+from support.server import Server
 
-ROOT = Path(__file__).resolve().parent.parent.parent
+from ..samples import LAB, png
+from .session import session
+
 SAVES = 5
 ROWS = 1_000
 SCREENSHOTS = 5
@@ -31,7 +26,8 @@ rows: '[{{ data: "Row " + db.rows.findOne().a, script: "Script " + db.marks.find
 ```
 """
 # Resolves to the time of the first frame that has the text, or the image with this width.
-SEEN = """wanted => new Promise(resolve => {
+SEEN = """wanted => new Promise((resolve, reject) => {
+    setTimeout(() => reject(new Error(`The preview does not show ${wanted}.`)), 60000)
     const check = () => {
         const page = document.getElementById('frame').contentDocument
         const isSeen = typeof wanted === 'string' ? page.body.textContent.includes(wanted)
@@ -45,9 +41,6 @@ SEEN = """wanted => new Promise(resolve => {
 
 def files() -> dict[str, Callable[[int], tuple[bytes, str | int]]]:
     """For each file, its content in a version, and what then appears on the page."""
-    from images import png
-    from previewing import LAB
-
     screenshots = "".join(f"![Screenshot {index}]({index}.png)" for index in range(SCREENSHOTS))
     lab = LAB.replace("sandbox:", "data: [{ file: rows.csv, into: test.rows }]\nsandbox:")
     lab = lab.replace("Insert it.", screenshots)
@@ -61,20 +54,14 @@ def files() -> dict[str, Callable[[int], tuple[bytes, str | int]]]:
     }
 
 
-def main():
-    environment.enter(ROOT / ".build/tools/browser-python")
-    from browser import Browser
-    from images import png
-    from serving import Server
-
-    program = Path(sys.argv[1] if len(sys.argv) > 1 else ROOT / ".build/release/shardlab").resolve()
-    with tempfile.TemporaryDirectory() as temporary, Browser() as browser:
-        folder = Path(temporary)
+def main() -> None:
+    with session(__doc__) as (program, browser):
+        folder = program.folder
         for index in range(SCREENSHOTS):
             (folder / f"{index}.png").write_bytes(png(10, 10) + random.randbytes(500_000))
         for name, version in files().items():
             (folder / name).write_bytes(version(0)[0])
-        with Server(program, folder, "preview", "lab.md") as preview:
+        with Server(program, "preview", "lab.md") as preview:
             person = browser.person(preview.address)
             person.open("/")
             for name, version in files().items():
@@ -89,5 +76,4 @@ def main():
 
 
 if __name__ == "__main__":
-    sys.dont_write_bytecode = True
     main()

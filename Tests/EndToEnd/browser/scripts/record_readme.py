@@ -1,26 +1,24 @@
-#!/usr/bin/env python3
-"""Records Docs/page.gif, the animation in the README.
-
-Install fonts-inter and fonts-jetbrains-mono first. Usage: Tests/Browser/record-readme [PROGRAM]
-"""
+"""Records Docs/images/page.gif, the animation in the README. Run it on an idle machine: it records in real time."""
 
 import base64
 import io
 import re
 import sys
-import tempfile
 from pathlib import Path
 
-import environment
+from PIL import Image
+from support.browser import LEARNER, Person
 
-ROOT = Path(__file__).resolve().parent.parent.parent
+from ..samples import serve
+from .session import IMAGES, session
+
 LAB = "/labs/scale-out/overview?seed=1"
 SECONDS = 22
 FRAME_SECONDS = 0.12
 MAX_BYTES = 2_000_000
 
 
-def prepare(person) -> None:
+def prepare(person: Person) -> None:
     """Solves the first step, and starts the load of the second."""
     person.open(LAB)
     person.type(":solution run")
@@ -33,39 +31,37 @@ def prepare(person) -> None:
     person.page.get_by_role("slider", name="Time").wait_for()
     person.button("Now").click()
     person.page.locator("#text").evaluate("text => text.scrollTo(0, 0)")
-    person.page.wait_for_timeout(600)
+    person.page.wait_for_timeout(600)  # The scene's transition ends before the first frame.
 
 
-def type_slowly(person, command: str) -> None:
+def type_slowly(person: Person, command: str) -> None:
     person.field("Command").press_sequentially(command, delay=45)
     person.page.keyboard.press("Enter")
     person.wait()
 
 
-def capture(person) -> list[tuple[float, bytes]]:
+def capture(person: Person) -> list[tuple[float, bytes]]:
     """The screen, each time it changes, while a shard is added."""
     frames: list[tuple[float, bytes]] = []
-    session = person.context.new_cdp_session(person.page)
+    devtools = person.context.new_cdp_session(person.page)
 
     def keep(frame: dict) -> None:
         frames.append((frame["metadata"]["timestamp"], base64.b64decode(frame["data"])))
-        session.send("Page.screencastFrameAck", {"sessionId": frame["sessionId"]})
+        devtools.send("Page.screencastFrameAck", {"sessionId": frame["sessionId"]})
 
-    session.on("Page.screencastFrame", keep)
+    devtools.on("Page.screencastFrame", keep)
     shard = re.search(r"shard called (\S+)", person.text)[1]
-    session.send("Page.startScreencast", {"format": "png"})
+    devtools.send("Page.startScreencast", {"format": "png"})
     person.page.wait_for_timeout(700)
     type_slowly(person, f'sh.addShard("{shard}")')
     person.page.wait_for_timeout(900)
     type_slowly(person, 'wait("35m")')
     person.page.wait_for_timeout((SECONDS - 4) * 1000)
-    session.send("Page.stopScreencast")
+    devtools.send("Page.stopScreencast")
     return frames
 
 
 def write_gif(frames: list[tuple[float, bytes]], path: Path) -> None:
-    from PIL import Image
-
     kept = frames[:1]
     for frame in frames:
         if frame[0] - kept[-1][0] >= FRAME_SECONDS:
@@ -79,19 +75,13 @@ def write_gif(frames: list[tuple[float, bytes]], path: Path) -> None:
 
 
 def main() -> None:
-    environment.enter(ROOT / ".build/tools/browser-python")
-    from browser import Browser
-    from serving import Site
-
-    program = Path(sys.argv[1] if len(sys.argv) > 1 else ROOT / ".build/release/shardlab").resolve()
-    with tempfile.TemporaryDirectory() as folder, Browser() as browser, Site(program, Path(folder) / "data") as site:
-        person = browser.person(site.address, width=1240, height=700, reduced_motion="no-preference")
-        person.join("Learner")
+    with session(__doc__, preferred_fonts=True) as (program, browser), serve(program) as site:
+        person = browser.person(site.address, LEARNER, width=1240, height=700, reduced_motion="no-preference")
         prepare(person)
         frames = capture(person)
-    path = ROOT / "Docs/page.gif"
+    path = IMAGES / "page.gif"
     write_gif(frames, path)
-    print(f"Wrote {path.relative_to(ROOT)}: {path.stat().st_size:,} bytes.")
+    print(f"Wrote {path}: {path.stat().st_size:,} bytes.")
     if path.stat().st_size > MAX_BYTES:
         sys.exit(f"That is more than {MAX_BYTES:,} bytes.")
 

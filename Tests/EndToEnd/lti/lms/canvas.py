@@ -30,7 +30,11 @@ class Canvas(Model):
 
     def throttle(self, pattern: str, status: int = 403, times: int = 1) -> Fault:
         headers = {"Content-Type": "text/plain", "X-Rate-Limit-Remaining": "0.0"}
-        return self.fail(pattern, Response(f"{status} {HTTPStatus(status).phrase} (Rate Limit Exceeded)", status, headers), times=times)
+        return self.fail(
+            pattern,
+            Response(f"{status} {HTTPStatus(status).phrase} (Rate Limit Exceeded)", status, headers),
+            times=times,
+        )
 
     def refuse_registration(self, message: str) -> Fault:
         return self.fail("/registrations", Response({"errors": [{"message": message}]}, 422), times=1)
@@ -45,7 +49,9 @@ class Canvas(Model):
         options = score.get(EXTENSION + "submission", {})
         submitted = score.get("submission", {}).get("submittedAt") or options.get("submitted_at")
         if result.timestamp and timestamp < result.timestamp:
-            raise self.error(400, f"Provided timestamp of {timestamp} before last updated timestamp of {result.timestamp}")
+            raise self.error(
+                400, f"Provided timestamp of {timestamp} before last updated timestamp of {result.timestamp}"
+            )
         if submitted and datetime.fromisoformat(submitted) > datetime.now(UTC) + timedelta(minutes=1):
             raise self.error(400, f"Provided submitted_at timestamp of {submitted} in the future")
         if not item.is_published:

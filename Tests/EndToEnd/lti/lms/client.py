@@ -60,9 +60,16 @@ class Client:
         jar = self.cookies.setdefault(target.hostname, {})
         is_foreign = source and urlsplit(source).hostname != target.hostname
         headers = {
-            "User-Agent": "Test", "Sec-Fetch-Dest": "document", "Sec-Fetch-Site": "cross-site" if is_foreign else "same-origin"}
+            "User-Agent": "Test",
+            "Sec-Fetch-Dest": "document",
+            "Sec-Fetch-Site": "cross-site" if is_foreign else "same-origin",
+        }
         # Cookies with SameSite=Lax are not sent with a form from another site.
-        sent = [line.split(";")[0] for line in jar.values() if not (is_foreign and fields and "samesite=none" not in line.lower())]
+        sent = [
+            line.split(";")[0]
+            for line in jar.values()
+            if not (is_foreign and fields and "samesite=none" not in line.lower())
+        ]
         if sent:
             headers["Cookie"] = "; ".join(sent)
         if fields is not None:

@@ -55,11 +55,26 @@ class OpenEdX:
 
     def install(self, url: str):
         """Enters the settings of a ShardLab server, and sets `options` for `shardlab lti add`."""
-        found = self.get("install", **{name: value for name, value in vars(Tool.at(url)).items() if name.endswith("_url")})
+        found = self.get(
+            "install", **{name: value for name, value in vars(Tool.at(url)).items() if name.endswith("_url")}
+        )
         self.client_id = found["client_id"]
         self.options = [
-            "--name", "Open edX", "--issuer", self.address, "--client-id", self.client_id, "--auth-url", found["oidc_callback"],
-            "--token-url", found["token_url"], "--jwks-url", found["keyset_url"], "--deployment", found["deployment_id"]]
+            "--name",
+            "Open edX",
+            "--issuer",
+            self.address,
+            "--client-id",
+            self.client_id,
+            "--auth-url",
+            found["oidc_callback"],
+            "--token-url",
+            found["token_url"],
+            "--jwks-url",
+            found["keyset_url"],
+            "--deployment",
+            found["deployment_id"],
+        ]
 
     def launch_url(self, user: str, name: str, role: str = "student", **flags) -> str:
         """The flags are `deep` for deep linking, and `frame`."""

@@ -16,7 +16,9 @@ HINT_SUFFIX = ' +&=%2F"<é>'
 
 def form_page(action: str, fields: dict[str, str], method: str = "post") -> Response:
     inputs = "".join(f'<input type="hidden" name="{name}" value="{escape(value)}">' for name, value in fields.items())
-    return Response(f'<form method="{method}" action="{escape(action)}">{inputs}</form><script>document.forms[0].submit()</script>')
+    return Response(
+        f'<form method="{method}" action="{escape(action)}">{inputs}</form><script>document.forms[0].submit()</script>'
+    )
 
 
 def framed(address: str) -> Response:
@@ -28,6 +30,7 @@ def framed(address: str) -> Response:
 @dataclass
 class Launch:
     """Opening `url` starts it, and `frame_url` starts it in a frame. Without a link it is a deep linking request."""
+
     course: Course
     user: User
     link: Link | None
@@ -80,10 +83,17 @@ class Launches:
 
     def start_login(self, request: Request, name: str) -> Response:
         launch = self.launches[name]
-        fields = merged({
-            "iss": self.issuer, "client_id": self.client_id, "lti_deployment_id": launch.course.deployment,
-            "target_link_uri": self.target(launch), "login_hint": launch.user.id + HINT_SUFFIX,
-            "lti_message_hint": name + HINT_SUFFIX}, launch.login)
+        fields = merged(
+            {
+                "iss": self.issuer,
+                "client_id": self.client_id,
+                "lti_deployment_id": launch.course.deployment,
+                "target_link_uri": self.target(launch),
+                "login_hint": launch.user.id + HINT_SUFFIX,
+                "lti_message_hint": name + HINT_SUFFIX,
+            },
+            launch.login,
+        )
         if self.login_method == "post":
             return form_page(self.tool.login_url, fields)
         return Response(b"", 302, {"Location": f"{self.tool.login_url}?{urlencode(fields)}"})
@@ -93,8 +103,14 @@ class Launches:
         name = fields["lti_message_hint"].removesuffix(HINT_SUFFIX)
         launch = self.launches[name]
         expected = {
-            "scope": "openid", "response_type": "id_token", "response_mode": "form_post", "prompt": "none",
-            "client_id": self.client_id, "login_hint": launch.user.id + HINT_SUFFIX, "lti_message_hint": name + HINT_SUFFIX}
+            "scope": "openid",
+            "response_type": "id_token",
+            "response_mode": "form_post",
+            "prompt": "none",
+            "client_id": self.client_id,
+            "login_hint": launch.user.id + HINT_SUFFIX,
+            "lti_message_hint": name + HINT_SUFFIX,
+        }
         for key, value in expected.items():
             self.require(fields.get(key) == value, f"{key} is {fields.get(key)!r}, not {value!r}")
         self.require(fields["redirect_uri"] in self.tool.redirect_urls, f"{fields['redirect_uri']} is not registered")
@@ -108,34 +124,64 @@ class Launches:
     def claims(self, launch: Launch) -> dict:
         course, link, now = launch.course, launch.link, int(time.time())
         claims = {
-            "iss": self.issuer, "aud": self.client_id, "azp": self.client_id, "sub": launch.user.id, "iat": now,
-            "exp": now + 3600, **self.personal(launch.user), CORE + "version": "1.3.0",
-            CORE + "deployment_id": course.deployment, CORE + "target_link_uri": self.target(launch),
-            CORE + "roles": course.roles.get(launch.user, []), CORE + "context": {"id": course.id, "title": course.title},
-            CORE + "tool_platform": {"guid": self.site.address, "product_family_code": self.name.lower()}}
+            "iss": self.issuer,
+            "aud": self.client_id,
+            "azp": self.client_id,
+            "sub": launch.user.id,
+            "iat": now,
+            "exp": now + 3600,
+            **self.personal(launch.user),
+            CORE + "version": "1.3.0",
+            CORE + "deployment_id": course.deployment,
+            CORE + "target_link_uri": self.target(launch),
+            CORE + "roles": course.roles.get(launch.user, []),
+            CORE + "context": {"id": course.id, "title": course.title},
+            CORE + "tool_platform": {"guid": self.site.address, "product_family_code": self.name.lower()},
+        }
         if scopes := self.tool.scopes & GRADE_SCOPES:
-            column = {"lineitem": self.service_url(course, f"line_items/{link.line_item.id}")} if link and link.line_item else {}
+            column = (
+                {"lineitem": self.service_url(course, f"line_items/{link.line_item.id}")}
+                if link and link.line_item
+                else {}
+            )
             claims[GRADES] = {"scope": sorted(scopes), "lineitems": self.service_url(course, "line_items"), **column}
         if ROSTER_SCOPE in self.tool.scopes:
-            claims[ROSTER] = {"context_memberships_url": self.service_url(course, "members"), "service_versions": ["2.0"]}
+            claims[ROSTER] = {
+                "context_memberships_url": self.service_url(course, "members"),
+                "service_versions": ["2.0"],
+            }
         if not link:
-            return claims | {CORE + "message_type": "LtiDeepLinkingRequest", DEEP + "deep_linking_settings": self.settings(launch)}
+            return claims | {
+                CORE + "message_type": "LtiDeepLinkingRequest",
+                DEEP + "deep_linking_settings": self.settings(launch),
+            }
         return claims | {
-            CORE + "message_type": "LtiResourceLinkRequest", CORE + "resource_link": {"id": link.id, "title": link.title},
-            CORE + "custom": link.custom}
+            CORE + "message_type": "LtiResourceLinkRequest",
+            CORE + "resource_link": {"id": link.id, "title": link.title},
+            CORE + "custom": link.custom,
+        }
 
     def settings(self, launch: Launch) -> dict:
-        return merged({
-            "deep_link_return_url": f"{launch.url}/items?session=1&placement=assignment", "accept_types": ["ltiResourceLink"],
-            "accept_presentation_document_targets": ["iframe", "window"], "accept_multiple": self.accepts_multiple,
-            "data": launch.course.id + HINT_SUFFIX}, launch.settings)
+        return merged(
+            {
+                "deep_link_return_url": f"{launch.url}/items?session=1&placement=assignment",
+                "accept_types": ["ltiResourceLink"],
+                "accept_presentation_document_targets": ["iframe", "window"],
+                "accept_multiple": self.accepts_multiple,
+                "data": launch.course.id + HINT_SUFFIX,
+            },
+            launch.settings,
+        )
 
     def receive_items(self, request: Request, name: str) -> Response:
         launch = self.launches[name]
         claims, settings = self.verify(request.fields["JWT"], self.issuer), self.settings(launch)
         expected = {
-            CORE + "message_type": "LtiDeepLinkingResponse", CORE + "version": "1.3.0",
-            CORE + "deployment_id": launch.course.deployment, DEEP + "data": settings.get("data")}
+            CORE + "message_type": "LtiDeepLinkingResponse",
+            CORE + "version": "1.3.0",
+            CORE + "deployment_id": launch.course.deployment,
+            DEEP + "data": settings.get("data"),
+        }
         for key, value in expected.items():
             self.require(claims.get(key) == value, f"{key} is {claims.get(key)!r}, not {value!r}")
         self.require(request.query == {"session": "1", "placement": "assignment"}, "the return address was changed")
@@ -145,7 +191,10 @@ class Launches:
         self.require(len(items) <= 1 or settings.get("accept_multiple") is True, "only one item was asked for")
         for item in items:
             self.require(item["type"] in settings["accept_types"], f"{item['type']} was not asked for")
-            self.require(all(isinstance(value, str) for value in item.get("custom", {}).values()), "custom values must be strings")
+            self.require(
+                all(isinstance(value, str) for value in item.get("custom", {}).values()),
+                "custom values must be strings",
+            )
             self.require(item.get("lineItem", {"scoreMaximum": 1})["scoreMaximum"] > 0, "scoreMaximum must be positive")
             launch.course.add_item(item)
         launch.response = claims

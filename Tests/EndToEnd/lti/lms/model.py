@@ -40,7 +40,9 @@ class Model(Launches, Services, Registration):
     def __enter__(self) -> Self:
         self.switch_on()
         self.issuer = self.issuer or self.auth.address
-        self.auth_url, self.token_url, self.jwks_url = (f"{self.auth.address}/{name}" for name in ("auth", "token", "jwks"))
+        self.auth_url, self.token_url, self.jwks_url = (
+            f"{self.auth.address}/{name}" for name in ("auth", "token", "jwks")
+        )
         return self
 
     def __exit__(self, *_):
@@ -55,11 +57,25 @@ class Model(Launches, Services, Registration):
         """The options for `shardlab lti add`."""
         services = ["--service-origin", self.site.address] if self.has_separate_auth_host else []
         return [
-            "--name", self.name, "--issuer", self.issuer, "--client-id", self.client_id, "--auth-url", self.auth_url,
-            "--token-url", self.token_url, "--jwks-url", self.jwks_url, *services,
-            *(word for deployment in self.deployments for word in ("--deployment", deployment))]
+            "--name",
+            self.name,
+            "--issuer",
+            self.issuer,
+            "--client-id",
+            self.client_id,
+            "--auth-url",
+            self.auth_url,
+            "--token-url",
+            self.token_url,
+            "--jwks-url",
+            self.jwks_url,
+            *services,
+            *(word for deployment in self.deployments for word in ("--deployment", deployment)),
+        ]
 
-    def add_course(self, title: str = "Databases", deployment: str | None = None, copy_of: Course | None = None) -> Course:
+    def add_course(
+        self, title: str = "Databases", deployment: str | None = None, copy_of: Course | None = None
+    ) -> Course:
         course = copy_of.copied(title) if copy_of else Course(title, deployment or self.deployments[0])
         self.courses[course.id] = course
         return course

@@ -26,4 +26,8 @@ LEARNER = [LIS + "membership#Learner"]
 INSTRUCTOR = [LIS + "membership#Instructor"]
 ASSISTANT = [*INSTRUCTOR, LIS + "membership/Instructor#TeachingAssistant"]
 # Roles outside the course.
-INSTITUTION = [LIS + "institution/person#Instructor", LIS + "institution/person#Administrator", LIS + "system/person#User"]
+INSTITUTION = [
+    LIS + "institution/person#Instructor",
+    LIS + "institution/person#Administrator",
+    LIS + "system/person#User",
+]

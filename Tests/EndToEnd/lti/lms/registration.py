@@ -30,18 +30,35 @@ class Registration:
     def registration_routes(self) -> dict:
         return {
             "GET /register": lambda request: framed(request.query["url"]),
-            "GET /openid-configuration": self.show_configuration, "POST /registrations": self.register}
+            "GET /openid-configuration": self.show_configuration,
+            "POST /registrations": self.register,
+        }
 
     def show_configuration(self, request: Request) -> Response:
-        messages = [{"type": "LtiResourceLinkRequest"}, {"type": "LtiDeepLinkingRequest", "placements": self.placements}]
-        return Response({
-            "issuer": self.issuer, "authorization_endpoint": self.auth_url, "token_endpoint": self.token_url,
-            "jwks_uri": self.jwks_url, "registration_endpoint": f"{self.site.address}/registrations",
-            "token_endpoint_auth_methods_supported": ["private_key_jwt"], "scopes_supported": ["openid", *sorted(SCOPES)],
-            "id_token_signing_alg_values_supported": ["RS256"], "response_types_supported": ["id_token"],
-            "claims_supported": ["sub", "iss", "name", "given_name", "family_name", "email"],
-            PLATFORM_CONFIGURATION: {"product_family_code": self.name.lower(), "version": "1", "messages_supported": messages},
-            **self.configuration})
+        messages = [
+            {"type": "LtiResourceLinkRequest"},
+            {"type": "LtiDeepLinkingRequest", "placements": self.placements},
+        ]
+        return Response(
+            {
+                "issuer": self.issuer,
+                "authorization_endpoint": self.auth_url,
+                "token_endpoint": self.token_url,
+                "jwks_uri": self.jwks_url,
+                "registration_endpoint": f"{self.site.address}/registrations",
+                "token_endpoint_auth_methods_supported": ["private_key_jwt"],
+                "scopes_supported": ["openid", *sorted(SCOPES)],
+                "id_token_signing_alg_values_supported": ["RS256"],
+                "response_types_supported": ["id_token"],
+                "claims_supported": ["sub", "iss", "name", "given_name", "family_name", "email"],
+                PLATFORM_CONFIGURATION: {
+                    "product_family_code": self.name.lower(),
+                    "version": "1",
+                    "messages_supported": messages,
+                },
+                **self.configuration,
+            }
+        )
 
     def register(self, request: Request) -> Response:
         expected = self.registration_token and f"Bearer {self.registration_token}"
@@ -49,7 +66,9 @@ class Registration:
         self.require(request.headers.get_content_type() == "application/json", "a registration must be JSON", 415)
         fields = request.json
         tool = fields[TOOL_CONFIGURATION]
-        self.require(fields["application_type"] == "web" and fields["client_name"], "wrong application_type or client_name")
+        self.require(
+            fields["application_type"] == "web" and fields["client_name"], "wrong application_type or client_name"
+        )
         self.require(fields["response_types"] == ["id_token"], "wrong response_types")
         self.require({"implicit", "client_credentials"} <= set(fields["grant_types"]), "wrong grant_types")
         self.require(fields["token_endpoint_auth_method"] == "private_key_jwt", "wrong token_endpoint_auth_method")
@@ -58,9 +77,14 @@ class Registration:
         selection = [message for message in tool["messages"] if message["type"] == "LtiDeepLinkingRequest"]
         self.require(selection, "the tool does not offer deep linking")
         self.tool = Tool(
-            fields["initiate_login_uri"], fields["redirect_uris"], fields["jwks_uri"], tool["target_link_uri"],
-            selection[0].get("target_link_uri", tool["target_link_uri"]), set(fields["scope"].split()) & SCOPES,
-            is_anonymous=not self.shares_names(tool))
+            fields["initiate_login_uri"],
+            fields["redirect_uris"],
+            fields["jwks_uri"],
+            tool["target_link_uri"],
+            selection[0].get("target_link_uri", tool["target_link_uri"]),
+            set(fields["scope"].split()) & SCOPES,
+            is_anonymous=not self.shares_names(tool),
+        )
         self.registered = fields
         deployment = {"deployment_id": self.deployments[0]} if self.reports_deployment else {}
         return Response(fields | {"client_id": self.client_id, TOOL_CONFIGURATION: tool | deployment})
