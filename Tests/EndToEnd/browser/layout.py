@@ -2,6 +2,10 @@
 
 from support.browser import Person
 
+# Images below the window are loaded lazily.
+IMAGES_LOADED = """[...document.images]
+    .filter(image => image.getBoundingClientRect().top < innerHeight).every(image => image.complete)"""
+
 # The box of a text includes room for accents and descenders, which neighbouring lines may share.
 TEXT_PROBLEMS = """scene => {
     const toScene = scene.getScreenCTM().inverse()

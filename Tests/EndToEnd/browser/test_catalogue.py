@@ -6,11 +6,10 @@ from support.accessibility import assert_accessible
 from support.browser import LEARNER, Person
 from support.first_lab import LAB_ID, PATH
 
+from .layout import IMAGES_LOADED
 from .terminal import run_lab, verified_points
 
 MAX_FIRST_PAGE_BYTES = 80_000
-LOADED = """[...document.images]
-    .filter(image => image.getBoundingClientRect().top < innerHeight).every(image => image.complete)"""
 WIRE_BYTES = """[...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]
     .reduce((sum, entry) => sum + entry.encodedBodySize, 0)"""
 
@@ -30,7 +29,7 @@ def download(person: Person, name: str, folder: Path) -> Path:
 def test_catalogue(browser, site):
     """A learner can see in the catalogue each lab's picture and description."""
     person = browser.person(site.address, LEARNER, width=1366, height=768)
-    person.page.wait_for_function(f"() => {LOADED}")
+    person.page.wait_for_function(f"() => {IMAGES_LOADED}")
     card = person.page.locator(".lab-cards li").first
     assert card.locator("img").evaluate("image => image.naturalWidth"), "The first lab has no picture."
     assert card.locator("h3 + p:not(.lab-facts)").count(), "The first lab has no description."

@@ -4,62 +4,75 @@ import io
 import shutil
 from typing import NamedTuple
 
-from PIL import Image
+from PIL import Image, ImageOps
 from support.browser import LEARNER, Browser, Person
-from support.first_lab import LAB_ID, PATH, Player
+from support.first_lab import PATH, Player
 from support.paths import ROOT
 from support.program import Program
 from support.server import Server
 
+from ..layout import IMAGES_LOADED
 from ..samples import SHARED, serve
-from .session import IMAGES, send, session, solve_steps
+from .session import IMAGES, session, solve_steps
 
 WINDOW = {"width": 1366, "height": 800, "reduced_motion": "reduce"}
-SEED = "?seed=1"
+# How many steps of the first lab each learner of the class has passed.
+PROGRESS = [3, 2, 1, 1, 3, 0, 2]
 
 
 class Moment(NamedTuple):
-    """The state after a step's solution, or the given fraction of the way through its playback."""
+    """The state after a step's solution."""
 
     lab: str
     step: int
+    # A position in the playback, from 0 to 1, instead of its end.
     playback: float | None = None
+    # Runs after the solution.
+    command: str | None = None
 
 
 SCENES = {
     "shards": Moment("mongodb/shard-keys", 3),
-    "capacity": Moment("patterns/scaling", 2),
+    "capacity": Moment("patterns/scaling", 2, command="cost.usl(measured(), { at: [8, 16] })"),
     "purchase": Moment("patterns/scaling", 4),
     "hashing": Moment("patterns/partitioning", 3),
     "replicas": Moment("elastic/consensus", 1),
     "balancers": Moment("patterns/load-balancing", 2),
-    "pools": Moment("mongodb/connection-pools", 2),
+    "pools": Moment("mongodb/connection-pools", 1, playback=0.4),
     "ring": Moment("elastic/rebalancing", 2),
     "scalers": Moment("elastic/manager", 2),
-    "regions": Moment("elastic/multi-region", 4),
+    "regions": Moment("mongodb/regional-reads", 1),
     "transactions": Moment("elastic/transactions", 1),
     "cloud": Moment("scale-out/setup", 3),
 }
 
 
-def save(name: str, png: bytes) -> None:
-    image = Image.open(io.BytesIO(png)).convert("RGB")
+def save(name: str, png: bytes, margin: int = 0) -> None:
+    image = ImageOps.expand(Image.open(io.BytesIO(png)).convert("RGB"), margin, "white")
     path = IMAGES / f"{name}.png"
     image.quantize(255, method=Image.Quantize.MAXCOVERAGE, kmeans=1, dither=Image.Dither.NONE).save(path, optimize=True)
     print(f"{path.relative_to(ROOT)}: {path.stat().st_size:,} bytes", flush=True)
 
 
-def save_page(name: str, person: Person) -> None:
+def save_page(name: str, person: Person, last_part: str | None = None) -> None:
+    """The image ends below `last_part`, a selector. The default is the whole window."""
     person.page.mouse.move(0, 0)
-    person.page.wait_for_load_state("networkidle")
-    save(name, person.page.screenshot(animations="disabled"))
+    person.page.wait_for_load_state()
+    person.page.wait_for_function(f"() => {IMAGES_LOADED}")
+    clip = {"x": 0, "y": 0, **person.page.viewport_size}
+    if last_part:
+        box = person.page.locator(last_part).first.bounding_box()
+        clip["height"] = round(box["y"] + box["height"]) + 12
+    save(name, person.page.screenshot(animations="disabled", clip=clip))
 
 
 def show(person: Person, moment: Moment) -> None:
-    person.context.request.get(f"/labs/{moment.lab}{SEED}")
+    person.context.request.get(f"/labs/{moment.lab}?seed=1")
     solve_steps(person, moment.lab, moment.step - 1)
     person.open(f"/labs/{moment.lab}")
     person.type(":solution run")
+    if moment.command:
+        person.type(moment.command)
     person.wait_for_present()
     if moment.playback is not None:
         slider = person.page.get_by_role("slider", name="Time")
@@ -71,15 +84,16 @@ def scenes(program: Program, browser: Browser) -> None:
         for number, (name, moment) in enumerate(SCENES.items(), start=1):
             person = browser.person(site.address, f"Learner {number}", device_scale_factor=1.5, **WINDOW)
             show(person, moment)
-            save(f"scene-{name}", person.page.locator(f"#scene > [data-scene={name}]").screenshot())
+            scene = person.page.locator(f"#scene > [data-scene={name}]")
+            save(f"scene-{name}", scene.screenshot(), margin=16)
             browser.close()
 
 
 def first_lab(program: Program, browser: Browser) -> None:
     with serve(program) as site:
         person = browser.person(site.address, LEARNER, **WINDOW)
-        save_page("first-lab-1", person)
-        person.open(PATH + SEED)
+        save_page("first-lab-1", person, ".lab-cards li")
+        person.open(PATH)
         save_page("first-lab-2", person)
         player = Player(person)
         player.divide()
@@ -88,6 +102,7 @@ def first_lab(program: Program, browser: Browser) -> None:
         person.press("Next")
         shard = player.add_shard()
         person.wait_for_present()
+        person.page.locator("#text").evaluate("text => text.scrollTo(0, 0)")
         save_page("lab", person)
         player.finish(2)
         player.measure(shard)
@@ -96,25 +111,39 @@ def first_lab(program: Program, browser: Browser) -> None:
         save_page("first-lab-4", person)
 
 
+def pass_steps(learner: Person, count: int) -> None:
+    player = Player(learner)
+    learner.open(PATH)
+    if count >= 1:
+        player.divide()
+        player.finish(1)
+    if count >= 2:
+        shard = player.add_shard()
+        player.finish(2)
+    if count >= 3:
+        player.measure(shard)
+        player.finish(3)
+
+
 def class_pages(program: Program, browser: Browser) -> None:
     with serve(program, *SHARED) as site:
+        learners = []
+        for number, steps in enumerate(PROGRESS, start=1):
+            learners.append(browser.person(site.address, f"Learner {number}", **WINDOW))
+            pass_steps(learners[-1], steps)
+        solve_steps(learners[0], "scale-out/setup", 2)
+        learners[2].press("Hint")
+        learners[3].page.get_by_text("Ask for help").click()
+        learners[3].field("What do you need help with?").fill("Why does the new shard stay empty?")
+        learners[3].press("Send")
+        for _ in range(5):
+            learners[5].type("sh.shardColection()")
+
         instructor = browser.person(site.address, **WINDOW)
         instructor.open(site.instructor_link)
-        for number, steps in enumerate((3, 2, 1, 1, 3, 0, 2, 1), start=1):
-            learner = browser.person(site.address, f"Learner {number}")
-            solve_steps(learner, LAB_ID, steps)
-            if number == 4:
-                learner.context.request.post(f"{PATH}/help", form={"text": "Why does the new shard stay empty?"})
-            if number == 6:
-                for _ in range(5):
-                    send(learner, LAB_ID, "sh.shardColection()")
-            if steps == 3:
-                solve_steps(learner, "scale-out/setup", 2)
-            learner.context.close()
-        instructor.page.reload()
-        save_page("dashboard", instructor)
+        save_page("dashboard", instructor, "#live")
         Player(instructor).press(instructor.page.get_by_role("link", name="Gradebook", exact=True))
-        save_page("gradebook", instructor)
+        save_page("gradebook", instructor, "text=A grade is the best attempt")
 
 
 def preview(program: Program, browser: Browser) -> None:
@@ -123,7 +152,9 @@ def preview(program: Program, browser: Browser) -> None:
         author = browser.person(server.address, **WINDOW)
         author.open("/")
         author.page.get_by_role("link", name="tests passed").wait_for()
-        save_page("preview", author)
+        author.press("Wrong: too little to balance")
+        author.page.frame_locator("#frame").get_by_text("0:15:00").first.wait_for()
+        save_page("preview", author, "#frame")
 
 
 def main() -> None:

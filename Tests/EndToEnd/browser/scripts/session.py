@@ -38,7 +38,9 @@ def download_fonts(folder: Path) -> list[Path]:
     """Unpacks Debian's packages without installing them, which needs no root."""
     folder.mkdir()
     download = ["apt-get", "download", "-qq", *FONT_PACKAGES]
-    subprocess.run(download, cwd=folder, check=True, timeout=TIMEOUT)
+    result = subprocess.run(download, cwd=folder, capture_output=True, text=True, check=False, timeout=TIMEOUT)
+    if result.returncode != 0:
+        sys.exit(f"Cannot download the fonts. Run `apt-get update` first.\n{result.stderr}")
     for package in folder.glob("*.deb"):
         subprocess.run(["dpkg", "-x", package, folder], check=True, timeout=TIMEOUT)
     return sorted(folder.glob("usr/share/fonts/**/*.?tf"))
