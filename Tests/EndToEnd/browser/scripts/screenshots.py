@@ -108,7 +108,7 @@ def first_lab(program: Program, browser: Browser) -> None:
         player.measure(shard)
         player.finish(3)
         player.press(person.page.get_by_role("link", name="Finish", exact=True))
-        save_page("first-lab-4", person)
+        save_page("first-lab-4", person, "section:has-text('Your sandbox at the end')")
 
 
 def pass_steps(learner: Person, count: int) -> None:
@@ -133,6 +133,7 @@ def class_pages(program: Program, browser: Browser) -> None:
             pass_steps(learners[-1], steps)
         solve_steps(learners[0], "scale-out/setup", 2)
         learners[2].press("Hint")
+        learners[3].type('sh.addShard("shard-03")')
         learners[3].page.get_by_text("Ask for help").click()
         learners[3].field("What do you need help with?").fill("Why does the new shard stay empty?")
         learners[3].press("Send")
