@@ -17,7 +17,7 @@ package struct Rule: Sendable, Hashable {
     /// The same rule, for a case that a released version accepted.
     var asWarning: Rule { Rule(name, at: place, summary, severity: .warning) }
 
-    /// Every rule, in the order of Docs/LabFormat.md.
+    /// Every rule, in the order of Docs/reference/Lint.md.
     package static let all: [Rule] =
         fileRules + yamlRules + markdownRules + imageRules + blockRules + stepRules + shellRules + variableRules
         + libraryRules

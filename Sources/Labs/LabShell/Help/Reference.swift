@@ -1,5 +1,5 @@
 extension Shell {
-    /// Docs/Shell.md: everything that the shell has, from its tables.
+    /// Docs/reference/Shell.md: everything that the shell has, from its tables.
     package static func reference() -> String {
         var text = """
             # The shell

@@ -3,7 +3,7 @@ import SimKernel
 /// How long a shard works on documents: every constant of the latency model, and nothing else.
 ///
 /// Calibrated as a whole so that proof 07 takes what it is known to take: 100 million documents through 2, 3 and 4
-/// shards of M40 in about two hours, batches of 100,000 in some seconds each. Docs/Fidelity.md argues the parts.
+/// shards of M40 in about two hours, batches of 100,000 in some seconds each. Docs/reference/Models.md lists the parts.
 package enum ServiceModel {
     /// Sustained inserts a second of small documents with `_id` and one more index, at `referenceDocuments` on the shard.
     package static let insertsPerSecondPerVCPU = 6_000.0

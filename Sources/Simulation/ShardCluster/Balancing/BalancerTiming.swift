@@ -7,7 +7,7 @@ enum BalancerTimes {
 }
 
 /// How long the steps of a migration take in virtual time. The phases are the server's; the figures are this model's, for
-/// nodes in one region (Docs/Timing.md).
+/// nodes in one region (Docs/reference/Models.md).
 enum MigrationTimes {
     /// Both shards register the migration, and the donor refreshes its metadata.
     static let register: Micros = .milliseconds(100)

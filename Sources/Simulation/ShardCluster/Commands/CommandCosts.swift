@@ -1,7 +1,7 @@
 package import SimKernel
 
 /// Latencies of commands in virtual time, without the documents that they read or write. They model nodes in one region
-/// (Docs/Timing.md), with a round trip of half a millisecond.
+/// (Docs/reference/Models.md), with a round trip of half a millisecond.
 package enum CommandCosts {
     /// Client to router and back, with parsing.
     package static let roundTrip: Micros = 500

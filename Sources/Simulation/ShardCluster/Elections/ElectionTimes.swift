@@ -1,7 +1,7 @@
 import SimKernel
 
 /// Times of the election protocol that a configuration does not set: the server's values or, where it has none, this
-/// model's (Docs/Timing.md).
+/// model's (Docs/reference/Models.md).
 enum ElectionTimes {
     /// `electionTimeoutOffsetLimitFraction`: a random extension of the election timeout, so that members rarely start
     /// elections at the same time.

@@ -39,7 +39,7 @@ package struct TierUpdate: Sendable, Hashable {
     package var isUnderWay: Bool { ended == nil }
 }
 
-/// Times of a rolling update (Docs/Timing.md).
+/// Times of a rolling update (Docs/reference/Models.md).
 enum TierUpdateTimes {
     /// From the stop of a process until a machine of the new size has its disk.
     static let machineSeconds: ClosedRange<Int64> = 90...150

@@ -3,7 +3,8 @@ package import SimKernel
 /// Round trips between cloud regions, for cluster and platform.
 ///
 /// A region is known by its provider's name ("us-east-1", Google's "us-east1") and by Atlas' ("US_EAST_1"). Figures are
-/// whole milliseconds, the same in both directions, and never vary: Docs/Timing.md names the source of each pair.
+/// whole milliseconds, the same in both directions, and never vary: Docs/reference/Models.md names the source of each
+/// pair.
 package enum RegionLatency {
     /// Within one region, between its zones: from 0.25 ms inside a zone to 3.4 ms between far ones, mostly under one.
     package static let withinRegion: Micros = 500

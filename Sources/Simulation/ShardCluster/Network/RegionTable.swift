@@ -1,4 +1,4 @@
-/// Round trips in milliseconds from each region to those above it (Docs/Timing.md).
+/// Round trips in milliseconds from each region to those above it (Docs/reference/Models.md).
 enum RegionTable {
     static let rows: [(name: String, toEarlier: [Int])] = [
         ("us-east-1", []),

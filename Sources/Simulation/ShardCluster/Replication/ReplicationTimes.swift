@@ -1,6 +1,7 @@
 import SimKernel
 
-/// How long replication takes in a disturbed set, in virtual time. The figures are this model's (Docs/Timing.md).
+/// How long replication takes in a disturbed set, in virtual time. The figures are this model's
+/// (Docs/reference/Models.md).
 enum ReplicationTimes {
     /// The most entries of a batch.
     static let batchEntries = 5_000

@@ -29,7 +29,7 @@ package struct Coordinator: Sendable, Hashable {
     var isScheduled = false
 }
 
-/// Durations of a commit's rounds in virtual time, for nodes in one region (Docs/Timing.md).
+/// Durations of a commit's rounds in virtual time, for nodes in one region (Docs/reference/Models.md).
 enum CommitTimes {
     /// One way between two shards.
     static let oneWay: Micros = CommandCosts.roundTrip / 2

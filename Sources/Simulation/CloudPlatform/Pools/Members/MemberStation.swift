@@ -3,7 +3,7 @@ import SimKernel
 
 /// A member's machine as those who ask it feel it: cores and a disk, each with a queue in the order of arrival.
 ///
-/// Docs/Fidelity.md names the figures.
+/// Docs/reference/Models.md names the figures.
 struct MemberStation: Sendable, Hashable {
     let node: NodeID
     private(set) var cores: Int

@@ -1,7 +1,7 @@
 import SimKernel
 
-/// Latencies of reading and writing documents on an idle shard, in virtual time (Docs/Timing.md). The platform adds
-/// queueing and the tier.
+/// Latencies of reading and writing documents on an idle shard, in virtual time (Docs/reference/Models.md). The
+/// platform adds queueing and the tier.
 enum DocumentCosts {
     /// Nanoseconds per examined document: a fetch from memory and a match.
     static let examined: Int64 = 900

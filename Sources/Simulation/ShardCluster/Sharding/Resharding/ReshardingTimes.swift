@@ -1,7 +1,7 @@
 import SimKernel
 
 /// How long resharding takes in virtual time. Phases and limits are the server's, the figures of small steps this model's
-/// (Docs/Timing.md).
+/// (Docs/reference/Models.md).
 enum ReshardingTimes {
     /// Sampling the new key, writing the coordinator's document, and creating the temporary collections.
     static let initialize: Micros = .milliseconds(1_000)
