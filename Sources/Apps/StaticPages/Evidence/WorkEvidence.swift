@@ -2,7 +2,7 @@ package import Grading
 import LabEngine
 import LabFormat
 package import LabLibrary
-package import LabViews
+import LabViews
 import Scenes
 
 /// The evidence of a learner's work on a lab: a page, and the series that were measured.

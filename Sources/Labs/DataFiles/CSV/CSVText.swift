@@ -15,7 +15,7 @@ package enum CSVText {
     package static func plain(_ text: String) -> String { isFormula(text) ? "'" + text : text }
 
     /// Quotes a cell if it needs that.
-    static func cell(_ text: String) -> String {
+    package static func cell(_ text: String) -> String {
         let isSpecial = text.unicodeScalars.contains { [",", ";", "\"", "\n", "\r", "\t"].contains($0) }
         return isSpecial ? "\"" + text.replacing("\"", with: "\"\"") + "\"" : text
     }

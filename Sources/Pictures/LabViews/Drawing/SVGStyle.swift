@@ -1,5 +1,5 @@
 /// Colours and styles of SVG files.
-enum SVGStyle {
+package enum SVGStyle {
     /// Okabe and Ito's palette, which works for colour-blind readers. Lines also differ by their dashes.
     private static let colours = [
         ("blue", "#0072b2", "none"), ("yellow", "#e69f00", "8 3"), ("pink", "#cc79a7", "2 2"),
@@ -34,7 +34,7 @@ enum SVGStyle {
     }
 
     /// The pattern that marks a time without a primary.
-    static func hatch(id: String) -> Markup {
+    package static func hatch(id: String) -> Markup {
         """
         <defs>
           <pattern id="\(id)" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">

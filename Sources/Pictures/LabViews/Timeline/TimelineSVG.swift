@@ -6,7 +6,7 @@ package enum TimelineSVG {
     }
 
     /// For embedding in an HTML page.
-    static func embedded(_ picture: TimelinePicture, title: String, id: String, width: Double = 960) -> Markup {
+    package static func embedded(_ picture: TimelinePicture, title: String, id: String, width: Double = 960) -> Markup {
         Sheet(picture: picture, title: title, width: max(width, 400)).embedded(id: id)
     }
 }

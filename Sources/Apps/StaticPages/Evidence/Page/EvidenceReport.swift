@@ -1,4 +1,4 @@
-import LabViews
+package import LabViews
 
 /// A learner's evidence, independent of the output format: plain text, tables and pictures.
 package struct EvidenceReport: Sendable, Hashable {

@@ -1,4 +1,4 @@
-import LabViews
+package import LabViews
 
 extension EvidenceReport {
     /// A step with its tasks, results and inputs.
