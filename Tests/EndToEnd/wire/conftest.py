@@ -1,36 +1,56 @@
-"""The base class of the tests. Each test gets its own sandbox."""
+import contextlib
 
-import signal
-import time
-import unittest
+import pymongo
+import pytest
+from support.mongodb import RealCluster
+from support.sandbox import Sandbox
 
-import raw
-from sandbox import Sandbox
+from . import raw
 
 
-class SandboxCase(unittest.TestCase):
-    def run(self, result=None):
-        """A driver would wait forever for a reply that never comes."""
-        signal.signal(signal.SIGALRM, lambda *_: self.fail("the test hangs"))
-        signal.setitimer(signal.ITIMER_REAL, 2 * raw.TIMEOUT, 5)
-        try:
-            return super().run(result)
-        finally:
-            signal.setitimer(signal.ITIMER_REAL, 0)
+@pytest.fixture
+def start(program):
+    """`start("--shards", 0)` starts a sandbox. The test fails unless it exits with status 0 afterwards."""
+    with contextlib.ExitStack() as stack:
+        yield lambda *arguments: stack.enter_context(Sandbox(program, *arguments))
 
-    def start(self, *arguments):
-        """The test fails if the sandbox does not exit with status 0 afterwards."""
-        self.sandbox = Sandbox(*arguments)
-        self.addCleanup(self.sandbox.__exit__, None)
-        return self.sandbox
 
-    def connect(self, port=None):
-        connection = raw.Connection(port or self.sandbox.port)
-        self.addCleanup(connection.close)
-        return connection
+@pytest.fixture
+def sandbox(start):
+    return start()
 
-    def eventually(self, condition):
-        deadline = time.monotonic() + raw.TIMEOUT
-        while not condition():
-            self.assertLess(time.monotonic(), deadline, "the condition did not become true")
-            time.sleep(0.02)
+
+@pytest.fixture
+def client(sandbox):
+    return sandbox.client()
+
+
+@pytest.fixture
+def connect():
+    """`connect(sandbox)` opens a raw connection to its first router, and `connect(sandbox, port)` to another node."""
+    with contextlib.ExitStack() as stack:
+        yield lambda sandbox, port=None: stack.enter_context(contextlib.closing(raw.Connection(sandbox, port)))
+
+
+@pytest.fixture(scope="session")
+def real_cluster():
+    with RealCluster(shards=2) as cluster:
+        yield cluster
+
+
+@pytest.fixture(params=["sandbox", pytest.param("mongodb", marks=pytest.mark.full)])
+def cluster(request, start):
+    """Two shards. The run on MongoDB shows that a test expects what a real server does."""
+    return start("--shards", 2) if request.param == "sandbox" else request.getfixturevalue("real_cluster")
+
+
+@pytest.fixture
+def database(cluster):
+    """`database("shop")` is a database of the cluster that is dropped after the test."""
+    with pymongo.MongoClient(cluster.uri) as client, contextlib.ExitStack() as stack:
+
+        def database(name):
+            stack.callback(client.drop_database, name)
+            return client[name]
+
+        yield database

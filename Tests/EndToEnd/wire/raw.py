@@ -1,15 +1,17 @@
 """A client of MongoDB's wire protocol that sends exactly the bytes that a test asks for."""
 
+import contextlib
+import select
 import socket
 import struct
 import zlib
 from typing import NamedTuple
 
 import bson
+from support.waiting import TIMEOUT
 
 OP_REPLY, OP_QUERY, OP_COMPRESSED, OP_MSG = 1, 2004, 2012, 2013
 CHECKSUM, MORE_TO_COME, EXHAUST = 1, 2, 1 << 16
-TIMEOUT = 120
 
 
 class Reply(NamedTuple):
@@ -55,8 +57,9 @@ def compressed(original, claimed=None):
 
 
 class Connection:
-    def __init__(self, port):
-        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT)
+    def __init__(self, sandbox, port=None):
+        self.sandbox = sandbox
+        self.socket = socket.create_connection(("127.0.0.1", port or sandbox.port), TIMEOUT)
 
     def send(self, data):
         self.socket.sendall(data)
@@ -93,14 +96,12 @@ class Connection:
             return True
 
     def is_silent(self):
-        self.socket.settimeout(0.2)
-        try:
-            self.socket.recv(1, socket.MSG_PEEK)
-            return False
-        except TimeoutError:
-            return True
-        finally:
-            self.socket.settimeout(TIMEOUT)
+        """Whether nothing has arrived after a second on the sandbox's clock."""
+        with contextlib.closing(Connection(self.sandbox)) as other:
+            # The first ping lets the server read what was sent here, and the second lets it write a reply.
+            for command in ({"ping": 1}, {"shardlab": "wait", "arguments": ["1s"]}, {"ping": 1}):
+                assert other.run(command)["ok"]
+        return not select.select([self.socket], [], [], 0)[0]
 
     def close(self):
         self.socket.close()

@@ -1,39 +1,29 @@
-"""Shared setup for the client tests."""
-
 import os
-import shutil
 import subprocess
-import tempfile
-import unittest
-from pathlib import Path
 
-import pymongo
-from sandbox import Sandbox
-
-HERE = Path(__file__).resolve().parent
-TIMEOUT_SECONDS = 120
+import pytest
+from support.tools import require
+from support.waiting import TIMEOUT
 
 
-class ClientCase(unittest.TestCase):
-    """Each test has a cluster, a folder, and a database in which `items` is sharded by a hashed `_id`."""
+@pytest.fixture
+def db(database):
+    """A database in which `items` is sharded by a hashed `_id`."""
+    db = database("shop")
+    db.client.admin.command("shardCollection", db.items.full_name, key={"_id": "hashed"})
+    return db
 
-    def setUp(self):
-        self.uri = os.environ.get("MONGODB_URI") or self.enterContext(Sandbox("--shards", "2")).uri
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="shardlab-clients-")))
-        self.client = self.enterContext(pymongo.MongoClient(self.uri))
-        self.db = self.database("clients_shop")
-        self.client.admin.command("shardCollection", self.db.items.full_name, key={"_id": "hashed"})
 
-    def database(self, name):
-        self.addCleanup(self.client.drop_database, name)
-        return self.client[name]
+@pytest.fixture
+def call(tmp_path):
+    """Runs a tool, which must succeed, and returns its output. Keyword arguments are environment variables."""
 
-    def call(self, program, *arguments, **options):
-        """Returns the output of a program, which must succeed."""
-        if not shutil.which(program):
-            self.skipTest(f"{program} is not installed")
+    def call(tool, *arguments, **environment):
+        command = [tool if os.path.isabs(tool) else require(tool), *arguments]
         done = subprocess.run(
-            [program, *arguments], cwd=self.folder, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, **options
+            command, cwd=tmp_path, env=os.environ | environment, capture_output=True, text=True, timeout=TIMEOUT
         )
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
+
+    return call

@@ -14,12 +14,14 @@ static bool sell(mongoc_client_session_t *session, void *items, bson_t **reply, 
     *reply = bson_new();
     return mongoc_client_session_append(session, options, failure)
         && mongoc_collection_update_one(
-            items, BCON_NEW("_id", BCON_INT32(1)), BCON_NEW("$set", "{", "sold", BCON_BOOL(true), "}"), options, *reply, failure);
+            items, BCON_NEW("_id", BCON_INT32(1)), BCON_NEW("$set", "{", "sold", BCON_BOOL(true), "}"),
+            options, *reply, failure);
 }
 
 static void print_change(mongoc_change_stream_t *stream) {
     const bson_t *change;
-    while (!mongoc_change_stream_next(stream, &change)) require(!mongoc_change_stream_error_document(stream, &error, NULL));
+    while (!mongoc_change_stream_next(stream, &change))
+        require(!mongoc_change_stream_error_document(stream, &error, NULL));
     bson_iter_t field;
     if (bson_iter_init_find(&field, change, "operationType")) printf(" %s", bson_iter_utf8(&field, NULL));
 }
@@ -35,7 +37,8 @@ int main(int count, char **arguments) {
     for (int id = 0; id < 300; id++) documents[id] = BCON_NEW("_id", BCON_INT32(id));
     require(mongoc_collection_insert_many(items, documents, 300, NULL, NULL, &error));
 
-    mongoc_cursor_t *cursor = mongoc_collection_find_with_opts(items, bson_new(), BCON_NEW("batchSize", BCON_INT32(70)), NULL);
+    mongoc_cursor_t *cursor =
+        mongoc_collection_find_with_opts(items, bson_new(), BCON_NEW("batchSize", BCON_INT32(70)), NULL);
     const bson_t *document;
     int read = 0;
     while (mongoc_cursor_next(cursor, &document)) read++;

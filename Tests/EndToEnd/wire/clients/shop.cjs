@@ -14,7 +14,8 @@ async function main(uri, database) {
   await session.endSession()
   await items.deleteOne({ _id: 2 })
 
-  const stream = items.watch([{ $match: { operationType: { $ne: 'insert' } } }], { startAtOperationTime: operationTime })
+  const pipeline = [{ $match: { operationType: { $ne: 'insert' } } }]
+  const stream = items.watch(pipeline, { startAtOperationTime: operationTime })
   console.log('changes', (await stream.next()).operationType, (await stream.next()).operationType)
   await stream.close()
   await client.close()

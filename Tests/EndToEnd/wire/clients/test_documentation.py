@@ -1,20 +1,17 @@
-"""The pytest fixture of Docs/Clients.md, exactly as it is printed there."""
+"""The pytest fixture of Docs/connect/Drivers.md, exactly as it is printed there."""
 
 import os
 import re
 import sys
-from pathlib import Path
 
-from case import HERE, ClientCase
+from support.paths import ROOT
 
 
-class DocumentationTests(ClientCase):
-    def test_the_fixture(self):
-        page = (HERE.parents[1] / "Docs/Clients.md").read_text()
-        files = dict(re.findall(r"```python\n# (\S+\.py)\n(.*?)```", page, re.S))
-        self.assertEqual(list(files), ["conftest.py", "test_orders.py"])
-        for name, text in files.items():
-            (self.folder / name).write_text(text)
-        program = Path(os.environ.get("SHARDLAB") or HERE.parents[1] / ".build/release/shardlab").resolve()
-        path = f"{program.parent}:{os.environ['PATH']}"
-        self.assertIn("2 passed", self.call(sys.executable, "-m", "pytest", "-q", env=os.environ | {"PATH": path}))
+def test_the_fixture(program_path, tmp_path, call):
+    page = (ROOT / "Docs/connect/Drivers.md").read_text()
+    files = dict(re.findall(r"```python\n# (\S+\.py)\n(.*?)```", page, re.S))
+    assert list(files) == ["conftest.py", "test_orders.py"]
+    for name, text in files.items():
+        (tmp_path / name).write_text(text)
+    (tmp_path / "shardlab").symlink_to(program_path)
+    assert "2 passed" in call(sys.executable, "-m", "pytest", "-q", PATH=f"{tmp_path}:{os.environ['PATH']}")

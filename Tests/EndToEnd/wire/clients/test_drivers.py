@@ -1,21 +1,25 @@
 """The C and Node.js drivers. Each runs a program that writes, reads, commits a transaction and watches for changes."""
 
-import os
+from pathlib import Path
 
-from case import HERE, ClientCase
+from support.tools import missing
 
-EXPECTED = "read 300\nduplicate 11000\nchanges update delete\n"
+HERE = Path(__file__).parent
+NODE_MODULES = Path("/usr/share/nodejs")
 
 
-class DriverTests(ClientCase):
-    def check(self, output):
-        self.assertEqual(output, EXPECTED)
-        self.assertEqual(list(self.db.items.find({"_id": {"$lt": 3}}).sort("_id")), [{"_id": 0}, {"_id": 1, "sold": True}])
+def assert_shop_ran(output, db):
+    assert output == "read 300\nduplicate 11000\nchanges update delete\n"
+    assert list(db.items.find({"_id": {"$lt": 3}}).sort("_id")) == [{"_id": 0}, {"_id": 1, "sold": True}]
 
-    def test_libmongoc(self):
-        flags = self.call("pkg-config", "--cflags", "--libs", "libmongoc-1.0").split()
-        self.call("clang", "-Wall", "-Werror", HERE / "shop.c", "-o", "shop", *flags)
-        self.check(self.call(self.folder / "shop", self.uri, self.db.name))
 
-    def test_node(self):
-        self.check(self.call("node", HERE / "shop.cjs", self.uri, self.db.name, env=os.environ | {"NODE_PATH": "/usr/share/nodejs"}))
+def test_libmongoc(cluster, db, call, tmp_path):
+    flags = call("pkg-config", "--cflags", "--libs", "libmongoc-1.0").split()
+    call("clang", "-Wall", "-Werror", HERE / "shop.c", "-o", "shop", *flags)
+    assert_shop_ran(call(tmp_path / "shop", cluster.uri, db.name), db)
+
+
+def test_node(cluster, db, call):
+    if not (NODE_MODULES / "mongodb").exists():
+        missing("node-mongodb")
+    assert_shop_ran(call("node", HERE / "shop.cjs", cluster.uri, db.name, NODE_PATH=str(NODE_MODULES)), db)

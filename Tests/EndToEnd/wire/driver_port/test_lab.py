@@ -1,180 +1,160 @@
-#!/usr/bin/env python3
-"""Solves the lab mongodb/safe-writes with pymongo through --driver-port, in a terminal and with serve.
+"""Solves the lab mongodb/safe-writes with pymongo, in a terminal and with `serve`."""
 
-It needs pymongo; run it with .build/tools/python/bin/python.
-"""
-
-import argparse
 import contextlib
-import json
 import os
 import re
 import signal
 import socket
 import subprocess
 import sys
-import tempfile
-import time
-from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
-sys.dont_write_bytecode = True
-import pymongo  # noqa: E402
-import workers  # noqa: E402
-from fronts import LAB, LEARNER, LIMIT_SECONDS, Server, Terminal  # noqa: E402
+import pymongo
+import pytest
+from support.waiting import TIMEOUT, eventually
 
-ROOT = Path(__file__).resolve().parents[2]
+from . import workers
+from .fronts import LAB, LEARNER, Page, Terminal
 
 
-def expect(text: str, *parts: str):
-    for part in parts:
-        assert part in text, f"{part!r} is not in:\n{text}"
+@pytest.fixture
+def start_front(program):
+    with contextlib.ExitStack() as stack:
+
+        def start_front(kind):
+            front = kind(program)
+            stack.callback(front.kill)
+            front.start()
+            return front
+
+        yield start_front
 
 
-def wait_until(condition, message: str):
-    deadline = time.monotonic() + LIMIT_SECONDS
-    while not condition():
-        assert time.monotonic() < deadline, message
-        time.sleep(0.05)
+@pytest.fixture
+def skips_failures(sample):
+    """With --all, every failover takes its real time."""
+    return sample(True, False)
 
 
-class Learner:
-    def __init__(self, kind, program: Path, data: Path, waits_in_real_time: bool):
-        self.kind, self.program, self.data, self.waits_in_real_time = kind, program, data, waits_in_real_time
-        self.front = kind(program, data)
+def predict(front, option):
+    number = re.search(rf"(\d)\) {option}", front.step_text())[1]
+    front.type(f":answer {number}")
 
-    def client(self, **options) -> pymongo.MongoClient:
-        return pymongo.MongoClient(self.front.uri, **options)
 
-    def call(self, *arguments) -> subprocess.CompletedProcess:
-        return subprocess.run(
-            [self.program, *arguments], cwd=self.data.parent, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-            timeout=LIMIT_SECONDS)
-
-    def predict(self, option: str):
-        number = re.search(rf"(\d)\) {option}", self.front.step_text())[1]
-        self.front.type(f":answer {number}")
-
-    def run(self, source: str, skips_failure: bool = False) -> str:
-        """Runs a worker. With `skips_failure`, a wait is typed while its write is waiting."""
-        worker = subprocess.Popen(
-            [sys.executable, "-c", source, self.front.uri], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+def run_worker(front, source, skips_failure=False):
+    """Returns its output. With `skips_failure`, a wait is typed while its write is waiting."""
+    command = [sys.executable, "-c", source, front.uri]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as worker:
         try:
-            if skips_failure and not self.waits_in_real_time:
-                with self.client() as client:
+            if skips_failure:
+                with pymongo.MongoClient(front.uri) as client:
                     # Accounts 8 to 5 come first, so only a later write can reach shard-01.
-                    wait_until(lambda: client.bank.accounts.find_one({"_id": 4})["balance"] != 1000, "nothing is written")
-                self.front.type('wait("15s")')
-            return worker.communicate(timeout=LIMIT_SECONDS)[0]
+                    accounts = client.bank.accounts
+                    eventually(lambda: accounts.find_one({"_id": 4})["balance"] != 1000, "a write to account 4")
+                front.type('wait("15s")')
+            return worker.communicate(timeout=TIMEOUT)[0]
         finally:
             worker.kill()
 
-    def pass_step(self):
-        self.front.type(":check")
-        assert "has not passed" not in self.front.type(":next"), self.front.type(":check")
 
-    def solve(self):
-        self.front.open()
-        expect(self.run(workers.NAIVE), "Make a prediction")
-        self.predict("None of the payments, although")
-        expect(self.run(workers.NAIVE), "messages handled")
-        expect(self.front.type('wait("1m"); audit()'), "commands from worker: 1 find, ", "MISSING")
-        self.pass_step()
-
-        self.predict("It waits for the election")
-        self.undo()
-        expect(self.run(workers.MAJORITY, skips_failure=True), "messages handled")
-        self.front.kill()
-        self.front = self.kind(self.program, self.data)
-        self.front.open()
-        self.pass_step()
-
-        self.predict("Once for each attempt")
-        expect(self.run(workers.RETRYING), "attempt 2 WTimeoutError", "messages handled")
-        expect(self.front.type("audit()"), "TOO MUCH")
-        self.pass_step()
-
-        expect(self.run(workers.IDEMPOTENT, skips_failure=True), "messages handled")
-        self.pass_step()
-        expect(self.run(workers.TRANSFERS, skips_failure=True), "messages handled")
-        self.front.type(":check")
-
-    def undo(self):
-        """One undo takes back a whole run, and closes the connections."""
-        expect(self.run(workers.NAIVE), "messages handled")
-        with self.client(maxPoolSize=1) as client:
-            def connection():
-                with contextlib.suppress(pymongo.errors.ConnectionFailure):
-                    return client.admin.command("hello")["connectionId"]
-
-            assert client.bank.inbox.count_documents({}) == 0
-            before = connection()
-            assert before is not None and connection() == before
-            self.front.type(":undo")
-            wait_until(lambda: connection() != before, "The connection has survived an undo.")
-            assert client.bank.inbox.count_documents({}) >= 16
-
-    def use_server(self):
-        """The port outlives a worker, and follows the page that was loaded last."""
-        with self.client() as client:
-            client.bank.notes.insert_one({"_id": 1})
-            for pid in self.front.workers():
-                os.kill(pid, signal.SIGKILL)
-            client.bank.notes.update_one({"_id": 1}, {"$inc": {"n": 1}})
-            assert client.bank.notes.find_one() == {"_id": 1, "n": 1}
-        expect(self.front.load(), self.front.uri, "External commands")
-        self.front.load(path="/sandbox")
-        with self.client() as client:
-            assert client.bank.notes.find_one() is None
-
-    def submit(self):
-        self.front.kill()
-        file = self.data.parent / "work.submission"
-        done = self.call("submit", LAB, "--learner", LEARNER, "--data-dir", self.data, "-o", file)
-        assert done.returncode == 0, done.stderr
-        result = json.loads(self.call("verify", file, "--json").stdout)[0]["result"]
-        assert result["accepted"] and result["points"] == result["of"], result
-        done = self.call("report", file, "-o", self.data.parent / "report")
-        assert done.returncode == 0, done.stderr
-        page = next((self.data.parent / "report").rglob("*.html")).read_text()
-        assert 5 <= page.count("(external commands)") <= 20, "The report does not list each run of the worker once."
-
-    def refuse_options(self):
-        for option in [["--host", "127.0.0.1"], ["--name", "localhost"], ["--public-url", "http://localhost/"]]:
-            done = self.call("serve", "--port", "0", "--driver-port", "0", "--data-dir", self.data, *option)
-            expect(done.stderr, "--driver-port is for a single user")
-        with socket.create_server(("127.0.0.1", 0)) as taken:
-            done = self.call("run", LAB, "--data-dir", self.data, "--driver-port", str(taken.getsockname()[1]))
-            expect(done.stderr, "Choose another --driver-port")
+def pass_step(front):
+    front.type(":check")
+    assert "has not passed" not in front.type(":next"), front.type(":check")
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("fronts", nargs="*", metavar="FRONT", help="terminal or serve; both if none is named")
-    parser.add_argument("--all", action="store_true", help="let every failover take its real time")
-    parser.add_argument("--program", type=Path, default=ROOT / ".build/release/shardlab", help="the shardlab to test")
-    options = parser.parse_args()
-    kinds = {"terminal": Terminal, "serve": Server}
-    names = options.fronts or list(kinds)
+def solve(front, skips_failures):
+    assert "Make a prediction" in run_worker(front, workers.NAIVE)
+    predict(front, "None of the payments, although")
+    assert "messages handled" in run_worker(front, workers.NAIVE)
+    audit = front.type('wait("1m"); audit()')
+    assert "commands from worker: 1 find, " in audit
+    assert "MISSING" in audit
+    pass_step(front)
 
-    def prove(name: str):
-        with tempfile.TemporaryDirectory(prefix="shardlab-driver-port-") as folder:
-            learner = Learner(kinds[name], options.program.resolve(), Path(folder) / "data", options.all)
-            try:
-                learner.solve()
-                if name == "serve":
-                    learner.use_server()
-                else:
-                    learner.refuse_options()
-                learner.submit()
-            finally:
-                learner.front.kill()
+    predict(front, "It waits for the election")
+    undo_a_run(front)
+    assert "messages handled" in run_worker(front, workers.MAJORITY, skips_failures)
+    front.kill()
+    front.start()
+    pass_step(front)
 
-    # Both mostly wait, for the disk and for timeouts.
-    with ThreadPoolExecutor() as pool:
-        list(pool.map(prove, names))
-    print(f"driver-port: pymongo solved {LAB}, and the submission was verified ({', '.join(names)})")
+    predict(front, "Once for each attempt")
+    output = run_worker(front, workers.RETRYING)
+    assert "attempt 2 WTimeoutError" in output
+    assert "messages handled" in output
+    assert "TOO MUCH" in front.type("audit()")
+    pass_step(front)
+
+    assert "messages handled" in run_worker(front, workers.IDEMPOTENT, skips_failures)
+    pass_step(front)
+    assert "messages handled" in run_worker(front, workers.TRANSFERS, skips_failures)
+    front.type(":check")
 
 
-if __name__ == "__main__":
-    main()
+def undo_a_run(front):
+    """One undo reverts a whole run, and closes the connections."""
+    assert "messages handled" in run_worker(front, workers.NAIVE)
+    with pymongo.MongoClient(front.uri, maxPoolSize=1) as client:
+
+        def connection():
+            with contextlib.suppress(pymongo.errors.ConnectionFailure):
+                return client.admin.command("hello")["connectionId"]
+
+        assert client.bank.inbox.count_documents({}) == 0
+        before = connection()
+        assert before is not None and connection() == before
+        front.type(":undo")
+        eventually(lambda: connection() != before, "the undo to close the connection")
+        assert client.bank.inbox.count_documents({}) >= 16
+
+
+def assert_submission_is_complete(program):
+    program.output("submit", LAB, "--learner", LEARNER, "--data-dir", "data", "-o", "work.submission")
+    result = program.json("verify", "work.submission")[0]["result"]
+    assert result["accepted"] and result["points"] == result["of"], result
+    program.output("report", "work.submission", "-o", "report")
+    page = next((program.folder / "report").rglob("*.html")).read_text()
+    assert 5 <= page.count("(external commands)") <= 20, "The report does not list each run of the worker once."
+
+
+@pytest.mark.quick
+@pytest.mark.timeout(900)
+def test_in_a_terminal(program, start_front, skips_failures):
+    terminal = start_front(Terminal)
+    solve(terminal, skips_failures)
+    terminal.kill()
+    assert_submission_is_complete(program)
+
+
+@pytest.mark.timeout(900)
+def test_with_serve(program, start_front, skips_failures):
+    page = start_front(Page)
+    solve(page, skips_failures)
+
+    # The port outlives a worker process, and follows the page that was loaded last.
+    with pymongo.MongoClient(page.uri) as client:
+        client.bank.notes.insert_one({"_id": 1})
+        (worker,) = page.server.workers()
+        os.kill(worker, signal.SIGKILL)
+        client.bank.notes.update_one({"_id": 1}, {"$inc": {"n": 1}})
+        assert client.bank.notes.find_one() == {"_id": 1, "n": 1}
+    text = page.load()
+    assert page.uri in text
+    assert "External commands" in text
+    page.load(path="/sandbox")
+    with pymongo.MongoClient(page.uri) as client:
+        assert client.bank.notes.find_one() is None
+
+    page.kill()
+    assert_submission_is_complete(program)
+
+
+@pytest.mark.parametrize("option", ["--host 127.0.0.1", "--name localhost", "--public-url http://localhost/"])
+def test_a_server_for_a_class_refuses_the_port(program, option):
+    result = program.run("serve", "--port", 0, "--driver-port", 0, "--data-dir", "data", *option.split())
+    assert "--driver-port is for a single user" in result.stderr
+
+
+def test_a_port_that_is_taken_is_refused(program):
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        result = program.run("run", LAB, "--data-dir", "data", "--driver-port", taken.getsockname()[1])
+    assert "Choose another --driver-port" in result.stderr

@@ -1,9 +1,10 @@
 """The learner's program in each step of the lab, built from the lab's own Python listings."""
 
 import re
-from pathlib import Path
 
-LAB_FILE = Path(__file__).resolve().parents[2] / "labs/mongodb/safe-writes.md"
+from support.paths import ROOT
+
+LAB_FILE = ROOT / "labs/mongodb/safe-writes.md"
 NAIVE, IMPATIENT = re.findall(r"```python\n(.*?)```", LAB_FILE.read_text(), re.S)
 
 BOOK = """

@@ -38,7 +38,11 @@ class Proxy:
                 threading.Thread(target=self.serve, args=[self.listener.accept()[0]], daemon=True).start()
 
     def serve(self, client):
-        with client, socket.create_connection(("127.0.0.1", self.target)) as server, contextlib.suppress(OSError, struct.error):
+        with (
+            client,
+            socket.create_connection(("127.0.0.1", self.target)) as server,
+            contextlib.suppress(OSError, struct.error),
+        ):
             while True:
                 request, name = read(client), None
                 if struct.unpack_from("<i", request, 12)[0] == OP_MSG:

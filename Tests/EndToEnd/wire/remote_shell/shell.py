@@ -7,65 +7,53 @@ import pty
 import re
 import select
 import signal
-import subprocess
 import time
-import unittest
-import uuid
-from pathlib import Path
+from dataclasses import dataclass
 
-import pymongo
-
-ROOT = Path(__file__).resolve().parents[2]
-PROGRAM = os.environ.get("SHARDLAB", str(ROOT / ".build/release/shardlab"))
-TIMEOUT_SECONDS = 180
+from support.program import Program
+from support.waiting import TIMEOUT
 
 
-class ShellCase(unittest.TestCase):
-    """Each test has a database of its own, `self.db`, whose name is the variable `name` in scripts."""
+@dataclass(frozen=True)
+class Shell:
+    """Connects to the port and the database, unless a method is given another `uri`."""
 
-    port = None
-    is_real = False
-    programs = None
-    maxDiff = None
-
-    def setUp(self):
-        self.client = self.enterContext(pymongo.MongoClient("127.0.0.1", self.port))
-        self.name = f"shell_{uuid.uuid4().hex[:8]}"
-        self.db = self.client[self.name]
-        self.addCleanup(self.client.drop_database, self.name)
+    program: Program
+    port: int
+    database: str = "test"
 
     def uri(self, port=None, options=""):
-        return f"mongodb://127.0.0.1:{port or self.port}/{self.name}{options}"
+        return f"mongodb://127.0.0.1:{port or self.port}/{self.database}{options}"
 
-    def shell(self, script, *arguments, uri=None, **environment):
-        call = [PROGRAM, "shell", "--uri", uri or self.uri(), *arguments]
-        return subprocess.run(call, input=script, env=os.environ | environment, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
+    def run(self, script, *arguments, uri=None, **environment):
+        return self.program.run("shell", "--uri", uri or self.uri(), *arguments, input=script, env=environment)
 
     def answers(self, *lines, uri=None):
-        """The text that each line printed, or its error."""
-        done = self.shell("\n".join(["const name = db.getName()", *lines]) + "\n", "--json", uri=uri)
-        self.assertIn(done.returncode, (0, 2), done.stderr)
+        """The text that each line printed, or its error. The variable `name` holds the name of the database."""
+        done = self.run("\n".join(["const name = db.getName()", *lines]) + "\n", "--json", uri=uri)
+        assert done.returncode in (0, 2), done.stderr
         answers = []
         for record in map(json.loads, done.stdout.splitlines()):
             if record["type"] == "input":
                 answers.append("")
             elif answers:
                 answers[-1] += record["text"]
-        self.assertEqual(len(answers), len(lines) + 1, done.stdout + done.stderr)
+        assert len(answers) == len(lines) + 1, done.stdout + done.stderr
         return answers[1:]
 
-    def value(self, expression, uri=None):
-        (text,) = self.answers(f"tojson({expression})", uri=uri)
-        try:
-            return json.loads(text)
-        except ValueError:
-            self.fail(text)
+    def value(self, expression):
+        (text,) = self.answers(f"tojson({expression})")
+        return json.loads(text)
 
     @contextlib.contextmanager
     def terminal(self, uri, **environment):
+        environment = self.program.environment({"TERM": "xterm", "NO_COLOR": "1"} | environment)
         pid, descriptor = pty.fork()
         if pid == 0:
-            os.execve(PROGRAM, [PROGRAM, "shell", "--uri", uri], os.environ | {"TERM": "xterm", "NO_COLOR": "1"} | environment)
+            try:
+                os.execve(self.program.path, [self.program.path, "shell", "--uri", uri], environment)
+            finally:
+                os._exit(127)
         try:
             yield Terminal(pid, descriptor)
         finally:
@@ -81,9 +69,9 @@ class Terminal:
     def type(self, keys):
         os.write(self.descriptor, keys.encode())
 
-    def expect(self, pattern):
+    def read_until(self, pattern):
         """Returns what was shown up to the end of the match."""
-        deadline = time.monotonic() + TIMEOUT_SECONDS
+        deadline = time.monotonic() + TIMEOUT
         while not (match := re.search(pattern, self.unread)):
             if not select.select([self.descriptor], [], [], max(deadline - time.monotonic(), 0))[0]:
                 raise AssertionError(f"{pattern!r} did not appear in {self.unread!r}")
@@ -92,9 +80,9 @@ class Terminal:
         return shown
 
     def prompt(self):
-        return self.expect(r"\[real\] \w+> ")
+        return self.read_until(r"\[real\] \w+> ")
 
     def run(self, line):
         self.type(line + "\n")
-        self.expect("\n")
+        self.read_until("\n")
         return self.prompt()

@@ -1,0 +1,1 @@
+"""A driver works on a lab through --driver-port."""

@@ -1,0 +1,1 @@
+"""`shardlab shell --uri` against the sandbox. With --all it also runs against a real cluster."""

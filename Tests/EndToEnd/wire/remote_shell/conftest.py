@@ -1,0 +1,16 @@
+import uuid
+
+import pytest
+
+from .shell import Shell
+
+
+@pytest.fixture
+def db(database):
+    """Its name is new, because a real cluster's change log keeps the migrations of dropped databases."""
+    return database(f"shell_{uuid.uuid4().hex[:8]}")
+
+
+@pytest.fixture
+def shell(program, cluster, db):
+    return Shell(program, cluster.port, db.name)
