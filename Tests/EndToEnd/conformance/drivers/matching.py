@@ -48,7 +48,8 @@ def differences(expected, actual, path: str = "", is_root: bool = True) -> list[
         found = []
         for key, value in expected.items():
             inner = actual.get(key, MISSING)
-            if key in BY_POSITION and isinstance(inner, dict) and isinstance(value, dict) and value.keys() == inner.keys():
+            are_documents = isinstance(inner, dict) and isinstance(value, dict)
+            if key in BY_POSITION and are_documents and value.keys() == inner.keys():
                 value, inner = list(value.values()), list(inner.values())
             found += differences(value, inner, f"{path}.{key}", key in BY_POSITION)
         if not is_root:
@@ -89,8 +90,9 @@ def error_differences(expected: dict, error: dict) -> list[str]:
         found.append(f"code: expected {expected['errorCode']}, got {error.get('code')}")
     if "errorCodeName" in expected and error.get("codeName") != expected["errorCodeName"]:
         found.append(f"codeName: expected {expected['errorCodeName']}, got {error.get('codeName')}")
-    found += [f"errorLabels: {label} is missing" for label in expected.get("errorLabelsContain", []) if label not in labels]
-    found += [f"errorLabels: {label} is too much" for label in expected.get("errorLabelsOmit", []) if label in labels]
+    required, forbidden = expected.get("errorLabelsContain", []), expected.get("errorLabelsOmit", [])
+    found += [f"errorLabels: {label} is missing" for label in required if label not in labels]
+    found += [f"errorLabels: {label} is not expected" for label in forbidden if label in labels]
     result = "partialResult" if error.get("name") == "MongoClientBulkWriteError" else "result"
     for key in ("errorResponse", "expectResult", "writeErrors", "writeConcernErrors"):
         if key in expected:

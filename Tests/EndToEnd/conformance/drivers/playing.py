@@ -1,13 +1,12 @@
 """Plays translated tests in a lab, one process per file of tests."""
 
 import json
-import subprocess
-import tempfile
 from dataclasses import dataclass, field
-from pathlib import Path
 
-import matching
-from translation import Line, NotApplicable, Translation
+from support.program import Program
+
+from . import matching
+from .translation import Line, NotApplicable, Translation
 
 LAB = """---
 title: Driver tests
@@ -78,14 +77,12 @@ def version(text: str) -> tuple[int, ...]:
     return tuple(map(int, text.split(".")[:2]))
 
 
-def play(program: str, name: str, file: dict, wanted=lambda name: True) -> list[Verdict]:
+def play(program: Program, name: str, file: dict) -> list[Verdict]:
     """Plays the tests of a file."""
     verdicts: list[Verdict] = []
     planned: list[tuple[str, list[Line]]] = []
     for test in file["tests"]:
         title = f"{name}: {test['description']}"
-        if not wanted(title):
-            continue
         reason = requirement(file, test)
         try:
             if reason:
@@ -97,18 +94,15 @@ def play(program: str, name: str, file: dict, wanted=lambda name: True) -> list[
     return verdicts + [judge(title, lines, answers.get(i, {})) for i, (title, lines) in enumerate(planned)]
 
 
-def run(program: str, tests: list[list[Line]]) -> dict[int, dict[int, list[dict]]]:
+def run(program: Program, tests: list[list[Line]]) -> dict[int, dict[int, list[dict]]]:
     """Sends all lines to one process; returns the answers by test and line."""
     script = list(PRELUDE)
     for number, lines in enumerate(tests):
         script.append(f"print('{MARK}test {number}')")
         script += [sent(i, line) for i, line in enumerate(lines) if line.kind != "nested"]
-    with tempfile.TemporaryDirectory() as folder:
-        lab, typed = Path(folder, "drivers.md"), Path(folder, "script")
-        lab.write_text(LAB)
-        typed.write_text("\n".join(script) + "\n")
-        call = [program, "run", str(lab), "--plain", "--script", str(typed), "--data-dir", str(Path(folder, "data"))]
-        output = subprocess.run(call, capture_output=True, text=True, timeout=600, check=False).stdout
+    (program.folder / "drivers.md").write_text(LAB)
+    (program.folder / "script").write_text("\n".join(script) + "\n")
+    output = program.run("run", "drivers.md", "--plain", "--script", "script", "--data-dir", "data").stdout
     answers: dict[int, dict[int, list[dict]]] = {}
     number = -1
     for line in output.splitlines():

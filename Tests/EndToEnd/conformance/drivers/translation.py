@@ -175,7 +175,8 @@ class Translation:
         if "maxCommitTimeMS" in transaction:
             raise NotApplicable("maxCommitTimeMS for a whole session, which mongosh does not have")
         self.sessions.append(entity["id"])
-        self.lines.append(Line(f"var {entity['id']} = {self.clients[entity['client']].mongo}.startSession({options(given | transaction)})", kind="setup"))
+        start = f"{self.clients[entity['client']].mongo}.startSession({options(given | transaction)})"
+        self.lines.append(Line(f"var {entity['id']} = {start}", kind="setup"))
 
     def add(self, operation: dict):
         """Adds the line of an operation."""
@@ -246,8 +247,8 @@ class Translation:
         if call not in COLLECTION:
             raise NotApplicable(f"{call} of a collection")
         if session not in self.in_transaction:
-            taken = READ_CONCERNS + WRITE_CONCERNS if call == "aggregate" else READ_CONCERNS if call in READS else WRITE_CONCERNS
-            for concern in taken:
+            taken = READ_CONCERNS if call in READS else WRITE_CONCERNS
+            for concern in READ_CONCERNS + WRITE_CONCERNS if call == "aggregate" else taken:
                 if concerns.get(concern):
                     arguments.setdefault(concern, concerns[concern])
         if "returnDocument" in arguments:

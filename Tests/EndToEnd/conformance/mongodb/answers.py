@@ -1,19 +1,29 @@
 """Turns an answer into the form that is compared.
 
-Values, the types of numbers, error codes, messages and labels are compared, and so is the order of fields in stored documents.
-What varies between two runs of a real server is removed: times, generated IDs, addresses, and the order of results that
-no sort determines. `explain` is reduced to the fields in PLAN_FIELDS; that of an aggregation to the targeted shards.
+Values, the types of numbers, error codes, messages and labels are compared, and so is the order of fields in stored
+documents. What varies between two runs of a real server is removed: times, generated IDs, addresses, and the order of
+results that no sort determines. `explain` is reduced to the fields in PLAN_FIELDS; that of an aggregation to the
+targeted shards.
 """
 
 import datetime
 import json
 import re
+import zlib
 
 import bson
 
 # Cluster times, and a token that only routers read.
-IGNORED_FIELDS = {"$clusterTime", "operationTime", "lastCommittedOpTime", "$topologyTime", "$configTime", "recoveryToken"}
+IGNORED_FIELDS = {
+    "$clusterTime",
+    "operationTime",
+    "lastCommittedOpTime",
+    "$topologyTime",
+    "$configTime",
+    "recoveryToken",
+}
 DURATIONS = {"millis"}
+MAX_TEXT_LENGTH = 100_000
 GENERATED_TYPES = (bson.ObjectId, bson.Timestamp, bson.Binary, datetime.datetime)
 GENERATED_TEXTS = [
     (re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}( - [\w+/]{43}=( - [^ ]*){0,2})?"), "<UUID>"),
@@ -23,7 +33,16 @@ GENERATED_TEXTS = [
     (re.compile(r"(127\.0\.0\.1|[\w.-]+\.shardlab\.test):\d+"), "<host>"),
 ]
 PLAN_FIELDS = {
-    *("queryPlanner", "winningPlan", "executionStats", "executionStages", "shards", "shardName", "inputStage", "inputStages"),
+    *(
+        "queryPlanner",
+        "winningPlan",
+        "executionStats",
+        "executionStages",
+        "shards",
+        "shardName",
+        "inputStage",
+        "inputStages",
+    ),
     *("stage", "indexName", "direction", "indexBounds", "sortPattern", "limitAmount", "skipAmount"),
 }
 # Compared for the whole plan and for each shard.
@@ -68,7 +87,11 @@ def targeted_shards(reply):
     """The server shows the shards' parts of a pipeline; the sandbox shows the plans of its leading stages."""
     if "shards" in reply:
         return {"shards": sorted(reply["shards"])}
-    return {"shards": sorted(shard["shardName"] for shard in reply.get("queryPlanner", {}).get("winningPlan", {}).get("shards", []))}
+    return {
+        "shards": sorted(
+            shard["shardName"] for shard in reply.get("queryPlanner", {}).get("winningPlan", {}).get("shards", [])
+        )
+    }
 
 
 def plan(node):
@@ -82,7 +105,9 @@ def plan(node):
         elif name in ("indexBounds", "sortPattern"):
             result[name] = text(value)
         elif name in names:
-            result[name] = plan(value) if isinstance(value, dict | list) else int(value) if isinstance(value, int) else value
+            result[name] = (
+                plan(value) if isinstance(value, dict | list) else int(value) if isinstance(value, int) else value
+            )
     return result
 
 
@@ -98,6 +123,8 @@ def masked(value):
         return [masked(inner) for inner in value]
     if isinstance(value, GENERATED_TYPES) and not is_given(value):
         return f"<{type(value).__name__}>"
+    if isinstance(value, str) and len(value) > MAX_TEXT_LENGTH:
+        return f"<{len(value)} characters, CRC {zlib.crc32(value.encode())}>"
     if isinstance(value, str):
         for pattern, mask in GENERATED_TEXTS:
             value = pattern.sub(mask, value)

@@ -6,10 +6,10 @@ a write of one document has a filter that matches one document at most, because 
 
 import json
 import random
+import sys
 
-from scenario import SHARDS, Scenario
+from .scenario import SHARD_NAMES, Scenario
 
-SHARD_NAMES = [f"shard-{number:02}" for number in range(1, SHARDS + 1)]
 KEYS = [
     {"n": 1}, {"n": 1}, {"n": "hashed"}, {"land": 1, "n": 1}, {"land": 1, "n": "hashed"}, {"n": "hashed", "land": 1},
     {"home.zip": 1}, {"_id": 1}, {"_id": "hashed"},
@@ -35,9 +35,9 @@ class Generator:
     def text(self):
         self.set_up()
         weights = {
-            self.find: 14, self.count: 5, self.distinct: 4, self.aggregate: 8, self.explain_read: 22, self.explain_write: 6,
-            self.insert: 5, self.update: 14, self.delete: 4, self.find_and_modify: 6, self.retry: 5,
-            self.split: 2, self.move: 2, self.placement: 3,
+            self.find: 14, self.count: 5, self.distinct: 4, self.aggregate: 8, self.explain_read: 22,
+            self.explain_write: 6, self.insert: 5, self.update: 14, self.delete: 4, self.find_and_modify: 6,
+            self.retry: 5, self.split: 2, self.move: 2, self.placement: 3,
         }  # fmt: skip
         for step in self.random.choices(list(weights), list(weights.values()), k=STEPS):
             step()
@@ -55,11 +55,13 @@ class Generator:
     def set_up(self):
         self.emit({"enableSharding": self.database, "primaryShard": self.choose(SHARD_NAMES)}, "admin", "! ")
         self.emit({"create": "c"}, mark="! ")
-        # With a document in it, the collection starts as one chunk. The server distributes hashed chunks in random order.
+        # With a document in it, the collection starts as one chunk. The server places hashed chunks at random.
         self.emit({"insert": "c", "documents": [self.new_document()]}, mark="! ")
         indexes = [key for key in (self.key, self.choose(INDEXES)) if key and key != {"_id": 1}]
         if indexes:
-            named = [{"key": key, "name": "_".join(f"{field}_{kind}" for field, kind in key.items())} for key in indexes]
+            named = [
+                {"key": key, "name": "_".join(f"{field}_{kind}" for field, kind in key.items())} for key in indexes
+            ]
             self.emit({"createIndexes": "c", "indexes": named}, mark="! ")
         self.emit({"shardCollection": self.namespace, "key": self.key}, "admin")
         for _ in range(2):
@@ -78,14 +80,21 @@ class Generator:
         """`_id` and `u` are unique, and no update changes them."""
         serial = len(self.documents)
         document = {"_id": serial, "u": serial, "n": self.value("n"), "land": self.value("land")}
-        document |= {"home": {"zip": self.value("home.zip")}, "v": self.value("v"), "tags": self.random.sample("abc", serial % 3)}
+        document |= {
+            "home": {"zip": self.value("home.zip")},
+            "v": self.value("v"),
+            "tags": self.random.sample("abc", serial % 3),
+        }
         if self.chance(0.06):
             del document[self.choose(["n", "land", "home", "v"])]
         self.documents.append(document)
         return document
 
     def key_of(self, document):
-        return {field: document.get("home", {}).get("zip") if field == "home.zip" else document.get(field) for field in self.key}
+        return {
+            field: document.get("home", {}).get("zip") if field == "home.zip" else document.get(field)
+            for field in self.key
+        }
 
     def condition(self, field):
         one, other = sorted([self.value(field), self.value(field)])
@@ -128,7 +137,9 @@ class Generator:
             command["sort"] = self.total_order()
             command |= self.choose([{}, {"limit": self.random.randint(1, 5)}, {"skip": 2, "limit": 3}, {"skip": 1}])
         if self.chance(0.3):
-            command["projection"] = self.choose([{"_id": 0} | dict.fromkeys(self.key, 1), {"v": 1}, {"tags": 0, "home": 0}])
+            command["projection"] = self.choose(
+                [{"_id": 0} | dict.fromkeys(self.key, 1), {"v": 1}, {"tags": 0, "home": 0}]
+            )
         return command
 
     def count_command(self):
@@ -163,7 +174,9 @@ class Generator:
         self.emit({"explain": command, "verbosity": self.choose(["queryPlanner", "executionStats", "executionStats"])})
 
     def explain_read(self):
-        self.explain(self.choose([self.find_command] * 6 + [self.count_command, self.distinct_command, self.aggregate_command])())
+        self.explain(
+            self.choose([self.find_command] * 6 + [self.count_command, self.distinct_command, self.aggregate_command])()
+        )
 
     # Writes
 
@@ -254,7 +267,10 @@ class Generator:
         """With given bounds, because the server finds its own by random sampling."""
         bounds = [{"$minKey": 1}, self.random.randrange(DOCUMENTS), {"$maxKey": 1}]
         shards = self.random.sample(SHARD_NAMES, 2)
-        ranges = [{"shard": shard, "min": {"u": low}, "max": {"u": high}} for shard, low, high in zip(shards, bounds, bounds[1:])]
+        ranges = [
+            {"shard": shard, "min": {"u": low}, "max": {"u": high}}
+            for shard, low, high in zip(shards, bounds, bounds[1:])
+        ]
         self.key = {"u": 1}
         self.emit({"reshardCollection": self.namespace, "key": self.key, "shardDistribution": ranges}, "admin")
         for step in (self.find, self.count, self.aggregate, self.explain_read):
@@ -262,3 +278,7 @@ class Generator:
 
     def placement(self):
         self.lines.append(f"placement {self.namespace}")
+
+
+if __name__ == "__main__":
+    print(Generator(int(sys.argv[1])).text())

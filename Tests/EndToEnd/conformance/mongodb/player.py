@@ -1,45 +1,44 @@
 """Plays a scenario on a cluster through pymongo. The same code talks to the real server and to the sandbox."""
 
 import concurrent.futures
-import time
 
 import pymongo
-from real_cluster import connect
+from support.mongodb import connect
+from support.waiting import eventually
 
-UNTIL_ATTEMPTS = 600
+STEP_TIMEOUT = 300
 LONG_COMMANDS = {"moveChunk", "moveRange", "movePrimary", "moveCollection", "reshardCollection", "unshardCollection"}
 
 
 class Player:
-    """`shard_ports` has the port of each shard's primary. With `skips_time`, the sandbox's clock is advanced instead of sleeping."""
+    """`shard_ports` has the port of each shard's primary. `skips_time` advances the sandbox's clock."""
 
     def __init__(self, port, shard_ports, skips_time=False):
         self.port, self.shard_ports, self.skips_time = port, shard_ports, skips_time
 
     def play(self, scenario):
         """One answer for each step."""
-        with pymongo.MongoClient("127.0.0.1", self.port, retryReads=False) as self.client:
+        options = {"retryReads": False, "socketTimeoutMS": STEP_TIMEOUT * 1000}
+        with pymongo.MongoClient("127.0.0.1", self.port, **options) as self.client:
             self.sessions = {}
+            self.client.admin.command("balancerStop")
+            for name in set(scenario.databases) & set(self.client.list_database_names()):
+                self.client.drop_database(name)
             return [self.answer(step) for step in scenario.steps]
-
-    def stop_balancer(self):
-        with pymongo.MongoClient("127.0.0.1", self.port) as client:
-            client.admin.command("balancerStop")
-
-    def drop_databases(self, scenario):
-        with pymongo.MongoClient("127.0.0.1", self.port) as client:
-            for name in set(scenario.databases) & set(client.list_database_names()):
-                client.drop_database(name)
 
     def answer(self, step):
         if step.kind == "placement":
             return self.placement(step.database, step.collection)
-        for _ in range(UNTIL_ATTEMPTS):
+
+        def final_reply():
             reply = self.complete(step.database, step.command)
-            if not step.until or not reply["ok"] or all(reply.get(name) == value for name, value in step.until.items()):
-                break
-            self.skip(10) if self.skips_time else time.sleep(0.5)
-        return reply
+            if not reply["ok"] or all(reply.get(name) == value for name, value in (step.until or {}).items()):
+                return reply
+            if self.skips_time:
+                self.skip(10)
+            return None
+
+        return eventually(final_reply, step.line, STEP_TIMEOUT, interval=0 if self.skips_time else 0.5)
 
     def skip(self, seconds):
         self.client.admin.command("shardlab", "wait", arguments=[f"{seconds}s"])
@@ -60,13 +59,18 @@ class Player:
         name = command.pop("lsid", None)
         if name not in self.sessions:
             self.sessions[name] = self.client.start_session(causal_consistency=False)
-        send = lambda command: self.client[database].command(command, session=self.sessions[name])  # noqa: E731
+
+        def send(command):
+            return self.client[database].command(command, session=self.sessions[name])
+
         try:
             reply = send(command)
             cursor = reply.get("cursor", {})
             transaction = {field: command[field] for field in ("txnNumber", "autocommit") if "autocommit" in command}
             while cursor.get("id"):
-                more = send({"getMore": cursor["id"], "collection": cursor["ns"].split(".", 1)[1]} | transaction)["cursor"]
+                more = send({"getMore": cursor["id"], "collection": cursor["ns"].split(".", 1)[1]} | transaction)[
+                    "cursor"
+                ]
                 cursor["firstBatch"] += more["nextBatch"]
                 cursor["id"] = more["id"]
             return reply
@@ -82,7 +86,9 @@ class Player:
         return {
             "key": entry.get("key"),
             "chunks": [{field: chunk[field] for field in ("min", "max", "shard")} for chunk in chunks],
-            "documents": {name: self.documents(name, database, collection) for name in sorted(config.shards.distinct("_id"))},
+            "documents": {
+                name: self.documents(name, database, collection) for name in sorted(config.shards.distinct("_id"))
+            },
         }
 
     def documents(self, shard, database, collection):

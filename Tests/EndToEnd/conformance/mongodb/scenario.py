@@ -10,6 +10,7 @@
     exclusive                               the scenario changes or lists the whole cluster, so it gets its own
 
 `"lsid":"a"` names a session. `{"$range":[0,200,{"n":"$i"}]}` is an array of 200 documents, with the index for "$i".
+`{"$repeat":["x",1000]}` is a string of 1,000 characters.
 A scenario starts on three shards with the balancer stopped. It uses its own databases, and creates each with
 `enableSharding` and a `primaryShard`, because the server's own choice varies.
 """
@@ -20,6 +21,7 @@ import re
 from bson import Int64, json_util
 
 SHARDS = 3
+SHARD_NAMES = [f"shard-{number:02}" for number in range(1, SHARDS + 1)]
 COMMAND = re.compile(r"(?:until (?P<until>\{.*?\}) )?(?P<database>[^\s{]+) (?:(?P<mark>[~!@]) )?(?P<command>\{.*\})")
 KINDS = {None: "reply", "~": "outline", "!": "setup", "@": "targets"}
 
@@ -48,12 +50,14 @@ class Scenario:
                 try:
                     self.steps.append(dataclasses.replace(parse_step(line), known=known))
                 except ValueError as error:
-                    raise SystemExit(f"compare: {name}:{number}: {error}") from None
+                    raise ValueError(f"{name}:{number}: {error}") from None
                 known = None
 
     @property
     def databases(self):
-        names = {step.database for step in self.steps} | {(step.command or {}).get("enableSharding") for step in self.steps}
+        names = {step.database for step in self.steps} | {
+            (step.command or {}).get("enableSharding") for step in self.steps
+        }
         return sorted(names - {None, "admin", "config", "local"})
 
 
@@ -75,6 +79,8 @@ def expanded(value, index=None):
         match value:
             case {"$range": [int(start), int(end), dict(template)]}:
                 return [expanded(template, index) for index in range(start, end)]
+            case {"$repeat": [str(text), int(count)]}:
+                return text * count
         return {key: expanded(inner, index) for key, inner in value.items()}
     if isinstance(value, list):
         return [expanded(inner, index) for inner in value]

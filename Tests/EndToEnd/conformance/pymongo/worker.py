@@ -1,12 +1,11 @@
-"""Runs some of pymongo's tests against a cluster of its own. `run` starts it in a new network namespace.
+"""Runs some of pymongo's tests against a cluster of its own: `python -m conformance.pymongo.worker JOB.json NUMBER`.
 
-The suite looks up host names and connects to default ports, so the worker refuses to run where it could reach anything
-but its own cluster. It reads its job as JSON from standard input and appends a line of JSON for each test to a file.
+The suite looks up host names and connects to default ports, so the worker refuses to run outside a network namespace
+that has only loopback. It runs in the folder of the suite, and appends a line of JSON for each test to results.jsonl.
 """
 
 import contextlib
 import fcntl
-import fnmatch
 import importlib
 import json
 import os
@@ -14,17 +13,43 @@ import random
 import signal
 import socket
 import struct
-import subprocess
 import sys
 import time
 import unittest
+from dataclasses import dataclass
 from pathlib import Path
 
 import pymongo
+from support.mongodb import RealCluster
+from support.program import Program
+from support.sandbox import Sandbox
 
-ROOT = Path(__file__).resolve().parents[2]
+MODULES = [
+    "test_crud_unified", "test_crud_v1", "test_collection", "test_cursor", "test_bulk", "test_client_bulk_write",
+    "test_session", "test_sessions_unified", "test_transactions", "test_transactions_unified",
+    "test_retryable_reads", "test_retryable_reads_unified", "test_retryable_writes", "test_retryable_writes_unified",
+    "test_change_stream", "test_causal_consistency", "test_read_concern", "test_read_write_concern_spec",
+    "test_database", "test_run_command", "test_comment", "test_collation", "test_command_monitoring",
+    "test_gridfs_bucket", "test_gridfs_spec",
+]  # fmt: skip
 PORT = 27017
 TEST_TIMEOUT_SECONDS = 600
+
+
+@dataclass
+class Job:
+    """The workers share the tests that `text`, `names`, `sample` and `part` select."""
+
+    program: str
+    folder: str
+    workers: int
+    real: bool = False
+    text: str = ""
+    names: list[str] | None = None
+    sample: int | None = None
+    seed: int = 1
+    part: int = 0
+    parts: int = 1
 
 
 def enable_loopback():
@@ -36,24 +61,14 @@ def enable_loopback():
 
 
 @contextlib.contextmanager
-def sandbox(program):
-    call = [program, "sandbox", "--port", str(PORT), "--shards", "2", "--routers", "2"]
-    with subprocess.Popen(call, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as process:
-        try:
-            if not process.stdout.readline().startswith("mongodb://"):
-                sys.exit("The sandbox did not start.")
-            yield [process]
-        finally:
-            process.kill()
-
-
-@contextlib.contextmanager
-def real_cluster():
-    sys.path.insert(0, str(ROOT / "Tests/Server"))
-    from real_cluster import RealCluster
-
-    with RealCluster(shards=2, routers=2, port=PORT) as cluster:
-        yield list(cluster.processes.values())
+def start_servers(job):
+    if job.real:
+        with RealCluster(shards=2, routers=2, port=PORT) as cluster:
+            yield list(cluster.processes.values())
+    else:
+        program = Program(Path(job.program), Path(job.folder))
+        with Sandbox(program, "--port", PORT, "--shards", 2, "--routers", 2) as sandbox:
+            yield [sandbox.process]
 
 
 def flatten(suite):
@@ -66,20 +81,17 @@ def name_of(test):
     return test.id().removeprefix("test.")
 
 
-def select(job):
+def select(job, worker):
     """This worker's share of the chosen tests, in the suite's order."""
-    tests = {}
-    for module in job["modules"]:
-        for test in flatten(unittest.defaultTestLoader.loadTestsFromModule(importlib.import_module(f"test.{module}"))):
-            tests[name_of(test)] = test
-    if job["names"] is None:
-        names = [name for name in tests if any(fnmatch.fnmatchcase(name, f"*{text}*") for text in job["filters"])]
-    else:
-        names = [name for name in job["names"] if name in tests]
-    if job["sample"] is not None:
-        chosen = set(random.Random(job["seed"]).sample(sorted(names), min(job["sample"], len(names))))
-        names = [name for name in names if name in chosen]
-    return [tests[name] for name in names[job["worker"] :: job["workers"]]]
+    # A text that starts with a module's name saves loading the others.
+    modules = [module for module in MODULES if job.text.startswith(module + ".")] or MODULES
+    suites = [unittest.defaultTestLoader.loadTestsFromModule(importlib.import_module(f"test.{m}")) for m in modules]
+    tests = {name_of(test): test for test in flatten(suites)}
+    names = [name for name in tests if job.text in name and (job.names is None or name in job.names)]
+    if job.sample:
+        sampled = set(random.Random(job.seed).sample(sorted(names), job.sample))
+        names = [name for name in names if name in sampled]
+    return [tests[name] for name in names[job.part :: job.parts][worker :: job.workers]]
 
 
 class Timeout(BaseException):
@@ -98,7 +110,7 @@ def interrupt(servers):
 
 
 def run_test(test, client):
-    """The outcome and its reason. Each test gets an empty cluster and its own setUpClass, so the selection has no effect."""
+    """The outcome and its reason. Each test gets an empty cluster and its own setUpClass, whatever ran before."""
     # A transaction that the last test left open would block the drop for a minute.
     with contextlib.suppress(pymongo.errors.OperationFailure):  # A server may interrupt this command too.
         client.admin.command("killAllSessions", [])
@@ -116,19 +128,18 @@ def run_test(test, client):
 
 
 def main():
-    job = json.load(sys.stdin)
+    job, worker = Job(**json.loads(Path(sys.argv[1]).read_text())), int(sys.argv[2])
     enable_loopback()
     signal.signal(signal.SIGALRM, raise_timeout)
     signal.signal(signal.SIGTERM, lambda *_: interrupt([]))
-    sys.path.insert(0, os.getcwd())
-    with real_cluster() if job["real"] else sandbox(job["program"]) as servers, open(job["results"], "a") as results:
+    with start_servers(job) as servers, open(Path(job.folder, "results.jsonl"), "a") as results:
         signal.signal(signal.SIGTERM, lambda *_: interrupt(servers))
         suite = importlib.import_module("test")
         suite.setup()
         context = suite.client_context
         if len(context.mongoses) != 2 or not context.test_commands_enabled:
             sys.exit(f"The suite needs two routers with test commands.\n{context.connection_attempt_info()}")
-        for test in select(job):
+        for test in select(job, worker):
             name, start = name_of(test), time.monotonic()
             outcome, reason = run_test(test, context.client)
             line = {"name": name, "outcome": outcome, "reason": reason, "seconds": round(time.monotonic() - start, 2)}

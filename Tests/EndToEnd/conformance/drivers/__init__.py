@@ -1,0 +1,1 @@
+"""The unified tests of MongoDB's drivers, translated for the shell."""

@@ -1,0 +1,1 @@
+"""The same commands on a real MongoDB and on the sandbox."""

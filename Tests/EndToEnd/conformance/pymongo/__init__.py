@@ -1,0 +1,1 @@
+"""The test suite of pymongo, unchanged, against the sandbox."""
