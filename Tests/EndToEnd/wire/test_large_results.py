@@ -1,0 +1,57 @@
+"""A batch is cut at 16 MB, and its cursor then stays open for the remaining documents."""
+
+import pytest
+
+
+@pytest.fixture(params=["unsharded", "sharded"])
+def fill(request, database):
+    """`fill(count, size)` returns a collection of `count` documents, each with a string of `size` characters."""
+    collection = database("large").documents
+    if request.param == "sharded":
+        collection.database.client.admin.command("shardCollection", collection.full_name, key={"_id": "hashed"})
+
+    def fill(count, size):
+        collection.insert_many({"_id": number, "text": "x" * size} for number in range(count))
+        return collection
+
+    return fill
+
+
+def ids(cursor):
+    return [document["_id"] for document in cursor]
+
+
+@pytest.mark.quick
+def test_cursors_return_every_document(fill):
+    collection, everything = fill(20, 1_000_000), list(range(20))
+    assert sorted(ids(collection.find())) == everything
+    assert sorted(ids(collection.find(batch_size=20))) == everything
+    assert len(set(ids(collection.find(limit=18)))) == 18
+    assert ids(collection.find(sort={"_id": -1})) == everything[::-1]
+    assert ids(collection.find(sort={"_id": 1}, skip=1, limit=18, batch_size=18)) == everything[1:19]
+    assert sorted(ids(collection.aggregate([]))) == everything
+    assert ids(collection.aggregate([{"$sort": {"_id": 1}}, {"$limit": 18}], batchSize=18)) == everything[:18]
+
+
+@pytest.mark.quick
+def test_a_default_first_batch_of_101_documents_is_cut(fill):
+    assert sorted(ids(fill(101, 200_000).find())) == list(range(101))
+
+
+@pytest.mark.parametrize("options", [{}, {"batchSize": 20}], ids=["default", "batchSize"])
+def test_get_more_is_cut(fill, options):
+    db = fill(20, 1_000_000).database
+    with db.client.start_session() as session:
+        cursor = db.command("find", "documents", sort={"_id": 1}, batchSize=0, session=session)["cursor"]
+        batches = []
+        while cursor["id"] and len(batches) < 20:
+            cursor = db.command("getMore", cursor["id"], collection="documents", session=session, **options)["cursor"]
+            batches.append(ids(cursor["nextBatch"]))
+    assert max(map(len, batches)) <= 16
+    assert sum(batches, []) == list(range(20))
+
+
+def test_a_single_batch_is_cut_and_closes_its_cursor(fill):
+    db = fill(20, 1_000_000).database
+    cursor = db.command("find", "documents", sort={"_id": 1}, singleBatch=True)["cursor"]
+    assert (ids(cursor["firstBatch"]), cursor["id"]) == (list(range(16)), 0)
