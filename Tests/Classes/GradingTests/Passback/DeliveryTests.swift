@@ -5,6 +5,7 @@ import Grading
 import LTI
 import Storage
 import Synchronization
+import SystemIO
 import Testing
 
 @Suite("Scores survive outages and refusals, and stay in order")

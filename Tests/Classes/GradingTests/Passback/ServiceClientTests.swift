@@ -2,6 +2,7 @@ import Classroom
 import LTI
 import Storage
 import Synchronization
+import SystemIO
 import Testing
 
 @Suite("Tokens, scopes and pages")
