@@ -56,7 +56,8 @@ import Testing
     /// Evaluates `Type.name`, or an argument: `Type.name.label` in the constant's value, `Type.init.label` by default.
     private static func values(of constant: Substring, in sources: [Source]) -> [Int] {
         let parts = constant.split(separator: ".")
-        let starts = parts[1] == "init" ? [" init("] : ["static let \(parts[1]):", "static let \(parts[1]) ="]
+        let name = parts[1]
+        let starts = name == "init" ? [" init("] : ["static let \(name):", "static let \(name) =", "var \(name) ="]
         let lines = sources.filter { $0.words.contains(parts[0]) }.flatMap(\.declarations)
         return lines.filter { line in starts.contains { line.contains($0) } }.compactMap { line in
             guard parts.count == 3 else { return evaluated(line[...]) }
