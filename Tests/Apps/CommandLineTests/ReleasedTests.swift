@@ -16,7 +16,7 @@ extension CommandLineTests {
         private static let data = "data/shardlab"
         /// The folders with submissions and a progress file from real use.
         private static let versions = ["0.1.0", "0.1.0+202612230745", "0.2.0"]
-        /// The folders that `Tests/EndToEnd/release/record` wrote; builds between releases have none.
+        /// The folders that `Tests/EndToEnd/release/record.py` wrote; builds between releases have none.
         private static let typed = Release.earlier.map(\.version).filter { !$0.contains("+") }.map { "\($0)/typed" }
 
         private func file(_ name: String, of version: String) -> URL {

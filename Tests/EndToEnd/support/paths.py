@@ -5,3 +5,4 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 BUILD = ROOT / ".build/release"
 TOOLS = ROOT / ".build/tools"
+RELEASED = ROOT / "Tests/Support/Released"

@@ -1,0 +1,106 @@
+"""The classes that release 0.3.0 stored open whole, in SQLite and in PostgreSQL."""
+
+import json
+import lzma
+import re
+import shutil
+from urllib.parse import urlencode
+
+import pytest
+from support.paths import RELEASED
+from support.server import Server
+from support.visitor import Visitor
+
+FOLDER = RELEASED / "0.3.0"
+# These depend on the time at which they are read.
+CHANGING = {"stuck"}
+
+
+def recorded(name):
+    return json.loads((FOLDER / name).read_text())
+
+
+def assert_contains(found, expected, path="$"):
+    """Later versions may add fields, but not change any."""
+    if isinstance(expected, dict):
+        for key in expected.keys() - CHANGING:
+            assert key in found, f"{path}.{key} is missing"
+            assert_contains(found[key], expected[key], f"{path}.{key}")
+    elif isinstance(expected, list):
+        assert len(found) == len(expected), path
+        for index, (one, other) in enumerate(zip(found, expected)):
+            assert_contains(one, other, f"{path}[{index}]")
+    else:
+        assert found == expected, path
+
+
+@pytest.fixture(params=[pytest.param("sqlite", marks=pytest.mark.quick), "postgres"])
+def store(request, tmp_path):
+    """The options that name a copy of the released store."""
+    if request.param == "sqlite":
+        (tmp_path / "data").mkdir()
+        shutil.copy(FOLDER / "progress.sqlite", tmp_path / "data")
+        return ["--data-dir", "data"]
+    postgres = request.getfixturevalue("postgres")
+    url, dump = postgres.new_database(), postgres.folder / "released.sql"
+    dump.write_bytes(lzma.decompress((FOLDER / "store.pgdump.sql.xz").read_bytes()))
+    postgres.run("psql", "--no-psqlrc", "--quiet", "-v", "ON_ERROR_STOP=1", "-f", dump, url)
+    return ["--store", url]
+
+
+@pytest.fixture
+def server(program, store):
+    with Server(program, "serve", "--host", "127.0.0.1", "--workers", 1, *store) as server:
+        yield server
+
+
+def signed_in(server, name):
+    return Visitor(server.port).sign_in(recorded("links.json")[name])
+
+
+def test_progress_is_the_same(program, store):
+    assert_contains(program.json("progress", *store), recorded("progress.json"))
+
+
+def test_links_join_codes_and_grades_are_the_same(server):
+    for name in recorded("links.json").keys() - {"(administrator)"}:
+        assert name in signed_in(server, name).get("/account")
+    for title, entry in recorded("classes.json").items():
+        assert title in Visitor(server.port).get(f"/join/{entry['code']}")
+    administrator = signed_in(server, "(administrator)")
+    for name, path in {
+        "grades-class-1.csv": "/classes/1/grades.csv?form=plain",
+        "grades-class-2.csv": "/classes/2/grades.csv?form=plain",
+        "grades-class-1-import.csv": "/classes/1/grades.csv",
+    }.items():
+        assert administrator.get(path) == (FOLDER / name).read_bytes().decode(), name
+
+
+def test_unfinished_attempts_continue(program, store, server):
+    before = recorded("progress.json")
+    latest = {(row["learner"], row["course"], row["lab"], row["mode"]): row for row in before if not row["practice"]}
+    unfinished = [row for row in latest.values() if row["passed"] < row["steps"]]
+    assert len(unfinished) >= 5
+    for row in unfinished:
+        learner = signed_in(server, row["learner"])
+        path = f"/labs/{row['lab']}?" + urlencode({key: row[key] for key in ("mode", "course") if row[key]})
+        version = re.search(r'data-version="(\d+)"', learner.get(path))[1]
+        learner.post(path, {"do": "line", "line": "6 * 7", "n": version})
+    after = program.json("progress", *store)
+    expected = [(row["points"], row["passed"], row["inputs"] + (row in unfinished)) for row in before]
+    assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
+
+
+def test_stored_work_is_submitted_and_verified_with_the_same_points(program, store):
+    program.output("submit", "--all", "-o", "submissions", *store)
+    program.output("add", FOLDER / "depot-basics.labs", "--data-dir", "packs")
+    found = program.json("verify", "submissions", "--data-dir", "packs")
+    assert {each["file"]: each["result"]["steps"] for each in found} == {
+        each["file"]: each["result"]["steps"] for each in recorded("verify.json")}
+
+
+@pytest.mark.quick
+def test_submissions_verify_with_the_same_results(program):
+    shutil.copytree(FOLDER / "submissions", program.folder / "submissions")
+    program.output("add", FOLDER / "depot-basics.labs", "--data-dir", "packs")
+    assert_contains(program.json("verify", "submissions", "--data-dir", "packs"), recorded("verify.json"))
