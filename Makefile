@@ -1,7 +1,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .PHONY: run serve demo build package install uninstall setup setup-integration build-tests lint test test-integration \
-	test-all record screenshots format clean
+	test-all record record-release screenshots format clean
 
 # Start the first lab at a terminal; without one, play the SCALE-OUT labs and show each verdict.
 run: build
@@ -87,6 +87,17 @@ record: build-tests
 	SHARDLAB_WRITE_DOCS=1 SHARDLAB_RECORD=1 .build/release/ShardLabPackageTests.xctest --testing-library swift-testing \
 		--filter 'ReferenceTests|SpecificationTests|ScriptTests|TranscriptTests|WrongAnswerTests|LabViewsTests|ReportTests|ScenesTests|BundledLabsTests'
 	git status --short
+
+SCRIPT := PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=Tests/EndToEnd .build/tools/python/bin/python -m
+
+# Record the fixtures of a release, which every later version must accept.
+record-release: setup-integration build-tests
+	$(SCRIPT) release.record $(PROGRAM)
+	$(SCRIPT) lti.released $(PROGRAM)
+
+screenshots: setup-integration build
+	$(SCRIPT) browser.scripts.screenshots
+	$(SCRIPT) browser.scripts.record_readme
 
 format:
 	swift format --in-place --recursive --parallel Package.swift Sources Tests

@@ -1,7 +1,7 @@
 """The test suites of each level, longest first."""
 
 import os
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 PROGRAM = ".build/release/shardlab"
@@ -13,6 +13,7 @@ class Suite:
 
     name: str
     command: list[str]
+    environment: dict[str, str] = field(default_factory=dict)
 
 
 def scripts(interpreter: str) -> list[str]:
@@ -45,9 +46,9 @@ def lint() -> list[Suite]:
     ]
 
 
-def swift_and_labs() -> list[Suite]:
+def swift_and_labs(**environment: str) -> list[Suite]:
     return [
-        Suite("swift", [".build/release/ShardLabPackageTests.xctest", "--testing-library", "swift-testing"]),
+        Suite("swift", [".build/release/ShardLabPackageTests.xctest", "--testing-library", "swift-testing"], environment),
         Suite("labs", [PROGRAM, "test", "labs", "--strict"]),
         Suite("labs-lint", [PROGRAM, "lint", "labs"]),
     ]
@@ -63,23 +64,29 @@ def simulation(labs: int, swarm: int, elastic: int, fuzz: int) -> list[Suite]:
     ]
 
 
-FOLDERS = ["browser", "conformance", "wire", "stores", "lti", "servers", "durability", "package", "editors", "release"]
-# Collecting the other folders needs the packages of the integration tests.
-QUICK_FOLDERS = ["wire", "stores", "durability", "editors", "release"]
-
-
 def quick() -> list[Suite]:
-    end_to_end = pytest("end-to-end", "-m", "quick", *(f"/{folder}" for folder in QUICK_FOLDERS))
-    return [*swift_and_labs(), end_to_end, *lint()]
+    # Collecting the other folders needs the packages of the integration tests.
+    folders = ["/wire", "/durability", "/editors", "/release", "/manual"]
+    return [*swift_and_labs(), pytest("end-to-end", "-m", "quick", *folders), *lint()]
 
 
 def integration() -> list[Suite]:
-    return [*(pytest(name, f"/{name}", "-m", "not quick") for name in FOLDERS), *simulation(2, 300, 40, 400)]
+    folders = ["browser", "conformance", "stores", "lti", "wire", "servers", "package", "durability", "editors", "release"]
+    return [*(pytest(name, f"/{name}", "-m", "not quick") for name in folders), *simulation(2, 300, 40, 400)]
 
 
 def everything() -> list[Suite]:
-    end_to_end = [pytest(name, f"/{name}", "--all") for name in FOLDERS]
-    return [*swift_and_labs(), *end_to_end, *simulation(20, 2000, 500, 2000), *lint()]
+    folders = ["browser", "stores", "lti", "wire", "servers", "package", "durability", "editors", "release", "manual"]
+    return [
+        *swift_and_labs(SHARDLAB_TEST_ALL="1"),
+        *(pytest(name, f"/{name}", "--all") for name in folders),
+        pytest("mongodb-generated", "/conformance/mongodb", "--all", "-k", "generated"),
+        pytest("mongodb-scenarios", "/conformance/mongodb", "--all", "-k", "not generated"),
+        *(pytest(f"pymongo-{part}", "/conformance/pymongo", "--all", "-k", f"part{part}") for part in (1, 2, 3)),
+        pytest("drivers", "/conformance/drivers", "--all"),
+        *simulation(20, 2000, 500, 2000),
+        *lint(),
+    ]
 
 
 LEVELS = {"lint": lint, "quick": quick, "integration": integration, "all": everything}

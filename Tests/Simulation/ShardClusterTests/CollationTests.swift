@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// What needs no real server. `Tests/EndToEnd/conformance/collations` and `Tests/EndToEnd/conformance/scenarios/collations.cases` compare with one.
+/// What needs no real server. `Tests/EndToEnd/conformance/mongodb/test_collations.py` and `Tests/EndToEnd/conformance/mongodb/scenarios/collations.cases` compare with one.
 @Suite struct CollationTests {
     private var harness = AdminHarness(shards: 2)
     private static let caseBlind: BSONValue = ["locale": "en", "strength": 2]

@@ -1,9 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The compiler accepts an import of any module that happens to be built, so the rules of Package.swift are checked here.
 @Suite struct ImportRuleTests {
-    private static let sources = Manifest.root.appending(path: "Sources")
     private static let system: Set = ["Foundation", "Glibc", "Synchronization", "Dispatch", "CDispatch"]
 
     private struct Import: Hashable, CustomStringConvertible {
@@ -13,7 +13,8 @@ import Testing
     }
 
     private func imports(of module: String) throws -> [Import] {
-        let root = Self.sources.appending(path: module)
+        let target = try #require(try Manifest.loaded.get().modules.first { $0.name == module })
+        let root = Checkout.root.appending(path: target.path)
         let paths = try FileManager.default.subpathsOfDirectory(atPath: root.path)
         return try paths.filter { $0.hasSuffix(".swift") }.sorted().flatMap { path in
             let text = try String(contentsOf: root.appending(path: path), encoding: .utf8)
@@ -41,7 +42,7 @@ import Testing
     @Test func simulationUsesNothingOfTheSystem() throws {
         let simulation = try Manifest.loaded.get().importable(by: "LabSandbox")
         #expect(simulation.contains("SimKernel"))
-        for module in simulation.union(["LabSandbox", "ClusterSwarm", "ElasticSwarm"]) {
+        for module in simulation.union(["LabSandbox", "Swarms"]) {
             #expect(try imports(of: module).filter { Self.system.contains($0.module) } == [])
         }
     }
@@ -56,7 +57,7 @@ import Testing
 
     @Test(arguments: [
         ("LabFormat", "CCMark"), ("Benchmarks", "CPeerHeap"),
-        ("LabLibrary", "CLabs"), ("LabServer", "CZlib"),
+        ("LabLibrary", "CEmbeddedLabs"), ("LabServer", "CZlib"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {
         let files = try imports(of: module).filter { $0.module == library }
@@ -68,7 +69,7 @@ import Testing
         let files = try Manifest.loaded.get().modules.flatMap { try imports(of: $0.name) }
             .filter { $0.module.hasPrefix("GRDB") }
         let folders = Set(files.map { $0.file.split(separator: "/").dropLast().joined(separator: "/") })
-        #expect(folders == ["Progress/SQLite", "Progress/Copying"])
+        #expect(folders == ["Storage/SQLite", "Storage/Copying"])
     }
 
     @Test func readsImportsInEveryForm() {

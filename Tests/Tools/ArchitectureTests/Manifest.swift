@@ -5,7 +5,8 @@ import TestSupport
 struct Manifest: Decodable {
     struct Target: Decodable {
         let name: String
-        let type: String
+        /// Such as `Sources/Labs/LabShell`.
+        let path: String
         fileprivate let dependencies: [[String: [Name?]]]
 
         var dependencyNames: [String] { dependencies.compactMap { $0.values.first?.first??.text } }
@@ -20,13 +21,11 @@ struct Manifest: Decodable {
         }
     }
 
-    private let targets: [Target]
-
-    static let root = Checkout.root
+    let targets: [Target]
 
     static let loaded = Result { try JSONDecoder().decode(Manifest.self, from: dump()) }
 
-    var modules: [Target] { targets.filter { $0.type != "test" } }
+    var modules: [Target] { targets.filter { $0.path.hasPrefix("Sources/") } }
 
     /// A module's dependencies, and the Swift modules of ours that they depend on in turn.
     func importable(by name: String) -> Set<String> {
@@ -45,7 +44,7 @@ struct Manifest: Decodable {
         let process = Process()
         process.executableURL = URL(filePath: "/usr/bin/env")
         process.arguments = [
-            "swift", "package", "--package-path", root.path, "--scratch-path", scratch.path, "dump-package",
+            "swift", "package", "--package-path", Checkout.root.path, "--scratch-path", scratch.path, "dump-package",
         ]
         let output = Pipe()
         process.standardOutput = output
