@@ -160,7 +160,7 @@ let package = Package(
         apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
         apps.module("StaticPages", ["Grading", "LabMarkup"]),
         apps.tests(
-            "CommandLineTests", ["Storage", "SystemIO", grdb],
+            "CommandLineTests", ["StaticPages", grdb],
             fixtures: ["Transcripts", "WrongAnswers", "Labs", "Packs"]),
         apps.tests("LabTerminalTests", ["LabTerminal"]),
         apps.tests("LabHostingTests", ["LabHosting", grdb]),

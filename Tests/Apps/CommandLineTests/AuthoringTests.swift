@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -6,7 +7,6 @@ extension CommandLineTests {
     struct AuthoringTests {
         private func withShardlab(_ body: (Shardlab) throws -> Void) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try body(shardlab)
         }
 
@@ -68,9 +68,9 @@ extension CommandLineTests {
                     .replacing("Insert one item.", with: "Insert one item. It costs ${price}.")
                 try shardlab.write(varied, to: "labs/sample/shop.md")
                 func price(_ options: String...) throws -> Substring {
-                    let run = try shardlab.start(["run", "sample/shop"] + options)
-                    run.closeInput()
-                    return try #require(run.wait().output.firstMatch(of: /costs (\d{4})/)).1
+                    return try #require(
+                        shardlab(["run", "sample/shop"] + options).output.firstMatch(of: /costs (\d{4})/)
+                    ).1
                 }
                 let own = try price("--learner", "ann")
                 #expect(try price("--learner", "ann", "--mode", "demo") != own)
@@ -81,8 +81,7 @@ extension CommandLineTests {
         @Test("Files that are no labs by place or name are named by lint and test, and refused by all commands")
         func files() throws {
             try withShardlab { shardlab in
-                try FileManager.default.createDirectory(
-                    at: shardlab.folder.appending(path: "labs/sample/de"), withIntermediateDirectories: true)
+                try shardlab.folder.makeFolder("labs/sample/de")
                 for name in ["loose.md", "sample/de/deep.md", "sample/upper.MD", "README.md"] {
                     try shardlab.write("broken", to: "labs/\(name)")
                 }
@@ -121,21 +120,21 @@ extension CommandLineTests {
             try withShardlab { shardlab in
                 let terminal = try Terminal(shardlab, "test", "sample/shop", "--watch")
                 let end = "Watching for changes."
-                #expect(terminal.shows(end), "\(terminal.text)")
+                try terminal.wait(for: end)
                 try shardlab.write("broken", to: "labs/sample/shop.md")
-                #expect(terminal.shows(end, times: 2), "\(terminal.text)")
+                try terminal.wait(for: end, times: 2)
                 #expect(terminal.text.contains("labs/sample/shop.md:1:1:"))
                 try shardlab.write(Shardlab.lab, to: "new.txt")
                 let (new, old) = (shardlab.folder.appending(path: "new.txt"), "labs/sample/shop.md")
                 #expect(rename(new.path, shardlab.folder.appending(path: old).path) == 0)
-                #expect(terminal.shows(end, times: 3), "\(terminal.text)")
-                #expect(terminal.shows("sample/shop: 6 tests passed with 1 seed.", times: 2), "\(terminal.text)")
+                try terminal.wait(for: end, times: 3)
+                try terminal.wait(for: "sample/shop: 6 tests passed with 1 seed.", times: 2)
                 try shardlab.write(Shardlab.lab + "\n\n![A shelf](shelf.svg)\n", to: old)
-                #expect(terminal.shows(end, times: 4), "\(terminal.text)")
+                try terminal.wait(for: end, times: 4)
                 try shardlab.write("GIF89a", to: "labs/sample/shelf.svg")
-                #expect(terminal.shows("`shelf.svg` is a GIF image"), "\(terminal.text)")
+                try terminal.wait(for: "`shelf.svg` is a GIF image")
                 terminal.type("\u{3}")
-                #expect(terminal.status() != 0)
+                #expect(try terminal.status() != 0)
             }
         }
 

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -7,18 +8,17 @@ extension CommandLineTests {
         @Test("It is submitted with --course, verifies, and is continued by run --course")
         func submitted() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs"))
+            try shardlab.folder.remove("labs")
             // A stored attempt without a name keeps the server from asking for one.
             _ = try shardlab("run", "scale-up/overview", "--script", "-")
             let server = try shardlab.start(["serve", "--port", "0"])
-            let greeting = try #require(server.printed { $0.contains("Ctrl-C") })
+            let greeting = try server.greeting()
             let pages = try #require(PageReader(greeting: greeting))
             for (count, input) in [":solution run", ":check"].enumerated() {
                 #expect(try pages.type(input, on: "scale-out/overview", after: "\(count)").status == 200)
             }
             server.terminate()
-            #expect(server.wait().status == 0)
+            #expect(try server.wait().status == 0)
 
             let submit = try shardlab("submit", "--course", "scale-out", "--learner", "Ada", "-o", "in")
             #expect(submit.status == 0, "\(submit.error)")

@@ -17,7 +17,9 @@ extension CommandLineTests {
         private func source() throws -> String {
             let files =
                 try files(in: "labs").map { (name: "labs/\($0)", place: "../../../labs/\($0)") }
-                + files(in: "Sources/System/CEmbeddedLabs/released").map { (name: "released/\($0)", place: "released/\($0)") }
+                + files(in: "Sources/System/CEmbeddedLabs/released").map {
+                    (name: "released/\($0)", place: "released/\($0)")
+                }
             let texts = files.enumerated().map { index, file in
                 "static const unsigned char file_\(index)[] = {\n#embed \"\(file.place)\"\n};\n"
             }
@@ -44,7 +46,7 @@ extension CommandLineTests {
         @Test("Their list names all files of the folder labs and of earlier releases")
         func list() throws {
             let expected = try source()
-            if Recording.isOn { try Data(expected.utf8).write(to: Self.list) }
+            if Golden.isRecording { try Data(expected.utf8).write(to: Self.list) }
             #expect(
                 try String(contentsOf: Self.list, encoding: .utf8) == expected, "Write it again with make record.")
         }
@@ -52,8 +54,7 @@ extension CommandLineTests {
         @Test("Far from any folder labs they are listed, shown, played, linted, tested and verified")
         func alone() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs"))
+            try shardlab.folder.remove("labs")
             #expect(try shardlab("list").output.contains("scale-out/overview"))
             #expect(try shardlab("show", "scale-out").output.contains("Start with: shardlab run --course scale-out"))
             #expect(try shardlab("lint").status == 0)
@@ -71,10 +72,9 @@ extension CommandLineTests {
         @Test("The nearest folder labs comes first, and a folder of that name without labs is passed over")
         func nearest() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(try shardlab("list").output.hasSuffix("Start with: shardlab run sample/shop\n"))
             #expect(try shardlab("show", "scale-out/overview").status == 0)
-            try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs/sample"))
+            try shardlab.folder.remove("labs/sample")
             try shardlab.write("Results of 2025", to: "labs/notes.txt")
             #expect(try shardlab("list").output.hasSuffix("Start with: shardlab run scale-out/overview\n"))
         }
@@ -97,8 +97,7 @@ extension CommandLineTests {
 
         private func editions(in folder: String) throws -> [String: String] {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try FileManager.default.removeItem(at: shardlab.folder.appending(path: "labs"))
+            try shardlab.folder.remove("labs")
             try FileManager.default.copyItem(
                 at: Checkout.root.appending(path: folder), to: shardlab.folder.appending(path: "labs"))
             let json = Data(try shardlab("list", "--json").output.utf8)

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -29,7 +30,6 @@ extension CommandLineTests {
         @Test("Work that earns the same under the present rules continues and is handed in without a question")
         func replayed() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(
                 try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: ":hint\n" + item).status
                     == 0)
@@ -57,7 +57,6 @@ extension CommandLineTests {
         @Test("If a step would be lost, a run without a terminal says what to do and changes nothing")
         func offered() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(
                 try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: item + ":check\n").status
                     == 0)
@@ -77,7 +76,6 @@ extension CommandLineTests {
         @Test("A step that would not pass any more stays passed with its points; verify names the engine for it")
         func unreplayed() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(
                 try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: item + ":check\n").status
                     == 0)
@@ -99,26 +97,18 @@ extension CommandLineTests {
         }
 
         @Test(
-            "At a terminal the learner is asked: no leaves the attempt as it is, yes continues it",
+            "At a terminal the learner is asked: no leaves the attempt as it is, yes continues it", .requires("script"),
             arguments: ["n", "y"])
         func asked(answer: String) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(
                 try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: item + ":check\n").status
                     == 0)
             try age(shardlab, inputs: unearned)
-            let process = Process()
-            process.executableURL = URL(filePath: "/usr/bin/script")
-            process.arguments = ["-qec", "\(Shardlab.binary.path) run sample/shop --learner ann --plain", "/dev/null"]
-            process.currentDirectoryURL = shardlab.folder
-            process.environment = [
-                "XDG_DATA_HOME": shardlab.folder.appending(path: "data").path, "PATH": "/usr/bin:/bin", "TERM": "dumb",
-            ]
-            let running = try Running(process)
+            let running = try shardlab.startShell(
+                "TERM=dumb exec script -qec \"$0 run sample/shop --learner ann --plain\" /dev/null")
             running.type("what\n\(answer)\n" + (answer == "y" ? ":quit\n" : ""))
-            let output = running.wait().output
-            running.closeInput()
+            let output = try running.wait().output
             #expect(output.components(separatedBy: "Replay it and continue? [y/n]").count == 3)
             #expect(output.contains("You keep your 1 passed step and its points."))
             #expect(output.contains("Done: 4 of 4 points.") == (answer == "y"))
@@ -130,7 +120,6 @@ extension CommandLineTests {
         @Test("A recording that this engine does not reproduce is reported as a bug, with exit code 70")
         func internalError() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: item).status == 0)
             let file = shardlab.folder.appending(path: "data/shardlab/progress.sqlite")
             let database = try DatabaseQueue(path: file.path)
@@ -142,9 +131,7 @@ extension CommandLineTests {
                 ["run", "sample/shop", "--learner", "ann", "--script", "-"],
                 ["submit", "sample/shop", "--learner", "ann", "-o", "me.jsonl"],
             ] {
-                let running = try shardlab.start(call)
-                running.closeInput()
-                let result = running.wait()
+                let result = try shardlab(call)
                 #expect(result.status == 70)
                 #expect(result.output == "")
                 #expect(

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -23,30 +24,15 @@ extension CommandLineTests {
 
         /// Packs files into archives, as a learning platform or a learner does.
         private func pack(_ script: String, in shardlab: Shardlab) throws {
-            let process = Process()
-            process.executableURL = URL(filePath: "/usr/bin/env")
-            process.arguments = ["python3", "-c", "import io, tarfile, zipfile\n" + script]
-            process.currentDirectoryURL = shardlab.folder
-            try process.run()
-            process.waitUntilExit()
-            try #require(process.terminationStatus == 0)
+            try TestProcess.output(
+                of: ["python3", "-c", "import io, tarfile, zipfile\n" + script], in: shardlab.folder)
         }
 
-        private func makeFolder(_ name: String, in shardlab: Shardlab) throws {
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: name), withIntermediateDirectories: true)
-        }
-
-        private func write(_ bytes: Data, _ name: String, _ shardlab: Shardlab) throws {
-            try bytes.write(to: shardlab.folder.appending(path: name))
-        }
-
-        @Test("Each file gets its verdict, however it arrived, and other files are left out")
+        @Test("Each file gets its verdict, however it arrived, and other files are left out", .requires("python3"))
         func thirty() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try makeFolder("in/late", in: shardlab)
-            try makeFolder("in/__MACOSX", in: shardlab)
+            try shardlab.folder.makeFolder("in/late")
+            try shardlab.folder.makeFolder("in/__MACOSX")
             let texts = try (1...30).map { try Self.submission("Learner \($0)", at: Self.monday + Int64($0)) }
             let saved: [(String) -> Data] = [
                 { Data($0.utf8) }, { Data($0.replacing("\n", with: "\r\n").utf8) },
@@ -56,7 +42,7 @@ extension CommandLineTests {
             ]
             for (index, text) in texts.prefix(18).enumerated() {
                 let folder = index % 5 == 0 ? "in/late" : "in"
-                try write(saved[index % saved.count](text), "\(folder)/\(index + 1).submission", shardlab)
+                try shardlab.folder.write(saved[index % saved.count](text), to: "\(folder)/\(index + 1).submission")
             }
             for (index, text) in texts[18..<26].enumerated() { try shardlab.write(text, to: "\(index).txt") }
             try pack(
@@ -106,8 +92,6 @@ extension CommandLineTests {
         @Test("Stray files do not change the exit code, a folder without submissions does")
         func strays() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try makeFolder("in", in: shardlab)
             try shardlab.write("Read me.\n", to: "in/README.md")
             let none = try shardlab("verify", "in")
             #expect(none.status == 2)
@@ -122,10 +106,9 @@ extension CommandLineTests {
             #expect(list.compactMap { $0["file"] as? String } == ["in/ann.submission"])
         }
 
-        @Test("A cut archive is refused with its cause, and what can be read of it is graded")
+        @Test("A cut archive is refused with its cause, and what can be read of it is graded", .requires("python3"))
         func cutArchive() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(Self.submission("ann"), to: "ann.submission")
             try pack(
                 """
@@ -142,8 +125,7 @@ extension CommandLineTests {
         @Test("Equal inputs are named: copies of a file, and long own work in the same order")
         func equal() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try makeFolder("in", in: shardlab)
+            try shardlab.folder.makeFolder("in")
             let own: [Input] = (1...5).map { .command("db.items.find({ _id: \($0) })") } + Self.solved
             let shown: [Input] = Array(repeating: .check, count: 6) + Self.solved
             let files = [
@@ -163,7 +145,6 @@ extension CommandLineTests {
         @Test("Points count until the due date, by the learner's clock, and a clock that is ahead is named")
         func due() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             // The point for the hint goes before the due date, all others come a minute after it.
             try shardlab.write(Self.submission("ann"), to: "ann.submission")
             try shardlab.write(Self.submission("bob", at: 4_000_000_000), to: "bob.submission")
@@ -191,7 +172,6 @@ extension CommandLineTests {
         @Test("class and verify read a data folder, and a class list shows who has not started")
         func dataFolder() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(":check\n", to: "script")
             try shardlab.write("Student,ID,Section\n\"Lee, Ann\",1,A\n\"Roy, Al\",2,A\n", to: "list.csv")
             _ = try shardlab("run", "sample/shop", "--learner", "Ann Lee", "--script", "script", "--data-dir", "room")
@@ -205,8 +185,6 @@ extension CommandLineTests {
         @Test("The report on a class names who is stuck, and the checks that fail")
         func report() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try makeFolder("in", in: shardlab)
             try shardlab.write(Self.submission("ann", [.hint, .check] + Self.solved), to: "in/ann.submission")
             try shardlab.write(
                 Self.submission("bob", [.check] + Array(repeating: .command("nope"), count: 5)), to: "in/bob.submission"

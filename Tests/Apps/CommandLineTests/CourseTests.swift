@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -27,8 +28,6 @@ extension CommandLineTests {
             let shardlab = try Shardlab()
             try shardlab.write(
                 Shardlab.lab.replacingOccurrences(of: "The Shop", with: "The Second"), to: "labs/sample/second.md")
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "labs/courses"), withIntermediateDirectories: true)
             try shardlab.write(Self.course, to: "labs/courses/shops.md")
             return shardlab
         }
@@ -38,7 +37,6 @@ extension CommandLineTests {
         @Test("It is listed and shown with its labs, needs, resources and answers")
         func shown() throws {
             let shardlab = try course()
-            defer { shardlab.remove() }
             let courses = try shardlab("list", "--courses", "--plain")
             #expect(courses.output.contains("course shops, title Two Shops, labs 2, minutes 10, points 8"))
             #expect(try shardlab("list", "--courses", "--json").output.contains("\"sample/second\""))
@@ -53,7 +51,6 @@ extension CommandLineTests {
         @Test("Labs are listed in the order in which to play them, with whole titles")
         func listed() throws {
             let shardlab = try course()
-            defer { shardlab.remove() }
             try shardlab.write(
                 Self.course.replacing("Two Shops", with: "The Second First?").replacing(
                     "labs:", with: "place: 1\nlabs:"
@@ -81,9 +78,6 @@ extension CommandLineTests {
         @Test("An easier copy of a lab cannot be played in the course, and unlocks nothing")
         func easierCopy() throws {
             let shardlab = try course()
-            defer { shardlab.remove() }
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "own/sample"), withIntermediateDirectories: true)
             try shardlab.write(
                 Shardlab.lab.replacing("countDocuments() == 1", with: "countDocuments() == 0"),
                 to: "own/sample/shop.md")
@@ -101,7 +95,6 @@ extension CommandLineTests {
         @Test("A lab waits for what it needs, and the next lab is found")
         func order() throws {
             let shardlab = try course()
-            defer { shardlab.remove() }
             let early = try shardlab("run", "sample/second", "--course", "shops", input: Self.solved)
             #expect(early.status == 2)
             #expect(
@@ -123,7 +116,6 @@ extension CommandLineTests {
         @Test("Progress is shown by course")
         func progress() throws {
             let shardlab = try course()
-            defer { shardlab.remove() }
             #expect(try shardlab("progress", "--courses").output.contains("No courses started yet."))
             _ = try shardlab("run", "--course", "shops", input: Self.solved)
             let told = try shardlab("progress", "--plain").output
@@ -136,7 +128,6 @@ extension CommandLineTests {
         @Test("Work outside the course is continued in it, and counts for it")
         func outside() throws {
             let shardlab = try course()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", input: "db.items.insertOne({ _id: 1 })\n")
             let inside = try shardlab("run", "--course", "shops", input: ":check\n")
             #expect(inside.output.contains("1 of 2 labs, 4 points. Next is sample/second"), "\(inside.output)")
@@ -146,7 +137,6 @@ extension CommandLineTests {
         @Test("What a course does not have is refused")
         func refused() throws {
             let shardlab = try course()
-            defer { shardlab.remove() }
             let mode = try shardlab("run", "sample/shop", "--course", "shops", "--mode", "expert")
             #expect(mode.status == 2)
             #expect(mode.error.contains("The course shops does not allow expert mode. Use --mode lab or demo."))

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -18,7 +19,6 @@ extension CommandLineTests {
         @Test("Linting the lab reports errors in its data file")
         func lint() throws {
             let shardlab = try shardlab(prices: "item,price\ntea,1.234\n")
-            defer { shardlab.remove() }
             let result = try shardlab("lint", "labs/sample/shop.md")
             #expect(result.status == 1 && result.output.hasPrefix("labs/sample/prices.csv:2:1: `1.234` in `price`"))
         }
@@ -26,7 +26,6 @@ extension CommandLineTests {
         @Test("An attempt keeps its data, which is stored once, and is verified on another machine")
         func edition() throws {
             let (here, there) = (try shardlab(prices: "item\ntea\n"), try shardlab(prices: "item\r\ntea\r\n"))
-            defer { for machine in [here, there] { machine.remove() } }
             func run(_ learner: String, _ input: String = "db.prices.findOne().item\n") throws -> String {
                 try here("run", "sample/shop", "--learner", learner, "--script", "-", input: input).output
             }
@@ -36,7 +35,7 @@ extension CommandLineTests {
             }
             for learner in ["ann", "bob"] { _ = try run(learner, "db.items.insertOne({ _id: 1 })\n:check\n") }
             #expect(try storedFiles() == 1)
-            try FileManager.default.removeItem(at: here.folder.appending(path: csv))
+            try here.folder.remove(csv)
             #expect(try run("ann").contains("tea"))
             try here.write("item\nrum\n", to: csv)
             #expect(try run("ann").contains("tea") && run("eve").contains("rum"))

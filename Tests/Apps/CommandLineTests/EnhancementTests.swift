@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -7,7 +8,6 @@ extension CommandLineTests {
         @Test("Blanks and questions have letters, and their answers are shown on request")
         func answersAreAtTheEnd() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(
                 Shardlab.lab.replacing("```step\n", with: "```step\nenhancement: sample.more\n", maxReplacements: 1),
                 to: "labs/sample/shop.md")

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -51,10 +52,7 @@ extension CommandLineTests {
             ])
         func wrongCalls(arguments: [String], message: String) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            let running = try shardlab.start(arguments)
-            running.closeInput()
-            let result = running.wait()
+            let result = try shardlab(arguments)
             #expect(result.status == 2)
             #expect(result.error == message)
             #expect(result.output == "")
@@ -63,7 +61,6 @@ extension CommandLineTests {
         @Test("Answers end with 0")
         func answers() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(try shardlab("--version").output == "0.4.0\n")
             let list = try shardlab("list", "--plain")
             #expect(list.status == 0)
@@ -81,7 +78,6 @@ extension CommandLineTests {
         @Test("A lab with a mistake ends lint and test with 1 or 2, and says where")
         func mistakes() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(
                 Shardlab.lab.replacingOccurrences(of: "fails=\"An item\"", with: "fails=\"A thing\""),
                 to: "labs/sample/shop.md")
@@ -101,18 +97,10 @@ extension CommandLineTests {
         @Test("A reader that has gone away is told on standard error")
         func closedOutput() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            let process = Process()
-            process.executableURL = URL(filePath: "/bin/sh")
-            process.arguments = [
-                "-c", "\"$0\" list > /dev/full 2> error.txt; echo $? > status.txt", Shardlab.binary.path,
-            ]
-            process.currentDirectoryURL = shardlab.folder
-            try process.run()
-            process.waitUntilExit()
-            #expect(try shardlab.read("status.txt") == "2\n")
+            let result = try shardlab.startShell("\"$0\" list > /dev/full").finish()
+            #expect(result.status == 2)
             #expect(
-                try shardlab.read("error.txt").hasPrefix(
+                result.error.hasPrefix(
                     "shardlab: Cannot write to standard output: No space left on device."))
         }
     }

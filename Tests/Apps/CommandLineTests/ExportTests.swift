@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -14,14 +15,10 @@ extension CommandLineTests {
             try shardlab.write(lab, to: "labs/sample/shop.md")
         }
 
-        deinit { shardlab.remove() }
-
         private func till(in text: String) throws -> Substring { try #require(text.firstMatch(of: /till (\d+)/)).1 }
 
         private func exported(_ options: String...) throws -> Substring {
-            let running = try shardlab.start(["export", "sample/shop"] + options)
-            running.closeInput()
-            let result = running.wait()
+            let result = try shardlab(["export", "sample/shop"] + options)
             try #require(result.status == 0, "\(result.error)")
             return try till(in: shardlab.read("site/index.html"))
         }

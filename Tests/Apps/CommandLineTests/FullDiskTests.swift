@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -13,7 +14,6 @@ extension CommandLineTests {
         @Test("A limit on the file's size: the input is not acknowledged, the next run has all that were")
         func limited() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--script", "-", input: ":quit\n")
             let file = shardlab.folder.appending(path: "data/shardlab/progress.sqlite")
             let size = try #require(
@@ -24,17 +24,10 @@ extension CommandLineTests {
                 message: "(disk I/O error); your last input was not saved or counted.")
         }
 
-        @Test("A full disk: the same")
+        @Test("A full disk: the same", .requires("unshare"), .needsMounts)
         func full() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "disk"), withIntermediateDirectories: true)
-            let probe = try run("unshare -m mount -t tmpfs -o size=640k tmpfs disk", [], in: shardlab)
-            guard probe.status == 0 else {
-                print("skipped: no small disk can be mounted here: \(probe.error)")
-                return
-            }
+            try shardlab.folder.makeFolder("disk")
             // What is on the small disk lives as long as this namespace: it is copied out of it at the end.
             try fill(
                 shardlab, data: "disk",
@@ -48,7 +41,7 @@ extension CommandLineTests {
         private func fill(_ shardlab: Shardlab, data: String, command: String, message: String) throws {
             try shardlab.write(Self.script, to: "script.txt")
             let arguments = ["run", "sample/shop", "--script", "script.txt", "--data-dir", data]
-            let run = try run(command, arguments, in: shardlab)
+            let run = try shardlab.startShell(command, arguments).finish()
             #expect(run.status == 2)
             #expect(run.error.hasPrefix("shardlab: "))
             #expect(run.error.contains(message), "\(run.error)")
@@ -63,21 +56,6 @@ extension CommandLineTests {
             #expect(next.status == 0)
             #expect(next.output.contains("Resumed in step 1"))
             #expect(next.output.contains("shop> db.items.countDocuments()\n\(acknowledged)\n"))
-        }
-
-        private func run(
-            _ command: String, _ arguments: [String], in shardlab: Shardlab
-        ) throws -> Shardlab.Result {
-            let process = Process()
-            process.executableURL = URL(filePath: "/bin/sh")
-            process.arguments = ["-c", command, Shardlab.binary.path] + arguments
-            process.currentDirectoryURL = shardlab.folder
-            process.environment = [
-                "XDG_DATA_HOME": shardlab.folder.appending(path: "data").path, "PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
-            ]
-            let running = try Running(process)
-            running.closeInput()
-            return running.wait()
         }
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -58,7 +59,6 @@ extension CommandLineTests {
             arguments: [(2, 10, "[x]"), (3, 7, "[ ]"), (4, 6, "[ ]"), (5, 5, "[ ]")])
         func points(ranges: Int, points: Int, mark: String) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(Self.lab, to: "labs/sample/golf.md")
             #expect(try shardlab("lint", "labs/sample/golf.md").output == "")
             let run = try shardlab(
@@ -77,7 +77,6 @@ extension CommandLineTests {
         @Test("Before the step holds a goal pays nothing, and the lab's own test holds")
         func untouched() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(Self.lab, to: "labs/sample/golf.md")
             let run = try shardlab("run", "sample/golf", "--learner", "ann", "--script", "-", input: ":check\n")
             #expect(run.status == 1)

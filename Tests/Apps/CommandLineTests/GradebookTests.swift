@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -32,8 +33,7 @@ extension CommandLineTests {
         /// Submissions of learners, solved or only begun.
         private func shardlab(_ learners: [(name: String, isSolved: Bool)]) throws -> Shardlab {
             let shardlab = try Shardlab()
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "in"), withIntermediateDirectories: true)
+            try shardlab.folder.makeFolder("in")
             let lab = try #require(parseLab(text: Shardlab.lab, path: "labs/sample/shop.md").lab)
             for (number, learner) in learners.enumerated() {
                 var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: learner.name))
@@ -49,7 +49,6 @@ extension CommandLineTests {
             let shardlab = try shardlab([
                 ("bob", false), ("=HYPERLINK(\"x\")", true), ("Bob", true), ("me", true), ("-1+1", false),
             ])
-            defer { shardlab.remove() }
             let result = try shardlab("verify", "in", "--csv", "-")
             #expect(result.status == 0)
             #expect(result.output == "learner,sample/shop\n'-1+1,0\n\"'=HYPERLINK(\"\"x\"\")\",4\nbob,4\n")
@@ -61,7 +60,6 @@ extension CommandLineTests {
             let shardlab = try shardlab([
                 ("ADA lovelace", true), ("jm7", false), ("Ann Smith", true), ("Eve", true),
             ])
-            defer { shardlab.remove() }
             try shardlab.write(Self.canvas, to: "list.csv")
             let result = try shardlab("verify", "in", "--csv", "new.csv", "--class-list", "list.csv")
             #expect(result.status == 0, "\(result.error)")
@@ -76,7 +74,6 @@ extension CommandLineTests {
         @Test("Class lists are read however people save them")
         func saved() throws {
             let shardlab = try shardlab([("Ada Lovelace", true), ("Jurgen Muller", false)])
-            defer { shardlab.remove() }
             let text = Self.canvas
             let semicolons = text.replacing(",", with: ";").replacing("; ", with: ", ")
             let saved: [String: Data?] = [
@@ -98,7 +95,6 @@ extension CommandLineTests {
         @Test("An assignment that Canvas has already gets the points, and keeps those of others")
         func existing() throws {
             let shardlab = try shardlab([("Ada Lovelace", true)])
-            defer { shardlab.remove() }
             try shardlab.write(Self.canvas.replacing("Essay (4711)", with: "sample/shop (4711)"), to: "list.csv")
             #expect(
                 try shardlab("verify", "in", "--csv", "-", "--class-list", "list.csv").output.hasPrefix(
@@ -108,7 +104,6 @@ extension CommandLineTests {
         @Test("Moodle: the columns that identify people, in any of its languages; nobody without an identifier")
         func moodle() throws {
             let shardlab = try shardlab([("Ada Lovelace", true), ("Bo Ek", true), ("eve@uni.example", false)])
-            defer { shardlab.remove() }
             try shardlab.write(
                 """
                 Vorname,Nachname,ID-Nummer,Institution,E-Mail-Adresse,Aufgabe: Essay (Punkte)
@@ -130,7 +125,6 @@ extension CommandLineTests {
         @Test("What is no class list is refused with its cause, and no submission is overwritten")
         func refused() throws {
             let shardlab = try shardlab([("ann", true)])
-            defer { shardlab.remove() }
             let lists = [
                 "PK\u{3}\u{4}": "is a workbook or an archive", "<html><table>": "is a web page or XML",
                 "a,b\n1,2\n": "has no header row with names",

@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -27,15 +28,12 @@ extension CommandLineTests {
                 "```check points=4", with: quiz + "\n```check points=4")
 
         private func write(_ lab: String, _ shardlab: Shardlab, to root: String) throws {
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "\(root)/sample"), withIntermediateDirectories: true)
             try shardlab.write(lab, to: "\(root)/sample/shop.md")
         }
 
         @Test("Work on an easier copy of a lab is refused, even if the data folder contains that copy")
         func easierCopy() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try write(
                 Shardlab.lab.replacing("countDocuments() == 1", with: "countDocuments() == 0"), shardlab, to: "own")
             let run = try shardlab(
@@ -71,7 +69,6 @@ extension CommandLineTests {
         @Test("Rewording a lab costs no points, and attempts continue in the new edition")
         func reworded() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try write(Self.lab, shardlab, to: "labs")
             let run = try shardlab(
                 "run", "sample/shop", "--learner", "ann", "--script", "-", input: insert + ":answer 1\n:check\n")
@@ -103,7 +100,6 @@ extension CommandLineTests {
         @Test("Work on another lab than the one that is asked for is refused")
         func otherLab() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: insert + ":check\n")
             #expect(try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "a.submission").status == 0)
             #expect(try shardlab("verify", "a.submission", "--lab", "sample/shop").status == 0)
@@ -117,7 +113,6 @@ extension CommandLineTests {
         @Test("A submission cannot name a file as its lab")
         func named() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try write(Shardlab.lab, shardlab, to: "own")
             _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: insert)
             #expect(try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "me.jsonl").status == 0)
@@ -133,7 +128,6 @@ extension CommandLineTests {
         @Test("A file whose replay never ends is refused, and the files beside it get their verdict")
         func endless() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: insert + ":check\n")
             #expect(try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "good.jsonl").status == 0)
             let rows = try shardlab.read("good.jsonl").split(separator: "\n").map(String.init)
@@ -145,13 +139,7 @@ extension CommandLineTests {
             }
             try #require(loops[0].contains("while (true)"))
             try shardlab.write(Shardlab.sealed([head] + loops + [rows[3]]), to: "endless.jsonl")
-            let process = Process()
-            process.executableURL = URL(filePath: "/bin/bash")
-            process.arguments = ["-c", "ulimit -S -t 3; \"$0\" verify endless.jsonl good.jsonl", Shardlab.binary.path]
-            process.currentDirectoryURL = shardlab.folder
-            let running = try Running(process)
-            running.closeInput()
-            let result = running.wait()
+            let result = try shardlab.startShell("ulimit -S -t 3; \"$0\" verify endless.jsonl good.jsonl").finish()
             #expect(result.status == 1)
             #expect(result.output.hasPrefix("endless.jsonl: refused. Its replay took too long"), "\(result.output)")
             #expect(result.output.contains("good.jsonl: ann, sample/shop (lab): 4 of 4 points"))

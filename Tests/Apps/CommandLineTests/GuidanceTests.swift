@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -7,15 +8,12 @@ extension CommandLineTests {
         /// Two steps, terms, a text with a question, and a second lab that follows in the course.
         private func withShop(_ body: (Shardlab) throws -> Void) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let first = Shardlab.lab.replacing("database: shop\n", with: Self.concepts)
                 .replacing("minutes: 5\nmodes", with: "minutes: 10\nmodes")
                 .replacing("points: 4\n```\n", with: "points: 4\nenhancement: sample.stock\n```\n")
             try shardlab.write(first + Self.secondStep, to: "labs/sample/shop.md")
             try shardlab.write(Shardlab.lab.replacing("The Shop", with: "Sales"), to: "labs/sample/sales.md")
             try shardlab.write(Self.texts, to: "labs/sample/enhancements.md")
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "labs/courses"), withIntermediateDirectories: true)
             try shardlab.write(Self.course, to: "labs/courses/shops.md")
             try body(shardlab)
         }
@@ -107,10 +105,7 @@ extension CommandLineTests {
             try withShop { shardlab in
                 let call = ["run", "sample/shop", "--learner", "ann", "--script", "-"]
                 func run(_ input: String) throws -> String {
-                    let running = try shardlab.start(call)
-                    running.type(input)
-                    running.closeInput()
-                    return running.wait().output
+                    return try shardlab(call, input: input).output
                 }
                 let end = """
                     Submit it with: shardlab submit sample/shop --learner ann
@@ -181,7 +176,6 @@ extension CommandLineTests {
         @Test("Every lab shows something to do within its first 30 rows", arguments: WrongAnswerTests.labs)
         func firstScreen(lab: String) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.copyLabs("labs")
             let lines = try shardlab("run", lab, "--script", "-").output
                 .split(separator: "\n", omittingEmptySubsequences: false)
@@ -193,8 +187,6 @@ extension CommandLineTests {
         @Test("A name that several labs have")
         func suggestions() throws {
             try withShop { shardlab in
-                try FileManager.default.createDirectory(
-                    at: shardlab.folder.appending(path: "labs/other"), withIntermediateDirectories: true)
                 try shardlab.write(Shardlab.lab, to: "labs/other/shop.md")
                 let refused = try shardlab("run", "shop").error
                 #expect(refused.contains("Did you mean other/shop or sample/shop?"), "\(refused)")

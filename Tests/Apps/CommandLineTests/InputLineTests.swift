@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -8,7 +9,6 @@ extension CommandLineTests {
         @Test("The line after if (...) is its body")
         func body() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let result = try shardlab(
                 "run", "sample/shop", "--script", "-",
                 input: """
@@ -25,11 +25,7 @@ extension CommandLineTests {
 
         private func output(_ lines: String, _ arguments: String...) throws -> Shardlab.Result {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            let running = try shardlab.start(["run", "sample/shop", "--script", "-"] + arguments)
-            running.type(lines)
-            running.closeInput()
-            return running.wait()
+            return try shardlab(["run", "sample/shop", "--script", "-"] + arguments, input: lines)
         }
 
         @Test("Prompts that were copied along are taken off")
@@ -89,15 +85,8 @@ extension CommandLineTests {
         @Test("Bytes that are no UTF-8 are named with their line, and nothing runs with them")
         func bytes() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            let path = shardlab.folder.appending(path: "latin").path
-            try Data([0x31, 0x0A, 0x27, 0xE9, 0x27, 0x0A]).write(to: URL(filePath: path))
-            let process = Process()
-            process.executableURL = URL(filePath: "/bin/sh")
-            process.arguments = ["-c", "\"$0\" run sample/shop --script - < latin", Shardlab.binary.path]
-            process.currentDirectoryURL = shardlab.folder
-            process.environment = ["XDG_DATA_HOME": shardlab.folder.appending(path: "data").path]
-            let result = try Running(process).wait()
+            try shardlab.folder.write([0x31, 0x0A, 0x27, 0xE9, 0x27, 0x0A], to: "latin")
+            let result = try shardlab.startShell("\"$0\" run sample/shop --script - < latin").finish()
             #expect(result.status == 2)
             #expect(
                 result.error
@@ -108,12 +97,11 @@ extension CommandLineTests {
         @Test("A script may be a named pipe, and may load others")
         func pipes() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write("const a = 40\r\nload('missing.js')\r\na + 1\r\n", to: "setup.js")
             try #require(mkfifo(shardlab.folder.appending(path: "pipe").path, 0o600) == 0)
             let running = try shardlab.start(["run", "sample/shop", "--script", "pipe"])
-            try shardlab.write("load('setup.js')\na + 2\n", to: "pipe")
-            let result = running.wait()
+            _ = try shardlab.startShell("cat > pipe").finish(input: "load('setup.js')\na + 2\n")
+            let result = try running.wait()
             #expect(result.output.contains("\n42\n"), "\(result.output)")
             #expect(result.output.contains("Cannot read missing.js."), "\(result.output)")
             #expect(result.output.contains("setup.js stopped at its first error."), "\(result.output)")

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -7,8 +8,6 @@ extension CommandLineTests {
         private let shardlab: Shardlab
 
         init() throws { shardlab = try Shardlab() }
-
-        deinit { shardlab.remove() }
 
         private func add(keys: String = "https://lms.example.org/keys") throws -> Shardlab.Result {
             try shardlab(

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -9,18 +10,17 @@ extension CommandLineTests {
         @Test("At a terminal a name is asked for once; it goes into what is handed in")
         func asked() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let first = try Terminal(shardlab, "run", "sample/shop")
-            try #require(first.shows("What is your name?"))
+            try first.wait(for: "What is your name?")
             first.type("  Ada   Lovelace \r")
-            try #require(first.shows("shop> "))
+            try first.wait(for: "shop> ")
             first.type("db.items.insertOne({ _id: 1 })\r:check\r:quit\r")
-            #expect(first.shows("Submit it with: shardlab submit sample/shop --learner 'Ada Lovelace'"))
-            #expect(first.status() == 0)
+            try first.wait(for: "Submit it with: shardlab submit sample/shop --learner 'Ada Lovelace'")
+            #expect(try first.status() == 0)
             let second = try Terminal(shardlab, "run", "sample/shop")
-            #expect(second.shows("Done: 4 of 4 points."), "\(second.text)")
+            try second.wait(for: "Done: 4 of 4 points.")
             second.type(":quit\r")
-            #expect(second.status() == 0)
+            #expect(try second.status() == 0)
             #expect(!second.text.contains("What is your name?"))
             #expect(
                 try shardlab("submit", "sample/shop").output
@@ -32,7 +32,6 @@ extension CommandLineTests {
         @Test("Work without a name is handed in under one, and marked")
         func unnamed() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: Self.solved).status == 0)
             let unnamed = try shardlab("submit", "sample/shop", "-o", "bo.submission")
             #expect(unnamed.status == 0)
@@ -46,13 +45,9 @@ extension CommandLineTests {
         @Test("A lab that is begun again has other values, and the best attempt is handed in")
         func again() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let call = ["run", "sample/shop", "--learner", "ann", "--script", "-"]
             func run(_ more: [String], _ input: String) throws -> String {
-                let running = try shardlab.start(call + more)
-                running.type(input)
-                running.closeInput()
-                return running.wait().output
+                return try shardlab(call + more, input: input).output
             }
             #expect(try run([], ":hint\n" + Self.solved).contains("The lab is done: 3 of 4 points."))
             #expect(try run(["--again"], "").contains("1 step, 4 points, about 5 min."))
@@ -68,16 +63,13 @@ extension CommandLineTests {
         @Test("Work under a group's label is submitted without it, and only a submission is replaced")
         func misplaced() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab(
                 "run", "sample/shop", "--learner", "dee", "--course", "autumn", "--script", "-", input: Self.solved)
             #expect(try shardlab("submit", "sample/shop", "--learner", "dee").status == 0)
             try shardlab.write("my thesis", to: "thesis.txt")
             let call = ["submit", "sample/shop", "--learner", "dee", "--course", "autumn", "-o", "thesis.txt"]
             for (more, status) in [([String](), Int32(2)), (["--force"], 0), ([], 0)] {
-                let running = try shardlab.start(call + more)
-                running.closeInput()
-                #expect(running.wait().status == status)
+                #expect(try shardlab(call + more).status == status)
                 #expect(try shardlab.read("thesis.txt").hasPrefix("my thesis") == (status == 2))
             }
         }

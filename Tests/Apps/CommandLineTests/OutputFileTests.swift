@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -21,7 +22,6 @@ extension CommandLineTests {
         @Test("A file keeps its mode and its links")
         func files() throws {
             let shardlab = try played()
-            defer { shardlab.remove() }
             try shardlab.write("old", to: "mine.txt")
             let file = shardlab.folder.appending(path: "mine.txt").path
             try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: file)
@@ -43,13 +43,11 @@ extension CommandLineTests {
         @Test("A pipe receives the text, and is still a pipe")
         func pipe() throws {
             let shardlab = try played()
-            defer { shardlab.remove() }
             let path = shardlab.folder.appending(path: "pipe").path
             #expect(mkfifo(path, 0o600) == 0)
             let submit = try shardlab.start(["submit", "sample/shop", "--learner", "ann", "-o", "pipe"])
-            let reader = try #require(FileHandle(forReadingAtPath: path))
-            let text = String(decoding: try reader.readToEnd() ?? Data(), as: UTF8.self)
-            #expect(submit.wait().status == 0)
+            let text = try TestProcess.output(of: ["cat", path])
+            #expect(try submit.wait().status == 0)
             #expect(text.hasPrefix("{") && text.hasSuffix("}\n"))
             #expect(
                 try FileManager.default.attributesOfItem(atPath: path)[.type] as? FileAttributeType
@@ -62,24 +60,17 @@ extension CommandLineTests {
         @Test("It lies in HOME, and commands that only read do not make it")
         func home() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            let process = Process()
-            process.executableURL = Shardlab.binary
-            process.arguments = ["run", "sample/shop", "--learner", "ann", "--script", "-"]
-            process.currentDirectoryURL = shardlab.folder
-            process.environment = ["HOME": shardlab.folder.appending(path: "home").path]
-            let running = try Running(process)
-            running.closeInput()
-            #expect(running.wait().status == 0)
+            let result = try TestProcess.run(
+                [Shardlab.binary.path, "run", "sample/shop", "--learner", "ann", "--script", "-"], in: shardlab.folder,
+                environment: ["HOME": shardlab.folder.appending(path: "home").path])
+            #expect(result.status == 0)
             let file = shardlab.folder.appending(path: "home/.local/share/shardlab/progress.sqlite")
             #expect(FileManager.default.fileExists(atPath: file.path))
             for call in [
                 ["progress"], ["learners", "list"], ["learners", "export", "me"],
                 ["submit", "sample/shop", "--learner", "ann", "-o", "x"],
             ] {
-                let running = try shardlab.start(call + ["--data-dir", "none"])
-                running.closeInput()
-                _ = running.wait()
+                _ = try shardlab(call + ["--data-dir", "none"])
             }
             #expect(!FileManager.default.fileExists(atPath: shardlab.folder.appending(path: "none").path))
             let unnamed = try shardlab("progress", "--data-dir", "")
@@ -90,7 +81,6 @@ extension CommandLineTests {
         @Test("An emptied progress file is named, with what to do")
         func emptied() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab(
                 "run", "sample/shop", "--learner", "ann", "--script", "-", "--data-dir", "d", input: ":hint\n")
             try shardlab.write("", to: "d/progress.sqlite")
@@ -115,7 +105,6 @@ extension CommandLineTests {
             ),
         ]) func found(_ old: String, _ new: String, _ message: String) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(Shardlab.lab.replacing(old, with: new), to: "labs/sample/shop.md")
             let lint = try shardlab("lint", "labs/sample/shop.md")
             #expect(lint.status == 1)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -7,8 +8,6 @@ extension CommandLineTests {
         private let shardlab: Shardlab
 
         init() throws { shardlab = try Shardlab() }
-
-        deinit { shardlab.remove() }
 
         @discardableResult
         private func play(_ name: String, _ input: String = "db.items.insertOne({ _id: 1 })\n:check\n") throws -> String
@@ -107,9 +106,9 @@ extension CommandLineTests {
             let server = try shardlab.start(["serve", "--port", "0", "--host", "127.0.0.1"])
             defer {
                 server.terminate()
-                _ = server.wait()
+                _ = try? server.wait()
             }
-            let greeting = try #require(server.printed { $0.contains("Ctrl-C") })
+            let greeting = try server.greeting()
             let pages = try #require(PageReader(greeting: greeting))
             let path = { (link: Shardlab.Result) in
                 String(link.output.trimmingPrefix("http://127.0.0.1:\(pages.port)").dropLast())

@@ -1,4 +1,5 @@
 import LabEngine
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -7,15 +8,12 @@ extension CommandLineTests {
         @Test("A demonstration, --step and --seed with a graded seed all play other values")
         func otherValues() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let lab = Shardlab.lab
                 .replacing("database: shop\n", with: "database: shop\nvariables:\n  code: { int: [100000, 999999] }\n")
                 .replacing("Insert one item.", with: "Insert item ${code}.")
             try shardlab.write(lab, to: "labs/sample/shop.md")
             func code(_ learner: String, _ options: String...) throws -> Substring {
-                let running = try shardlab.start(["run", "sample/shop", "--learner", learner] + options)
-                running.closeInput()
-                let result = running.wait()
+                let result = try shardlab(["run", "sample/shop", "--learner", learner] + options)
                 return try #require(result.output.firstMatch(of: /Insert item (\d+)/), "\(result.error)").1
             }
             let seed = "\(SessionIdentity(lab: "sample/shop", learner: "Ada").seed)"

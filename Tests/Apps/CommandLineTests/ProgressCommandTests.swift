@@ -1,5 +1,6 @@
 import Foundation
 import Storage
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -8,7 +9,6 @@ extension CommandLineTests {
         @Test("The current step, its open task, the last input, and who has not started")
         func whereLearnersAre() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab(
                 "run", "sample/shop", "--learner", "ann", "--script", "-", "--data-dir", "room", input: "1\n")
             _ = try ProgressStore(folder: shardlab.folder.appending(path: "room")).addedPerson(learner: "bob", clock: 0)

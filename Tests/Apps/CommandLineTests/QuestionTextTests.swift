@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -6,7 +7,6 @@ extension CommandLineTests {
         @Test("The table is drawn, and any listed spelling is accepted")
         func play() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let quiz = """
 
                 ```quiz points=0

@@ -27,8 +27,7 @@ extension CommandLineTests {
         private func shardlab(_ version: String) throws -> Shardlab {
             let shardlab = try Shardlab()
             try shardlab.copyLabs("labs")
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: Self.data), withIntermediateDirectories: true)
+            try shardlab.folder.makeFolder(Self.data)
             try copy(file("progress.sqlite", of: version), to: Self.data, of: shardlab)
             return shardlab
         }
@@ -69,13 +68,12 @@ extension CommandLineTests {
         @Test("A personal link and a cookie of 0.2.0 still sign their learner in")
         func links() throws {
             let shardlab = try shardlab("0.2.0")
-            defer { shardlab.remove() }
             let running = try shardlab.start(["serve", "--port", "0", "--host", "127.0.0.1"])
             defer {
                 running.terminate()
-                _ = running.wait()
+                _ = try? running.wait()
             }
-            let greeting = try #require(running.printed { $0.contains("Ctrl-C") })
+            let greeting = try running.greeting()
             var pages = try #require(PageReader(greeting: greeting))
             let token = "4EJUH39k-VcJBo7gn93p4g"
             let cookie = "shardlab-\(pages.port)=\(token)"
@@ -91,7 +89,6 @@ extension CommandLineTests {
             arguments: versions + typed)
         func progress(version: String) throws {
             let shardlab = try shardlab(version)
-            defer { shardlab.remove() }
             let recorded = try recorded("progress.json", of: version)
             let records = try records(Data(shardlab("progress", "--json").output.utf8))
             try #require(records.count == recorded.count)
@@ -124,9 +121,7 @@ extension CommandLineTests {
         @Test("Its submissions verify with the same points, step by step", arguments: versions)
         func submissions(version: String) throws {
             let shardlab = try shardlab(version)
-            defer { shardlab.remove() }
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "submissions"), withIntermediateDirectories: true)
+            try shardlab.folder.makeFolder("submissions")
             let recorded = try recorded("verify.json", of: version)
             let files = recorded.compactMap { $0["file"] as? String }
             for path in files {
@@ -145,7 +140,6 @@ extension CommandLineTests {
         @Test("A typed solution of every lab verifies with the same points, step by step", arguments: typed)
         func typedSolutions(folder: String) throws {
             let shardlab = try shardlab(folder)
-            defer { shardlab.remove() }
             try copy(file("submissions.tar.xz", of: folder), to: ".", of: shardlab)
             var points: [String: [Int]] = [:]
             for record in try records(Data(shardlab("verify", "submissions.tar.xz", "--json").output.utf8)) {
@@ -163,7 +157,6 @@ extension CommandLineTests {
             arguments: typed)
         func unfinished(folder: String) throws {
             let shardlab = try shardlab(folder)
-            defer { shardlab.remove() }
             for row in try recorded("progress.json", of: folder) {
                 let (lab, learner) = (try #require(row["lab"] as? String), try #require(row["learner"] as? String))
                 for _ in 1...2 {
@@ -176,7 +169,6 @@ extension CommandLineTests {
         @Test("An attempt of 0.1.0 on scale-up/overview can be finished with the cache sizes that its text describes")
         func finishing() throws {
             let shardlab = try shardlab("0.1.0/typed")
-            defer { shardlab.remove() }
             let rest = "cluster.tiers()[2].cacheGB\n:solution run\n:check\n:next\n:solution run\n:check\n"
             let run = try shardlab("run", "scale-up/overview", "--learner", "one-step", "--script", "-", input: rest)
             #expect(run.output.contains("\n3.5\n"), "\(run.output)\(run.error)")
@@ -187,7 +179,6 @@ extension CommandLineTests {
         @Test("Work that 0.1.0 began and 0.2.0 continued with --replay is accepted")
         func continued() throws {
             let shardlab = try shardlab("0.2.0")
-            defer { shardlab.remove() }
             try copy(file("one-step-continued.submission", of: "0.2.0"), to: ".", of: shardlab)
             let verify = try shardlab("verify", "one-step-continued.submission")
             #expect(verify.output.contains("25 of 25 points, 3 of 3 steps passed."), "\(verify.output)")
@@ -207,7 +198,6 @@ extension CommandLineTests {
             arguments: ["scale-up/overview", "elastic/resource-scaling"])
         func releasedLabs(lab: String) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let released = Checkout.root.appending(path: "Sources/System/CEmbeddedLabs/released/0.1.0/\(lab).md")
             // The enhancements of that release are not kept.
             let text = try String(contentsOf: released, encoding: .utf8).replacing(/\nenhancement: .*/, with: "")
@@ -219,7 +209,6 @@ extension CommandLineTests {
         @Test("Work on a lab whose scoring has changed since is graded by the released edition")
         func olderEdition() throws {
             let shardlab = try shardlab("0.1.0")
-            defer { shardlab.remove() }
             try copy(file("eve-tier.submission", of: "0.1.0"), to: ".", of: shardlab)
             let verify = try shardlab("verify", "eve-tier.submission")
             #expect(verify.status == 0)
@@ -232,7 +221,6 @@ extension CommandLineTests {
         @Test("Once opened, its file has the tables of a new one", arguments: versions)
         func tables(version: String) throws {
             let shardlab = try shardlab(version)
-            defer { shardlab.remove() }
             let listed = try shardlab("learners", "list").output
             for row in try recorded("progress.json", of: version) {
                 #expect(listed.contains(try #require(row["learner"] as? String)))

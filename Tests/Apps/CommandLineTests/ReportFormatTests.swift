@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -10,7 +11,6 @@ extension CommandLineTests {
         @Test("Labs that cannot be read fail, and the others are still tested")
         func badFiles() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.write(Self.misspelled, to: "labs/sample/a.md")
             try Data([0x0A, 0xFF]).write(to: shardlab.folder.appending(path: "labs/sample/z.md"))
             let test = try shardlab("test", "--junit", "out/new/report.xml")
@@ -30,7 +30,6 @@ extension CommandLineTests {
         @Test("Standard input is linted in place of the file, with the files around it")
         func standardInput() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let unsaved = try shardlab(
                 "lint", "-", "--name", "labs/sample/shop.md", "--format", "gcc", input: Self.misspelled)
             #expect(unsaved.output == "labs/sample/shop.md:7:1: error: \(Self.message)\n")
@@ -48,7 +47,6 @@ extension CommandLineTests {
         @Test("Lab text and file names cannot inject workflow commands")
         func annotations() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let failing = Shardlab.lab.replacing("[{ _id: 1 }, { _id: 2 }]", with: "[{ _id: 1 }]")
             try shardlab.write(failing, to: "labs/sample/shop.md")
             try shardlab.write(Self.misspelled, to: "labs/sample/x\n::notice::##[group].md")
@@ -70,7 +68,6 @@ extension CommandLineTests {
         @Test("Conflicting options are rejected")
         func options() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let refused: [(call: String, message: String)] = [
                 ("lint --json --sarif", "--json and --sarif cannot"),
                 ("lint --json --format github", "--json and --format github cannot"),
@@ -81,9 +78,7 @@ extension CommandLineTests {
                 ("schema quizz", "Did you mean quiz?"),
             ]
             for (call, message) in refused {
-                let running = try shardlab.start(call.split(separator: " ").map(String.init))
-                running.closeInput()
-                let result = running.wait()
+                let result = try shardlab(call.split(separator: " ").map(String.init))
                 #expect(result.status == 2 && result.error.contains(message), "\(call): \(result.error)")
             }
             #expect(try shardlab("lint", "--json", "--format", "json").status == 0)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import StaticPages
@@ -11,7 +12,6 @@ extension CommandLineTests {
         @Test("Two processes write the same bytes; the page has the steps, the commands and the hashes")
         func written() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--script", "-", input: input)
             let first = try shardlab("report", "sample/shop", "-o", "one")
             #expect(first.status == 0)
@@ -35,10 +35,7 @@ extension CommandLineTests {
         @Test("What is no report is not written over; a learner without work is told what to do")
         func refused() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--script", "-", input: input)
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "mine"), withIntermediateDirectories: true)
             try shardlab.write("<html>my own</html>", to: "mine/report.html")
             try shardlab.write("a file", to: "plain")
             let calls: [([String], String)] = [
@@ -53,9 +50,7 @@ extension CommandLineTests {
                 ),
             ]
             for (words, message) in calls {
-                let running = try shardlab.start(["report", "sample/shop"] + words)
-                running.closeInput()
-                let result = running.wait()
+                let result = try shardlab(["report", "sample/shop"] + words)
                 #expect(result.status == 2)
                 #expect(result.error == "shardlab: \(message)\n")
             }
@@ -66,13 +61,11 @@ extension CommandLineTests {
         @Test("A submission is shown where nothing else of its learner is known, and has the digest of the page")
         func submission() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--learner", "Ann Lee", "--script", "-", input: input)
             _ = try shardlab("submit", "sample/shop", "--learner", "Ann Lee", "-o", "a.submission")
             let own = try shardlab("report", "sample/shop", "--learner", "Ann Lee", "-o", "own")
             #expect(own.status == 0)
             let other = try Shardlab()
-            defer { other.remove() }
             try other.write(try shardlab.read("a.submission"), to: "a.submission")
             let result = try other("report", "a.submission")
             #expect(
@@ -95,7 +88,6 @@ extension CommandLineTests {
         @Test("Work that verify refuses is shown as it was played, with the reason")
         func refusedSubmission() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: input)
             _ = try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "a.submission")
             try shardlab.write(
@@ -112,7 +104,6 @@ extension CommandLineTests {
         @Test("What is no submission is refused with the cause, and a submission names its own learner")
         func notASubmission() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: input)
             _ = try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "a.submission")
             try shardlab.write("my thesis", to: "thesis.txt")
@@ -125,9 +116,7 @@ extension CommandLineTests {
                 ),
             ]
             for (words, message) in calls {
-                let running = try shardlab.start(["report"] + words)
-                running.closeInput()
-                let result = running.wait()
+                let result = try shardlab(["report"] + words)
                 #expect(result.status == 2)
                 #expect(result.error == "shardlab: \(message)\n")
             }
@@ -136,7 +125,6 @@ extension CommandLineTests {
         @Test("A shard that joins under load: the page says what changed, and marks it in the charts")
         func growth() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let growth = """
                 load.start({ namespace: "shop.orders", batch: 1000, thinkTime: "1s" })
                 wait("2m")
@@ -165,7 +153,6 @@ extension CommandLineTests {
         @Test("Practice is shown, and the page says that it does not count")
         func practice() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--seed", "7", "--script", "-", input: input)
             #expect(try shardlab("report", "sample/shop", "-o", "out").status == 0)
             #expect(try shardlab.read("out/report.html").contains("this work does not count"))

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -8,7 +9,6 @@ extension CommandLineTests {
         @Test("A path is a URI, columns count UTF-16 code units, and a message ends once")
         func places() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let family = "\u{1F468}\u{200D}\u{1F469}\u{200D}\u{1F467}"
             let lab = Shardlab.lab.replacing("title: The Shop", with: "title: The Shop\ntags: [a]\nx\(family): y")
             try shardlab.write(lab, to: "my lab \u{E9}.md")

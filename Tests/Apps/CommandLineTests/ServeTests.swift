@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -7,9 +8,9 @@ extension CommandLineTests {
     struct ServeTests {
         private static let shop = "/labs/sample/shop"
 
-        private func start(_ shardlab: Shardlab, _ more: String...) throws -> (Running, PageReader) {
+        private func start(_ shardlab: Shardlab, _ more: String...) throws -> (TestProcess, PageReader) {
             let running = try shardlab.start(["serve", "--port", "0"] + more)
-            let greeting = try #require(running.printed { $0.contains("Ctrl-C") })
+            let greeting = try running.greeting()
             return (running, try #require(PageReader(greeting: greeting)))
         }
 
@@ -24,43 +25,40 @@ extension CommandLineTests {
         @Test("SIGTERM: what has begun is answered, and connections that send nothing keep it from nothing")
         func ends() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try remember("ann", shardlab)
             let (running, pages) = try start(shardlab)
-            let idle = try PageReader.Connection(port: pages.port)
-            let half = try PageReader.Connection(port: pages.port)
+            let idle = try LoopbackConnection(port: pages.port)
+            let half = try LoopbackConnection(port: pages.port)
             half.write("GET / HTTP/1.1\r\nHo")
-            let answers = Running.Later {
+            let answers = Background {
                 try pages.type("let n = 0; for (let i = 0; i < 100000; i++) n++; n", on: "sample/shop", after: "0")
             }
-            #expect(Running.waits { (try? pages.get(Self.shop).text.contains("Running: ")) == true })
+            try eventually("the input to run") { (try? pages.get(Self.shop).text.contains("Running: ")) == true }
             running.terminate()
             let answer = try answers.value()
             #expect(answer.status == 200)
             #expect(answer.text.contains("100000"))
-            let result = running.wait()
+            let result = try running.wait()
             #expect(result.status == 0)
             #expect(result.output.hasSuffix("Server stopped.\n"))
             #expect(result.error == "")
-            #expect(idle.readToEnd() == "")
+            #expect(try idle.read() == "")
         }
 
         @Test("A terminal and a page continue the same work, one at a time")
         func terminal() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try remember("ann", shardlab)
             let (running, pages) = try start(shardlab)
             #expect(try pages.type("let a = 'of the page'", on: "sample/shop", after: "0").status == 200)
             let terminal = try shardlab.start(["run", "sample/shop", "--learner", "ann", "--script", "-"])
             terminal.type("let b = 'of the terminal'\n")
-            try #require(terminal.printed { $0.contains("let b = ") } != nil)
+            try eventually("the echo of the input") { terminal.output.contains("let b = ") }
             for answer in [try pages.get(Self.shop), try pages.type("a", on: "sample/shop", after: "1")] {
                 #expect(answer.status == 409)
                 #expect(answer.text.contains("sample/shop is open in a terminal (process "))
             }
-            terminal.closeInput()
-            #expect(terminal.wait().status == 0)
+            #expect(try terminal.finish().status == 0)
             let old = try pages.type("a", on: "sample/shop", after: "1")
             #expect(old.status == 409)
             #expect(old.version == "2")
@@ -70,40 +68,37 @@ extension CommandLineTests {
             _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", "--again")
             #expect(try pages.get(Self.shop).text.contains("of the terminal") == false)
             running.terminate()
-            #expect(running.wait().status == 0)
+            #expect(try running.wait().status == 0)
         }
 
         @Test("With --name alone, visitors do not become the user of this machine")
         func named() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try remember("ann", shardlab)
             let (running, pages) = try start(shardlab, "--name", "labs.example.org")
             #expect(try pages.get(Self.shop).status == 401)
             running.terminate()
-            #expect(running.wait().status == 0)
+            #expect(try running.wait().status == 0)
         }
 
         @Test("learners link uses the public URL, and a server whose data folder has gone does not end with success")
         func publicURL() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(try shardlab("serve", "--public-url", "example.org").status == 2)
             #expect(try shardlab("serve", "--name", "https://example.org/").error.contains("--public-url"))
             let (running, pages) = try start(shardlab, "--public-url", "https://example.org/labs")
             #expect(try pages.get("/labs/health").status == 200)
             #expect(try shardlab("learners", "link", "--instructor").output.hasPrefix("https://example.org/labs/me/"))
-            try FileManager.default.removeItem(at: shardlab.folder.appending(path: "data/shardlab"))
+            try shardlab.folder.remove("data/shardlab")
             #expect(try pages.get("/labs/health").status == 503)
             running.terminate()
-            let result = running.wait()
+            let result = try running.wait()
             #expect(result.status == 2 && result.error.contains("progress.sqlite was moved or deleted"))
         }
 
         @Test("A port in use: one that was named is an error, the usual one gives way to another")
         func portInUse() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let (first, pages) = try start(shardlab)
             let second = try shardlab("serve", "--port", "\(pages.port)")
             #expect(second.status == 2)
@@ -112,43 +107,47 @@ extension CommandLineTests {
                     == "shardlab: Port \(pages.port) is already in use. Choose another with --port, or use --port 0 for any free port.\n"
             )
             // Whether it is taken here or was before does not matter.
-            let usual = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
-            defer { close(usual) }
-            _ = PageReader.Connection.call(bind, usual, 8_137)
-            listen(usual, 1)
+            let usual = try shardlab.start(["serve", "--port", "8137"])
+            defer { usual.terminate() }
+            try usual.greeting()
             let third = try shardlab.start(["serve"])
-            let greeting = try #require(third.printed { $0.contains("Ctrl-C") })
+            let greeting = try third.greeting()
             #expect(try #require(PageReader(greeting: greeting)).get("/").status == 200)
             #expect(!greeting.contains(":8137/"))
             for server in [first, third] {
                 server.terminate()
-                #expect(server.wait().status == 0)
+                #expect(try server.wait().status == 0)
             }
         }
 
-        @Test("Addresses of other machines, and ports that need rights")
+        @Test("Refuses an address that this machine does not have")
         func notAllowed() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let address = try shardlab("serve", "--host", "203.0.113.7")
             #expect(address.status == 2)
             #expect(
                 address.error
                     == "shardlab: Cannot listen on 203.0.113.7: it is not an address of this machine. Use --host 0.0.0.0 for all addresses.\n"
             )
+        }
+
+        @Test(
+            "Refuses a port that needs privileges", .requires("setpriv"),
+            .enabled("Only root can drop the capability, and some systems let anyone use port 81.") {
+                let first = try URL(filePath: "/proc/sys/net/ipv4").read("ip_unprivileged_port_start")
+                let probe = try TestProcess.run(["setpriv", "--bounding-set", "-net_bind_service", "true"])
+                return probe.status == 0 && Int(first.dropLast()) ?? 0 > 81
+            })
+        func privilegedPort() throws {
+            let shardlab = try Shardlab()
             let port = try run("exec setpriv --bounding-set -net_bind_service \"$0\" serve --port 81", in: shardlab)
-            guard port.error.hasPrefix("shardlab: ") else {
-                print("skipped: this right cannot be given up here: \(port.error)")
-                return
-            }
             #expect(port.status == 2)
             #expect(port.error == "shardlab: Permission denied for port 81. Choose a port above 1023 with --port.\n")
         }
 
-        @Test("Data folders that are of a newer version, read-only, or on a full disk")
+        @Test("Refuses a data folder that is read-only or on a full disk", .requires("unshare"), .needsMounts)
         func dataFolder() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             _ = try shardlab("run", "sample/shop", "--script", "-", "--data-dir", "old")
             for (command, message) in [
                 (
@@ -164,18 +163,19 @@ extension CommandLineTests {
                     "old/progress.sqlite ("
                 ),
             ] {
-                try FileManager.default.createDirectory(
-                    at: shardlab.folder.appending(path: "full"), withIntermediateDirectories: true)
+                try shardlab.folder.makeFolder("full")
                 let result = try run(
                     "exec unshare -m sh -c '(\(command)) || exit 99; exec \"$0\" serve --port 0 --data-dir old' \"$0\"",
                     in: shardlab)
-                guard result.status != 99, result.error.hasPrefix("shardlab: ") else {
-                    print("skipped: nothing can be mounted here: \(result.error)")
-                    continue
-                }
                 #expect(result.status == 2)
                 #expect(result.error.contains(message), "\(result.error)")
             }
+        }
+
+        @Test("Refuses a data folder of a newer version")
+        func newerDataFolder() throws {
+            let shardlab = try Shardlab()
+            _ = try shardlab("run", "sample/shop", "--script", "-", "--data-dir", "old")
             let file = shardlab.folder.appending(path: "old/progress.sqlite")
             try DatabaseQueue(path: file.path).write {
                 try $0.execute(sql: "INSERT INTO grdb_migrations VALUES ('of a later version')")
@@ -187,21 +187,12 @@ extension CommandLineTests {
                     "was written by a newer version of shardlab. Use that version, or another --data-dir.\n"))
         }
 
-        /// Runs a shell command, in which `$0` is the program; a server that starts is ended.
-        private func run(_ command: String, in shardlab: Shardlab) throws -> Shardlab.Result {
-            let process = Process()
-            process.executableURL = URL(filePath: "/bin/sh")
-            process.arguments = ["-c", command, Shardlab.binary.path]
-            process.currentDirectoryURL = shardlab.folder
-            process.environment = [
-                "XDG_DATA_HOME": shardlab.folder.appending(path: "data").path, "PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
-            ]
-            let running = try Running(process)
-            running.closeInput()
-            if running.printed(until: { $0.contains("Ctrl-C") || !process.isRunning })?.contains("Ctrl-C") == true {
-                running.terminate()
-            }
-            return running.wait()
+        /// Runs a shell script that is expected to fail; a server that starts anyway is stopped.
+        private func run(_ script: String, in shardlab: Shardlab) throws -> Shardlab.Result {
+            let running = try shardlab.startShell(script)
+            try running.greeting()
+            running.terminate()
+            return try running.finish()
         }
     }
 }

@@ -1,14 +1,11 @@
 import Foundation
 import LabEngine
+import TestSupport
 import Testing
 
 /// Runs the `shardlab` that was built with the tests, in a folder of its own.
 struct Shardlab {
-    struct Result {
-        var status: Int32
-        var output: String
-        var error: String
-    }
+    typealias Result = TestProcess.Result
 
     let folder: URL
 
@@ -19,23 +16,13 @@ struct Shardlab {
 
     /// Creates the folder with one lab, `sample/shop`.
     init() throws {
-        folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
-        let topic = folder.appending(path: "labs/sample")
-        try FileManager.default.createDirectory(at: topic, withIntermediateDirectories: true)
+        folder = try temporaryFolder()
         try write(Self.lab, to: "labs/sample/shop.md")
     }
 
-    func remove() {
-        try? FileManager.default.removeItem(at: folder)
-    }
+    func write(_ text: String, to name: String) throws { try folder.write(text, to: name) }
 
-    func write(_ text: String, to name: String) throws {
-        try Data(text.utf8).write(to: folder.appending(path: name))
-    }
-
-    func read(_ name: String) throws -> String {
-        String(decoding: try Data(contentsOf: folder.appending(path: name)), as: UTF8.self)
-    }
+    func read(_ name: String) throws -> String { try folder.read(name) }
 
     /// A verdict without the time at which the points were reached.
     static func untimed(_ output: String) -> String {
@@ -52,23 +39,27 @@ struct Shardlab {
             .replacing(/"lines":\d+/, with: "\"lines\":\(rows.count - 2)") + "\n"
     }
 
+    var environment: [String: String] {
+        let path = ProcessInfo.processInfo.environment["PATH", default: "/usr/bin:/bin"]
+        return ["XDG_DATA_HOME": folder.appending(path: "data").path, "PATH": path, "HOME": folder.path]
+    }
+
     /// Starts a call without waiting for its end.
-    func start(_ arguments: [String]) throws -> Running {
-        let process = Process()
-        process.executableURL = Self.binary
-        process.arguments = arguments
-        process.currentDirectoryURL = folder
-        process.environment = [
-            "XDG_DATA_HOME": folder.appending(path: "data").path, "PATH": "/usr/bin:/bin", "HOME": folder.path,
-        ]
-        return try Running(process)
+    func start(_ arguments: [String]) throws -> TestProcess {
+        try TestProcess([Self.binary.path] + arguments, in: folder, environment: environment)
+    }
+
+    /// Starts a shell script in which `$0` is the program.
+    func startShell(_ script: String, _ arguments: [String] = []) throws -> TestProcess {
+        try TestProcess(["sh", "-c", script, Self.binary.path] + arguments, in: folder, environment: environment)
+    }
+
+    func callAsFunction(_ arguments: [String], input: String = "") throws -> Result {
+        try start(arguments).finish(input: input)
     }
 
     func callAsFunction(_ arguments: String..., input: String = "") throws -> Result {
-        let running = try start(arguments)
-        running.type(input)
-        running.closeInput()
-        return running.wait()
+        try self(arguments, input: input)
     }
 
     static let lab = """
@@ -108,4 +99,22 @@ struct Shardlab {
         db.items.insertMany([{ _id: 1 }, { _id: 2 }])
         ```
         """
+}
+
+extension TestProcess {
+    /// What `shardlab serve` has printed once it listens, or has failed to.
+    @discardableResult
+    func greeting() throws -> String {
+        try eventually("the server to start") { output.contains("Ctrl-C") || !isRunning }
+        return output
+    }
+}
+
+extension Trait where Self == ConditionTrait {
+    /// Mounting needs root, which a test run need not have, so this skips in CI too.
+    static var needsMounts: Self {
+        .enabled("Only root can mount a file system.") {
+            try TestProcess.run(["unshare", "-m", "mount", "-t", "tmpfs", "tmpfs", temporaryFolder().path]).status == 0
+        }
+    }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import SystemIO
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -25,7 +26,6 @@ extension CommandLineTests {
         @Test("Work that began before a pack was updated continues in its edition, and is collected and verified")
         func updating() throws {
             let shardlab = try project()
-            defer { shardlab.remove() }
             #expect(try shardlab("pack", "project", "-o", "out/v1.labs").status == 0)
             #expect(try shardlab("add", "out/v1.labs").output.hasPrefix("Added the pack sample, with 1 lab.\n"))
             _ = try play(shardlab, "Ann", Self.one + ":check\n")
@@ -54,7 +54,6 @@ extension CommandLineTests {
         @Test("A pack of format 1 is installed, and one with lint errors changes nothing")
         func adding() throws {
             let shardlab = try project()
-            defer { shardlab.remove() }
             let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Packs/format-1.labs")
                 .path
             let added = try shardlab("add", fixture, "--data-dir", "class")
@@ -76,15 +75,14 @@ extension CommandLineTests {
         @Test("The server's workers and the suggested commands get --labs, and add warns of hidden labs")
         func labsOption() throws {
             let shardlab = try project()
-            defer { shardlab.remove() }
             let run = try shardlab("run", "sample/shop", "--labs", "project", "--script", "-")
             #expect(run.output.contains("Resume with: shardlab run sample/shop --labs project\n"))
             let server = try shardlab.start(["serve", "--port", "0", "--workers", "1", "--labs", "project"])
             defer {
                 server.terminate()
-                _ = server.wait()
+                _ = try? server.wait()
             }
-            let greeting = try #require(server.printed { $0.contains("Ctrl-C") })
+            let greeting = try server.greeting()
             let pages = try #require(PageReader(greeting: greeting))
             #expect(try pages.get("/labs/sample/shop").text.contains("Insert one item."))
 

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -9,7 +10,6 @@ extension CommandLineTests {
         @Test("What one process recorded another replays; verify's JSON is the same from call to call")
         func submitted() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let run = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: ":hint\n" + solved)
             #expect(run.status == 0)
             let submit = try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "ann.jsonl")
@@ -39,7 +39,6 @@ extension CommandLineTests {
         @Test("A run continues where it stopped, and a script with a failed check exits with 1")
         func resumed() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: ":check\n").status == 1)
             let second = try shardlab("run", "sample/shop", "--script", "-", input: solved)
             #expect(second.status == 0)
@@ -57,50 +56,39 @@ extension CommandLineTests {
         @Test("The call to come back with works in a shell, whatever the learner and the folder are called")
         func comeBack() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let names = ["--learner", "Ada O'Neil", "--data-dir", "my $data"]
-            let running = try shardlab.start(["run", "sample/shop", "--script", "-"] + names)
-            running.type("db.items.insertOne({ _id: 1 })\n")
-            running.closeInput()
-            let call = try #require(running.wait().output.split(separator: "Resume with: ").last)
-            let process = Process()
-            process.executableURL = URL(filePath: "/bin/sh")
-            process.arguments = ["-c", call.trimmingCharacters(in: .newlines) + " --script -"]
-            process.currentDirectoryURL = shardlab.folder
-            process.environment = ["PATH": Shardlab.binary.deletingLastPathComponent().path]
-            let next = try Running(process)
-            next.closeInput()
-            let result = next.wait()
+            let first = try shardlab(
+                ["run", "sample/shop", "--script", "-"] + names, input: "db.items.insertOne({ _id: 1 })\n")
+            let call = try #require(first.output.split(separator: "Resume with: ").last)
+            let result = try TestProcess.run(
+                ["sh", "-c", call.trimmingCharacters(in: .newlines) + " --script -"], in: shardlab.folder,
+                environment: ["PATH": Shardlab.binary.deletingLastPathComponent().path])
             #expect(result.output.contains("Resumed in step 1: 0 of 4 points."), "\(call)\(result.error)")
         }
 
         @Test("A second run on the same attempt is refused")
         func taken() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let first = try shardlab.start(["run", "sample/shop", "--script", "-"])
-            #expect(Running.waits { shardlab.hasOpenAttempt })
+            try eventually("the attempt's lock file") { shardlab.hasOpenAttempt }
             let second = try shardlab("run", "sample/shop", "--script", "-", input: solved)
             #expect(second.status == 2)
             #expect(second.error.hasPrefix("shardlab: sample/shop is already open in another run (process "))
-            first.closeInput()
-            #expect(first.wait().status == 0)
+            #expect(try first.finish().status == 0)
             #expect(try shardlab("run", "sample/shop", "--script", "-", input: solved).status == 0)
         }
 
         @Test("A learner with an open run is not forgotten; once it has ended, nothing of the learner is left")
         func forgotten() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let open = try shardlab.start(["run", "sample/shop", "--learner", "ann", "--script", "-"])
-            #expect(Running.waits { shardlab.hasOpenAttempt })
+            try eventually("the attempt's lock file") { shardlab.hasOpenAttempt }
             let refused = try shardlab("learners", "forget", "ann")
             #expect(refused.status == 2)
             #expect(refused.error.hasPrefix("shardlab: ann has sample/shop open in another run (process "))
             #expect(refused.error.hasSuffix("nothing was deleted. End that run with :quit, then try again.\n"))
             open.type(solved)
-            open.closeInput()
-            #expect(open.wait().status == 0)
+            #expect(try open.finish().status == 0)
             #expect(try shardlab("progress", "--plain").output.contains("learner ann"))
             #expect(try shardlab("learners", "forget", "ann").status == 0)
             #expect(!shardlab.hasOpenAttempt)
@@ -112,9 +100,6 @@ extension CommandLineTests {
         @Test("A damaged progress file is named and left as it is")
         func damaged() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
-            try FileManager.default.createDirectory(
-                at: shardlab.folder.appending(path: "d"), withIntermediateDirectories: true)
             try shardlab.write(String(repeating: "noise\n", count: 1000), to: "d/progress.sqlite")
             let run = try shardlab("run", "sample/shop", "--script", "-", "--data-dir", "d", input: solved)
             #expect(run.status == 2)

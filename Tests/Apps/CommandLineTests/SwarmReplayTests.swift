@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -15,7 +16,6 @@ extension CommandLineTests {
         @Test("Two processes, one seed, one trace hash; another seed has another")
         func trace() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let first = try line("3", shardlab)
             #expect(try line("3", shardlab) == first)
             let hashes = try [first, line("4", shardlab)].map { $0.split(separator: " ").last }
@@ -25,18 +25,13 @@ extension CommandLineTests {
         @Test("A seed that fails says how to replay it, with what was planted and left out, and the replay fails too")
         func replay() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let options = ["--plant", "doubleRetry", "--without", "moveUnderFaults"]
-            let running = try shardlab.start(["bench", "swarm", "--seeds", "1000"] + options)
-            running.closeInput()
-            let found = running.wait()
+            let found = try shardlab(["bench", "swarm", "--seeds", "1000"] + options)
             #expect(found.status == 1)
             let replay = try #require(found.error.split(separator: "Replay it with: ").last).trimmingCharacters(
                 in: .whitespacesAndNewlines)
             #expect(replay.hasSuffix(" --plant doubleRetry --without moveUnderFaults"))
-            let again = try shardlab.start(replay.split(separator: " ").dropFirst().map(String.init))
-            again.closeInput()
-            let result = again.wait()
+            let result = try shardlab(replay.split(separator: " ").dropFirst().map(String.init))
             #expect(result.status == 1)
             #expect(result.output.contains("failed; replay: \(replay)\n"))
         }
@@ -44,7 +39,6 @@ extension CommandLineTests {
         @Test("A part or a plant that there is not is named")
         func unknown() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let result = try shardlab("bench", "swarm", "--seed", "1", "--without", "kil")
             #expect(result.status == 2)
             #expect(

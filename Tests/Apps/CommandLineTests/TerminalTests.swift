@@ -1,19 +1,19 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
     @Suite("At a terminal") struct TerminalTests {
         private func withTerminal(columns: UInt16 = 80, _ body: (Terminal) throws -> Void) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             let terminal = try Terminal(shardlab, "run", "sample/shop", "--learner", "ann", columns: columns)
-            try #require(terminal.shows("shop> "))
+            try terminal.wait(for: "shop> ")
             try body(terminal)
             terminal.type("\u{3}")
-            #expect(terminal.shows("^C"))
+            try terminal.wait(for: "^C")
             terminal.type("exit\r")
-            #expect(terminal.status() == 0)
-            #expect(terminal.shows("Resume with: shardlab run sample/shop"))
+            #expect(try terminal.status() == 0)
+            try terminal.wait(for: "Resume with: shardlab run sample/shop")
         }
 
         @Test("An input of several lines comes back from history with its line ends")
@@ -22,9 +22,9 @@ extension CommandLineTests {
                 for line in ["if (true) {", "const q = 40 // a note", "print(q + 2)", "}"] {
                     terminal.type(line + "\r")
                 }
-                #expect(terminal.shows("\n42\n"), "\(terminal.text)")
+                try terminal.wait(for: "\n42\n")
                 terminal.type("\u{1B}[A\r")
-                #expect(terminal.shows("\n42\n", times: 2), "\(terminal.text)")
+                try terminal.wait(for: "\n42\n", times: 2)
             }
         }
 
@@ -32,7 +32,7 @@ extension CommandLineTests {
         func paste() throws {
             try withTerminal { terminal in
                 terminal.type("db.items\r  .find({ a: 1 })\r  .toArray().length + 41\r")
-                #expect(terminal.shows("\n41\n"), "\(terminal.text)")
+                try terminal.wait(for: "\n41\n")
             }
         }
 
@@ -40,11 +40,11 @@ extension CommandLineTests {
         func tabs() throws {
             try withTerminal { terminal in
                 terminal.type("const\tword = JSON.stringify('al\tx'); word\r")
-                #expect(terminal.shows("\n\"al\\tx\"\n"), "\(terminal.text)")
+                try terminal.wait(for: "\n\"al\\tx\"\n")
                 terminal.type("\u{1B}[200~JSON.stringify('al\t\u{1B}[201~')\r")
-                #expect(terminal.shows("\n\"al\\t\"\n"), "\(terminal.text)")
+                try terminal.wait(for: "\n\"al\\t\"\n")
                 terminal.type("db.items.countDoc\t")
-                #expect(terminal.shows("db.items.countDocuments"), "\(terminal.text)")
+                try terminal.wait(for: "db.items.countDocuments")
             }
         }
 
@@ -53,20 +53,19 @@ extension CommandLineTests {
             try withTerminal { terminal in
                 let (left, right, delete, pageUp) = ("\u{1B}[1;5D", "\u{1B}[1;5C", "\u{1B}[3;5~", "\u{1B}[5~")
                 terminal.type("'one.twö.three'\(left)\(left)<\(right)>\(delete)\(pageUp)\r")
-                #expect(terminal.shows("\none.<twö>\n"), "\(terminal.text)")
+                try terminal.wait(for: "\none.<twö>\n")
             }
         }
 
         @Test("History belongs to one learner, and is deleted with the learner")
         func privateHistory() throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             func screen(of learner: String, typing keys: String) throws -> String {
                 let terminal = try Terminal(shardlab, "run", "sample/shop", "--learner", learner)
-                try #require(terminal.shows("shop> "))
+                try terminal.wait(for: "shop> ")
                 terminal.type("\(keys)\r\u{4}")
-                try #require(terminal.shows("You are in step 1"), "\(terminal.text)")
-                #expect(terminal.status() == 0)
+                try terminal.wait(for: "You are in step 1")
+                #expect(try terminal.status() == 0)
                 return terminal.text
             }
             let up = "\u{1B}[A"
@@ -83,11 +82,11 @@ extension CommandLineTests {
         func open() throws {
             try withTerminal { terminal in
                 terminal.type("[40 + 2,\r")
-                #expect(terminal.shows("... "))
+                try terminal.wait(for: "... ")
                 terminal.type(":quit\r")
-                #expect(terminal.shows("The input is incomplete. Press Ctrl-C to discard it."))
+                try terminal.wait(for: "The input is incomplete. Press Ctrl-C to discard it.")
                 terminal.type("1]\r")
-                #expect(terminal.shows("[ 42, 1 ]"), "\(terminal.text)")
+                try terminal.wait(for: "[ 42, 1 ]")
             }
         }
 
@@ -95,11 +94,11 @@ extension CommandLineTests {
         func stop() throws {
             try withTerminal { terminal in
                 terminal.type("db.items.insertOne({ _id: 1 }); for (;;) db.items.countDocuments()\r")
-                #expect(terminal.shows("working, "))
+                try terminal.wait(for: "working, ")
                 terminal.type("\u{3}")
-                #expect(terminal.shows("Interrupted. Nothing was changed."), "\(terminal.text)")
+                try terminal.wait(for: "Interrupted. Nothing was changed.")
                 terminal.type("db.items.countDocuments() + 40\r")
-                #expect(terminal.shows("\n40\n"), "\(terminal.text)")
+                try terminal.wait(for: "\n40\n")
             }
         }
 
@@ -107,9 +106,9 @@ extension CommandLineTests {
         func shownCommands() throws {
             try withTerminal { terminal in
                 terminal.type(":fill 1 41\r:1\r")
-                #expect(terminal.shows("insertedId: 41"), "\(terminal.text)")
+                try terminal.wait(for: "insertedId: 41")
                 terminal.type("\u{1B}[A")
-                #expect(terminal.shows("shop> db.items.insertOne({ _id: 41 })"), "\(terminal.text)")
+                try terminal.wait(for: "shop> db.items.insertOne({ _id: 41 })")
             }
         }
 
@@ -117,7 +116,7 @@ extension CommandLineTests {
         func narrow() throws {
             try withTerminal(columns: 30) { terminal in
                 terminal.type(":help\rhelp(\"sh.addShard\")\rdb.nobody.findAnything()\r:nonsense\r")
-                #expect(terminal.shows("Unknown command \":nonsense\""))
+                try terminal.wait(for: "Unknown command \":nonsense\"")
                 let rows = terminal.text.split(separator: "\n").filter {
                     !$0.contains("> ") && !$0.contains("shardlab ")
                 }
@@ -129,12 +128,12 @@ extension CommandLineTests {
         func width() throws {
             try withTerminal(columns: 40) { terminal in
                 terminal.type("'a line that")
-                #expect(terminal.shows("'a line that"))
+                try terminal.wait(for: "'a line that")
                 terminal.resize(columns: 120)
                 terminal.type(" is longer than forty columns'\r")
-                #expect(terminal.shows("\na line that is longer than forty columns\n"), "\(terminal.text)")
+                try terminal.wait(for: "\na line that is longer than forty columns\n")
                 terminal.type(":replication\r")
-                #expect(terminal.shows("0 s  shard-01-a"), "\(terminal.text)")
+                try terminal.wait(for: "0 s  shard-01-a")
             }
         }
     }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension CommandLineTests {
@@ -9,15 +10,11 @@ extension CommandLineTests {
             let file = Recording.url(name, in: "Transcripts")
             var transcript = try Transcript(try Recording.read(file))
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             for lab in transcript.labs { try shardlab.copyLabs(lab) }
             try #require(!transcript.calls.isEmpty)
             var holds = true
             for (index, call) in transcript.calls.enumerated() {
-                let running = try shardlab.start(call.arguments)
-                running.type(call.input)
-                running.closeInput()
-                let result = running.wait()
+                let result = try shardlab(call.arguments, input: call.input)
                 #expect(result.status == call.status, "\(call.written[0])\n\(result.error)")
                 holds = holds && result.status == call.status
                 let seen = Transcript.lines(result, in: shardlab.folder.path)
@@ -29,10 +26,10 @@ extension CommandLineTests {
                 let isClean = (result.output + result.error).unicodeScalars.allSatisfy(Self.isHarmless)
                 #expect(isClean, "\(call.written[0]) writes control characters")
                 holds = holds && isClean
-                if !Recording.isOn { expect(seen, call) }
+                if !Golden.isRecording { expect(seen, call) }
                 transcript.calls[index].recorded = seen
             }
-            if Recording.isOn, holds { try Data(transcript.text.utf8).write(to: file) }
+            if Golden.isRecording, holds { try Data(transcript.text.utf8).write(to: file) }
         }
 
         @Test("There are transcripts")

@@ -1,12 +1,12 @@
 import Foundation
 import GRDB
+import TestSupport
 import Testing
 
 @Suite struct VersionTests {
     @Test("`version` reports the formats that the program really writes")
     func matchesWhatIsWritten() throws {
         let shardlab = try Shardlab()
-        defer { shardlab.remove() }
         let report = try #require(
             try JSONSerialization.jsonObject(with: Data(shardlab("version", "--json").output.utf8)) as? [String: Any])
         #expect(try shardlab("--version").output == "\(try #require(report["version"] as? String))\n")

@@ -14,7 +14,6 @@ extension CommandLineTests {
         @Test("A wrong answer fails at the checks that it names, and is told why", arguments: labs)
         func wrongAnswers(lab id: String) throws {
             let shardlab = try Shardlab()
-            defer { shardlab.remove() }
             try shardlab.copyLabs("labs")
             let (script, wrongs) = try Self.script(of: id)
             let result = try shardlab("run", id, "--seed", "\(Self.seed)", "--script", "-", input: script)
@@ -35,8 +34,7 @@ extension CommandLineTests {
             }
             #expect(!told.isEmpty)
             let file = Recording.url(id.replacingOccurrences(of: "/", with: "."), in: "WrongAnswers")
-            if Recording.isOn, isRight { try Data(told.joined(separator: "\n").utf8).write(to: file) }
-            try compare(told, file)
+            if isRight { try Golden.expect(told.joined(separator: "\n"), in: file) }
         }
 
         static var labs: [String] {
@@ -90,14 +88,6 @@ extension CommandLineTests {
 
         private static func held(_ titles: [String], in lines: [String]) -> Set<String> {
             Set(titles.filter { title in lines.contains { $0.contains("[x] \(title)") } })
-        }
-
-        private func compare(_ told: [String], _ file: URL) throws {
-            let expected = try Recording.read(file).split(separator: "\n", omittingEmptySubsequences: false).map(
-                String.init)
-            let pair = zip(told, expected).first { $0 != $1 }
-            #expect(pair == nil, "is: \(pair?.0 ?? "")\nwas: \(pair?.1 ?? "")")
-            #expect(told.count == expected.count)
         }
     }
 }

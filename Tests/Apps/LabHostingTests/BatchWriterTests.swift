@@ -1,6 +1,7 @@
 import Dispatch
 import Storage
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import LabHosting
@@ -10,15 +11,17 @@ import Testing
     func unreachable() async {
         let error = ProgressError.unreachable(store: "db", detail: "down", outcome: .inputUnconfirmed)
         let sent = Mutex<[Int]>([])
+        let queued = DispatchGroup()
+        queued.enter()
         let writer = BatchWriter<Int> { items in
             sent.withLock { $0 += items }
             // The others arrive meanwhile, and share the next transaction.
-            _ = DispatchSemaphore(value: 0).wait(timeout: .now() + .milliseconds(100))
+            _ = queued.wait(timeout: .now() + .seconds(testTimeoutSeconds))
             return .failure(error)
         }
-        await withTaskGroup(of: Void.self) { group in
-            for item in 0..<20 { group.addTask { #expect(await writer.save(item) == error) } }
-        }
+        let saves = (0..<20).map { item in Task.immediate { await writer.save(item) } }
+        queued.leave()
+        for save in saves { #expect(await save.value == error) }
         #expect(sent.withLock { $0.sorted() } == Array(0..<20))
     }
 }

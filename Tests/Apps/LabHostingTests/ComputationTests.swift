@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabShell
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import LabHosting
@@ -23,12 +24,6 @@ struct ComputationTests {
         }
     }
 
-    /// It counts polls instead of time, because other tests can occupy all threads for minutes.
-    private func wait(until condition: () -> Bool) async throws {
-        for _ in 0..<30_000 where !condition() { try await Task.sleep(for: .milliseconds(2)) }
-        try #require(condition())
-    }
-
     /// `used` is a share of the budget.
     private func computations(used: @escaping @Sendable () -> Double = { 0 }) -> Computations {
         var memory = MemoryBudget(bytes: 1_000)
@@ -40,7 +35,7 @@ struct ComputationTests {
     func tabs() async throws {
         let (computations, work) = (computations(), Work())
         let tabs = (1...10).map { _ in Task.immediate { await computations.run(.repeatable, for: "ann", work.run) } }
-        try await wait { work.started.load(ordering: .relaxed) >= 2 }
+        try await eventually("the computations to start") { work.started.load(ordering: .relaxed) >= 2 }
         // Jobs start in turn, so further ones of Ann would start before Bob's last.
         for _ in 1...3 { #expect(try await computations.run(.repeatable, for: "bob") { .success(2) }.get() == 2) }
         #expect(work.started.load(ordering: .relaxed) == 2)
@@ -53,7 +48,7 @@ struct ComputationTests {
         let work = Work()
         let computations = computations { 0.6 * Double(work.running.load(ordering: .relaxed)) }
         let tasks = ["ann", "bob"].map { owner in Task { await computations.run(.repeatable, for: owner, work.run) } }
-        try await wait { work.started.load(ordering: .relaxed) >= 3 }
+        try await eventually("the computations to start") { work.started.load(ordering: .relaxed) >= 3 }
         work.isReleased.store(true, ordering: .relaxed)
         for task in tasks { #expect(try await task.value.get(), "The result of an interrupted run was delivered.") }
     }
@@ -72,7 +67,6 @@ struct ComputationTests {
     @Test("Stop ends a running input and its duplicate, and nothing of it is kept")
     func stop() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let before = try await attempt.run("1", after: 0)
         let line = "db.items.insertOne({}); while (true) sh.getBalancerState(), db.items.find().toArray()"
@@ -89,7 +83,7 @@ struct ComputationTests {
         let (computations, work) = (computations(), Work())
         let input = PendingInput(text: "", version: PageVersion(number: 0))
         let task = Task { await computations.run(.input(input), for: "ann") { StopRequest().watch(work.run) } }
-        try await wait { work.started.load(ordering: .relaxed) == 1 }
+        try await eventually("the computations to start") { work.started.load(ordering: .relaxed) == 1 }
         input.isStopRequested.store(true, ordering: .sequentiallyConsistent)
         computations.stopRequestedInputs()
         if case .failure(.stopped) = await task.value {} else { Issue.record("It was not stopped.") }

@@ -5,14 +5,15 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import Storage
+import TestSupport
 import Testing
 
 @Suite("Data files on a server")
 struct DataFileTests {
     @Test("A changed file gives a new edition, and a deleted one is taken from the store")
     func changes() throws {
-        let shop = try Shop(text: Shop.text.replacing("database:", with: "data: [{ file: a.csv, into: a }]\ndatabase:"))
-        defer { shop.remove() }
+        let shop = try Shop(
+            text: SampleLab.shop.replacing("database:", with: "data: [{ file: a.csv, into: a }]\ndatabase:"))
         let file = shop.folder.appending(path: "labs/sample/a.csv")
         let library = LabSearchPath(from: shop.folder)
         let labs = LabProvider(library, store: shop.store)

@@ -12,7 +12,6 @@ struct ExternalTests {
     @Test("They are stored, shown as one entry, and do not make a page stale")
     func stored() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt: HostedAttempt = shop.host().attempt(Shop.key())
         #expect(try await attempt.submit([.open(1, application: ""), Self.insert(1)]).replies.count == 1)
         #expect(try await attempt.view().live.currentVerdicts.map(\.holds) == [true])
@@ -26,7 +25,6 @@ struct ExternalTests {
     @Test("While the page shows a copy, they reach the copy")
     func copy() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt: HostedAttempt = shop.host().attempt(Shop.key())
         _ = try await attempt.setTrial(true)
         #expect(try await attempt.submit([.open(1, application: ""), Self.insert(1)]).connections == [1])

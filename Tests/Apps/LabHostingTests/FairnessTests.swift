@@ -1,6 +1,7 @@
 import Dispatch
 import LabHosting
 import Synchronization
+import TestSupport
 import Testing
 
 @Suite("A learner whose command takes long")
@@ -12,7 +13,7 @@ struct FairnessTests {
 
         func run() {
             beginning.yield()
-            #expect(others.wait(timeout: .now() + 60) == .success, "Nobody else was served.")
+            #expect(others.wait(timeout: .now() + .seconds(testTimeoutSeconds)) == .success, "Nobody else was served.")
         }
 
         func hasBegun() async {
@@ -35,7 +36,6 @@ struct FairnessTests {
     @Test("Pages and short commands of others are answered meanwhile")
     func attempts() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let work = LongWork()
         let inputs = FairPool(width: 1)
         let host = shop.host(inputs: inputs)
@@ -50,7 +50,7 @@ struct FairnessTests {
 
     @Test("An owner with many waiting jobs gets one turn like everybody else")
     func turns() async {
-        let pool = FairPool(width: 1, timeSlice: .seconds(60))
+        let pool = FairPool(width: 1, timeSlice: .seconds(testTimeoutSeconds))
         let work = LongWork()
         let order = Order()
         async let first: Void = pool.run(for: "cai") { work.run() }

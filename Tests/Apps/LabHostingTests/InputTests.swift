@@ -12,7 +12,6 @@ struct InputTests {
     @Test("Of several inputs from one page one is taken; the others get the attempt as it is then")
     func oneAtATime() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let taken = await withTaskGroup(of: Bool.self) { group in
             for number in 1...8 {
@@ -37,7 +36,6 @@ struct InputTests {
     @Test("The same input from the same page is handled once")
     func once() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         try await withThrowingTaskGroup(of: Void.self) { group in
             for _ in 1...8 {
@@ -51,7 +49,6 @@ struct InputTests {
     @Test("A form with blanks and a command may arrive again at any time")
     func formTwice() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let form = [TypedInput(blank: 1, "7"), TypedInput(.runShown(1))]
         let page = try await attempt.view().live.pageVersion
@@ -69,7 +66,6 @@ struct InputTests {
     @Test("A command does not run with the old value of a refused blank, however often its form arrives")
     func refusedBlank() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let page = try await attempt.submit([TypedInput(blank: 1, "7")], version: PageVersion(number: 0)).pageVersion
         for _ in 1...2 {
@@ -83,7 +79,6 @@ struct InputTests {
         .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func full() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let before = try await attempt.run("db.items.insertOne({ _id: 1 })", after: 0)
         let long = "db.items.insertOne({ _id: 2, text: '\(String(repeating: "x", count: 40_000))' })"
@@ -103,7 +98,6 @@ struct InputTests {
     @Test("A line that cannot be stored keeps out none of those that are stored with it")
     func shared() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let host = shop.host()
         let attempts = ["ann", "bob", "cai", "dan"].map { host.attempt(Shop.key($0)) }
         for attempt in attempts { try await attempt.run("1", after: 0) }
@@ -131,7 +125,6 @@ struct InputTests {
     @Test("What another program has done since is there, even if it was not noticed before the input")
     func elsewhere() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let (first, second) = (shop.host(), shop.host())
         try await first.attempt(Shop.key()).run("let a = 1", after: 0)
         try await second.attempt(Shop.key()).run("let b = 2", after: 1)
@@ -147,7 +140,6 @@ struct InputTests {
     @Test("A page of an earlier attempt on the lab is old, whatever its number")
     func begunAgain() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let page = try await attempt.view().live.pageVersion
         let live = try await attempt.startOver()
@@ -160,7 +152,6 @@ struct InputTests {
     @Test("A command for the copy of the sandbox never reaches the sandbox itself")
     func copy() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         let page = try await attempt.setTrial(true).pageVersion
         let insertion = [TypedInput(.command("db.items.insertOne({ _id: 1 })"))]
@@ -182,7 +173,6 @@ struct InputTests {
     @Test("An input that is too long is refused and not shown as an answer")
     func tooLong() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key())
         do {
             try await attempt.run(String(repeating: "1", count: 70_000), after: 0)

@@ -12,7 +12,6 @@ struct MemoryTests {
         arguments: [Mode.lab, .demo])
     func dropped(mode: Mode) async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let attempt = shop.host().attempt(Shop.key(mode: mode))
         try await attempt.run("db.items.insertOne({ _id: 1 })", after: 0)
         let before = try await attempt.run("wait('1m')", after: 1)
@@ -26,7 +25,6 @@ struct MemoryTests {
     @Test("Attempts are evicted until the process is within its budget, and the work of all is there")
     func budget() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let host = shop.host()
         for number in 1...12 {
             try await host.attempt(Shop.key("learner \(number)")).run(
@@ -45,7 +43,6 @@ struct MemoryTests {
     @Test("Large attempts go before the small ones that are in use, and the latest large one stays")
     func order() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let host = shop.host()
         let attempts = ["ann", "bob", "cai"].map { host.attempt(Shop.key($0)) }
         for (attempt, bytes) in zip(attempts, [0, 500 << 20, 200 << 20]) {
@@ -60,7 +57,6 @@ struct MemoryTests {
     @Test("Requests for labs that do not exist are forgotten")
     func unknown() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let host = shop.host()
         let kept = host.attempt(Shop.key())
         try await kept.run("1", after: 0)

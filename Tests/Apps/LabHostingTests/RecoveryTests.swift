@@ -14,7 +14,6 @@ struct RecoveryTests {
     @Test("The copy of a sandbox is there, and a repeated input runs once", arguments: [Mode.lab, .demo])
     func copy(mode: Mode) async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         func elsewhere() -> HostedAttempt { shop.host().attempt(Shop.key(mode: mode)) }
         try await elsewhere().run("const a = 1", after: 0)
         let page = try await elsewhere().setTrial(true).pageVersion
@@ -34,7 +33,6 @@ struct RecoveryTests {
     @Test("A process notices that a demonstration has continued elsewhere, or has expired")
     func outdated() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let (first, second) = (shop.host().attempt(Shop.key(mode: .demo)), shop.host().attempt(Shop.key(mode: .demo)))
         try await first.run("1", after: 0)
         try await second.run("2", after: 1)
@@ -54,7 +52,6 @@ struct RecoveryTests {
     @Test("Starting over and resuming happen once when they are repeated", arguments: [true, false])
     func switching(hasVersion: Bool) async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         func elsewhere() -> HostedAttempt { shop.host().attempt(Shop.key()) }
         let page = try await elsewhere().run("1", after: 0).pageVersion
         var live = try await elsewhere().startOver(version: hasVersion ? page : nil, isRepeated: true)

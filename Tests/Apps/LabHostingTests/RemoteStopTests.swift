@@ -3,6 +3,7 @@ import LabEngine
 import SQLDatabase
 import Storage
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import LabHosting
@@ -18,7 +19,9 @@ struct RemoteStopTests {
             for _ in 1...Computations.maxPerLearner {
                 Task { await two.hosts[0].computations.run(.repeatable, for: "ann") { .success(self.block()) } }
             }
-            try await two.wait { started.load(ordering: .relaxed) == Computations.maxPerLearner }
+            try await eventually("the computations to start") {
+                started.load(ordering: .relaxed) == Computations.maxPerLearner
+            }
         }
 
         func end() { isOver.store(true, ordering: .relaxed) }
@@ -40,13 +43,13 @@ struct RemoteStopTests {
         let blockade = try await Blockade(two)
         defer { blockade.end() }
         let form = Task { try await two.a.run("'slow'", after: 1) }
-        try await two.wait { try await two.b.view().running == "'slow'" }
+        try await eventually("the announcement") { try await two.b.view().running == "'slow'" }
         #expect(try await two.b.stop(version: PageVersion(number: 0)) == nil, "An old page has stopped it.")
         #expect(try await two.b.stop(version: page) == "'slow'")
         #expect(try await two.b.view().running == nil)
 
         let again = Task { try await two.a.run("'slow'", after: 1) }
-        try await two.wait { try await two.b.view().running != nil }
+        try await eventually("the second announcement") { try await two.b.view().running != nil }
         blockade.end()
         #expect(await isStopped(form))
         #expect(try await again.value.exchanges.count == 2)
@@ -63,9 +66,11 @@ struct RemoteStopTests {
         two.a.slot.state.withLock { $0.pending.append(PendingInput(text: "", version: PageVersion(number: 9))) }
         let form = Task { try await two.a.run("'slow'", after: 1) }
         var waiting: PendingInput? { two.a.slot.state.withLock { $0.pending.dropFirst().first } }
-        try await two.wait { waiting?.startedAfter(StopSignal(token: "", version: 0)) == true }
+        try await eventually("the input to read the store") {
+            waiting?.startedAfter(StopSignal(token: "", version: 0)) == true
+        }
         #expect(try await two.b.stop(version: page) == nil)
-        try await two.wait { waiting == nil }
+        try await eventually("the input to stop") { waiting == nil }
         blockade.end()
         #expect(await isStopped(form))
     }
@@ -81,7 +86,6 @@ struct RemoteStopTests {
         try announce(version: 0)
         #expect(try await two.b.view().running == nil)
         try announce(version: 1)
-        try two.shop.store.write { try $0.execute(sql: "UPDATE running_input SET expires = expires + 3600") }
         #expect(try await two.b.view().running == "2")
         try two.shop.store.write { try $0.execute(sql: "UPDATE running_input SET expires = 1") }
         #expect(try await two.b.view().running == nil)

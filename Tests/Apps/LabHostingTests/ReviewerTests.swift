@@ -29,7 +29,6 @@ struct ReviewerTests {
     @Test("Stepping shows what the learner saw, without replaying from the start each time")
     func stepping() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let (saved, facts) = try await work(60, in: shop)
         let reviewer = reviewer(shop.store, in: shop.folder)
         for position in Array((0...60).reversed()) + Array(0...60) {
@@ -41,7 +40,6 @@ struct ReviewerTests {
     @Test("The cache is bounded", arguments: [(1 << 30, 4), (1, 1)])
     func bounded(maxBytes: Int, attempts: Int) async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let reviewer = reviewer(shop.store, in: shop.folder, maxBytes: maxBytes)
         for learner in ["a", "b", "c", "d", "e"] {
             let (saved, facts) = try await work(3, by: learner, in: shop)
@@ -53,9 +51,8 @@ struct ReviewerTests {
     @Test("An attempt keeps its edition when the lab has changed, and can be read while it is locked")
     func oldEdition() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let (saved, facts) = try await work(1, in: shop)
-        let changed = Shop.text.replacing("shards: 2", with: "shards: 3")
+        let changed = SampleLab.shop.replacing("shards: 2", with: "shards: 3")
         try changed.write(to: shop.folder.appending(path: "labs/sample/shop.md"), atomically: false, encoding: .utf8)
         let lock = try shop.store.lock(saved)
         defer { lock?.release() }
@@ -66,7 +63,6 @@ struct ReviewerTests {
     @Test("A journal that stops replaying is shown up to there")
     func damaged() async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let (saved, facts) = try await work(2, in: shop)
         let last = try #require(shop.store.lines(of: saved).last)
         var line = last
@@ -79,7 +75,6 @@ struct ReviewerTests {
     @Test("Work of a released version is shown with its points, and stays as it is", arguments: ["0.1.0", "0.2.0"])
     func released(version: String) async throws {
         let shop = try Shop()
-        defer { shop.remove() }
         let folder = shop.folder.appending(path: "released")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         try FileManager.default.copyItem(

@@ -1,5 +1,6 @@
 import BSON
 import LabFormat
+import TestSupport
 import Testing
 
 @testable import LabEngine
@@ -17,7 +18,8 @@ struct SharingTests {
     @Test("Large documents of a set-up are shared, and a learner's are not")
     func setup() throws {
         let insert = { (id: String) in "db.notes.insertOne({ _id: '\(id)', text: 'x'.repeat(2000) })" }
-        let text = Shop.text.replacing("## Fill it", with: "```shell setup\n\(insert("author"))\n```\n\n## Fill it")
+        let text = SampleLab.shop.replacing(
+            "## Fill it", with: "```shell setup\n\(insert("author"))\n```\n\n## Fill it")
         let lab = try #require(parseLab(text: text, path: "labs/sample/shop.md").lab)
         var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "ann"))
         _ = session.handle(.command(insert("learner")))

@@ -11,16 +11,13 @@ struct Shop {
     let folder: URL
     let store: ProgressStore
 
-    init(text: String = Shop.text) throws {
-        folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
-        store = try TestStore.open(folder: folder)
-        let topic = folder.appending(path: "labs/sample")
-        try FileManager.default.createDirectory(at: topic, withIntermediateDirectories: true)
-        try text.write(to: topic.appending(path: "shop.md"), atomically: false, encoding: .utf8)
-    }
-
-    func remove() {
-        try? FileManager.default.removeItem(at: folder)
+    init(text: String = SampleLab.shop) throws {
+        folder = try temporaryFolder()
+        var store = try TestStore.open(folder: folder)
+        store.signalLifetimes.runningSeconds = testTimeoutSeconds
+        store.signalLifetimes.stopSeconds = testTimeoutSeconds
+        self.store = store
+        try folder.write(text, to: "labs/sample/shop.md")
     }
 
     func host(inputs: FairPool = FairPool()) -> LabHost {
@@ -31,32 +28,6 @@ struct Shop {
     static func key(_ learner: String = "ann", lab: String = "sample/shop", mode: Mode = .lab) -> AttemptKey {
         AttemptKey(learner: learner, lab: lab, mode: mode)
     }
-
-    static let text = """
-        ---
-        title: The Shop
-        difficulty: beginner
-        minutes: 5
-        modes: [lab, demo]
-        sandbox: { shards: 2 }
-        database: shop
-        ---
-
-        ## Fill it
-
-        ```step
-        minutes: 5
-        points: 4
-        ```
-
-        ```shell
-        db.items.insertOne({ _id: {{1 | a number}} })
-        ```
-
-        ```check points=4 "An item"
-        db.items.countDocuments() == 1   // There is no item.
-        ```
-        """
 }
 
 extension HostedAttempt {

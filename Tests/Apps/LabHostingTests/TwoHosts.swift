@@ -1,5 +1,4 @@
 import LabHosting
-import Testing
 
 /// Two servers that share only the store.
 final class TwoHosts: Sendable {
@@ -14,22 +13,11 @@ final class TwoHosts: Sendable {
         (a, b) = (hosts[0].attempt(key), hosts[1].attempt(key))
     }
 
-    deinit { shop.remove() }
-
     var replayedInputs: Int { hosts.reduce(0) { $0 + $1.statistics.replayedInputs } }
 
     /// Sends the same form to both at once.
     func onBoth(_ form: @escaping @Sendable (HostedAttempt) async throws -> LiveAttempt) async throws -> [LiveAttempt] {
         let tasks = [a, b].map { attempt in Task { try await form(attempt) } }
         return [try await tasks[0].value, try await tasks[1].value]
-    }
-
-    /// It counts polls instead of time, because other tests can occupy all threads for minutes.
-    func wait(until condition: () async throws -> Bool) async throws {
-        for _ in 0..<6_000 {
-            if try await condition() { return }
-            try await Task.sleep(for: .milliseconds(20))
-        }
-        Issue.record("The condition never became true.")
     }
 }

@@ -3,6 +3,7 @@ import LabFormat
 import LabScenes
 import SQLDatabase
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabHosting
@@ -155,6 +156,6 @@ struct TwoServersTests {
         line.holdsLock = false
         #expect(try two.shop.store.append([line])[0] != nil)
         lock.release()
-        try await two.wait { (try? await two.b.run("2", after: 1)) != nil }
+        try await eventually("the other server to accept an input") { (try? await two.b.run("2", after: 1)) != nil }
     }
 }

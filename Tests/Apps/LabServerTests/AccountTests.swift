@@ -18,7 +18,6 @@ struct AccountTests {
         .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func signOut() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let kim = try await site.join("Kim")
         let home = try await site.get("/", headers: kim)
         let link = try #require(home.personalLink)
@@ -40,7 +39,6 @@ struct AccountTests {
     @Test("A session expires, unless it is used")
     func expiry() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let kim = try site.newMember("Kim", of: site.changeFirstClass())
         #expect(try await !site.isSignedIn(site.session(of: kim, age: 30 * Self.day)))
         let used = try site.session(of: kim, age: 29 * Self.day)
@@ -52,7 +50,6 @@ struct AccountTests {
     @Test("Signing out everywhere keeps the links, and replacing them keeps only this browser")
     func links() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let laptop = try await site.join("Kim")
         let first = try #require(await site.get("/account", headers: laptop).personalLink)
         var phone = try await site.get(first).cookie
@@ -76,7 +73,6 @@ struct AccountTests {
     @Test("A renamed learner keeps their work, and cannot take a classmate's name")
     func rename() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let (kim, _) = (try await site.join("Kmi"), try await site.join("Bo"))
         try await site.type("1 + 1", at: Self.shop, headers: kim)
         for (name, status) in [("bo", 409), (" ", 400), ("<i>Kim", 303)] {
@@ -89,7 +85,6 @@ struct AccountTests {
     @Test("Programs can use one token as the link and as the cookie, as in version 0.2.0")
     func oneToken() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let token = try #require(await site.join("Kim")["Cookie"]).suffix(22)
         #expect(try await site.isSignedIn(site.get("/me/\(token)").cookie))
         #expect(try await site.isSignedIn(["Cookie": "shardlab-8137=\(site.link(of: "Kim"))"]))
@@ -98,7 +93,6 @@ struct AccountTests {
     @Test("Without its database the server logs the cause, says one sentence, and reports that it is not healthy")
     func storageFailure() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let kim = try await site.join("Kim")
         #expect(try await site.get("/health").status == 200)
         site.remove()

@@ -14,7 +14,6 @@ struct ActionTests {
         arguments: [("lab", 403, "0"), ("challenge", 403, "0"), ("demo", 200, "1")])
     func demonstrate(mode: String, status: Int, version: String) async throws {
         let site = try Site()
-        defer { site.remove() }
         let answer = try await site.post("\(Self.shop)?mode=\(mode)", ["do": "demonstrate", "n": "0"])
         #expect(answer.status == status)
         #expect(answer.version == version)
@@ -25,7 +24,6 @@ struct ActionTests {
         arguments: ["answer", "reveal", "play", "fill"], [Int.min, -1, 0, 2, .max])
     func numbers(action: String, number: Int) async throws {
         let site = try Site()
-        defer { site.remove() }
         var fields = ["do": action, "number": "\(number)", "value": "1", "n": "0"]
         if action == "fill" { fields["blank-\(number)"] = "1" }
         #expect(try await site.post(Self.shop, fields).status == 200)
@@ -42,7 +40,6 @@ struct ActionTests {
         ])
     func copy(fields: [String: String]) async throws {
         let site = try Site()
-        defer { site.remove() }
         let version = try await site.post(Self.shop, ["do": "copy"]).version
         let answer = try await site.post(Self.shop, fields.merging(["n": version]) { $1 })
         #expect(answer.status == 409)
@@ -54,7 +51,6 @@ struct ActionTests {
     @Test("A space in a query may be written as + or as %20")
     func plus() async throws {
         let site = try Site()
-        defer { site.remove() }
         _ = try await site.post("\(Self.shop)?course=Group%20A", ["do": "line", "line": "let total = 1", "n": "0"])
         #expect(try await site.get("\(Self.shop)/complete?course=Group+A&line=1+%2B+tot").body == #"["total"]"#)
         #expect(try site.host.store.summaries().count == 1)

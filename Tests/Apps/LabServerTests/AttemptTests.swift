@@ -45,7 +45,6 @@ struct AttemptTests {
     @Test("A lab has one attempt, with or without its course", arguments: [("", "retail"), ("retail", "")])
     func oneAttempt(first: String, second: String) async throws {
         let site = try siteWithCourse()
-        defer { site.remove() }
         try await type("let a = 41", on: site, at: "\(Self.shop)?mode=challenge&course=\(first)")
         let page = try await type("a + 1001", on: site, at: "\(Self.shop)?mode=challenge&course=\(second)")
         #expect(page.body.contains("1042"))
@@ -55,7 +54,6 @@ struct AttemptTests {
     @Test("The catalogue's links follow the course's modes and prerequisites")
     func courseRules() async throws {
         let site = try siteWithCourse()
-        defer { site.remove() }
         let rows = try overview(site).sections[0].labs
         let (shop, store) = (rows[0].address.path(), rows[1].address.path())
         #expect(shop == "\(Self.shop)?mode=challenge&course=retail")
@@ -78,7 +76,6 @@ struct AttemptTests {
     @Test("Starting over happens once for each page, and the earlier attempt can be resumed")
     func startOver() async throws {
         let site = try Site()
-        defer { site.remove() }
         let first = try await type("let a = 'first attempt'", on: site)
         let id = try site.host.store.summaries()[0].attempt.id
         let second = try await site.post(Self.shop, ["do": "again", "n": first.version])
@@ -102,7 +99,6 @@ struct AttemptTests {
     @Test("Work of an earlier version that now gives other results is replayed once the learner agrees")
     func replay() async throws {
         let site = try Site()
-        defer { site.remove() }
         let texts = try LabSearchPath(from: site.folder).texts(of: "sample/shop")
         let lab = try #require(texts.edition).lab
         var header = JournalHeader(
@@ -121,7 +117,6 @@ struct AttemptTests {
     @Test("Another learner's attempt cannot be resumed")
     func foreign() async throws {
         let site = try Site()
-        defer { site.remove() }
         _ = try await site.host.attempt(AttemptKey(learner: "Bob", lab: "sample/shop")).view()
         let id = try site.host.store.summaries()[0].attempt.id
         #expect(try await site.post(Self.shop, ["do": "resume", "attempt": "\(id)"]).status == 404)

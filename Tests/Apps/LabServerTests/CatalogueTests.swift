@@ -6,6 +6,7 @@ import LabHosting
 import LabLibrary
 import NIOCore
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -15,7 +16,6 @@ struct CatalogueTests {
     @Test("It says what courses and labs are about, and where to start")
     func newcomer() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         let page = try await site.get("/")
         for text in ["From empty to full", "You fill three &lt;b&gt;shops", "About two.", "0 of 3 labs"] {
             #expect(page.body.contains(text), "\(text)")
@@ -29,11 +29,10 @@ struct CatalogueTests {
     @Test("Own labs come first, then a pack that is installed while the server runs, then the bundled labs")
     func folders() async throws {
         let site = try Site(files: ["scale-out/overview.md": Site.lab], listsShippedLabs: true)
-        defer { site.remove() }
         let pack = try Pack(name: "later", files: ["later/lab.md": Array(Site.lab.utf8)])
         _ = try InstalledPacks(dataFolder: site.folder).install(pack)
-        guard case .library(let labs) = site.host.source else { return }
-        while labs.catalogue().labs["later/lab"] == nil { try await Task.sleep(for: .milliseconds(100)) }
+        let labs = site.labs
+        try await eventually("the pack's lab") { labs.catalogue().labs["later/lab"] != nil }
         let catalogue = labs.catalogue()
         #expect(catalogue.orderedLabs.starts(with: ["sample/shop", "later/lab"]))
         #expect(catalogue.course("scale-out") != nil && catalogue.title(ofLab: "scale-out/overview") == "The Shop")
@@ -43,7 +42,6 @@ struct CatalogueTests {
     @Test("It shows progress, and suggests unfinished work before a new lab")
     func progress() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         try await site.finish("shop")
         var page = try await site.get("/")
         #expect(page.body.contains("1 of 3 labs") && page.body.contains("\u{2713} 4 of 4 points"))
@@ -58,7 +56,6 @@ struct CatalogueTests {
     @Test("A course's page links to web resources only, and keeps its model answers until the end")
     func course() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         let page = try await site.get("/courses/shops")
         #expect(page.link("A manual") == "https://example.org/manual")
         #expect(page.body.contains("A script") && !page.body.contains("javascript:"))
@@ -69,7 +66,6 @@ struct CatalogueTests {
     @Test("A thumbnail is the lab's scene without text, with a policy that allows exactly its style")
     func thumbnail() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         let picture = try await site.thumbnail("two")
         #expect(picture.headers[.contentType] == "image/svg+xml")
         #expect(picture.body.contains("data-scene") && !picture.body.contains("<text"))

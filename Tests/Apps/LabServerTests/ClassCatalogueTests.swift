@@ -14,7 +14,6 @@ struct ClassCatalogueTests {
     @Test("Its labs come first, with each learner's deadlines; the others stay open")
     func deadlines() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let labClass = try site.changeFirstClass { ($0.hasAllLabs, $0.timeZone) = (false, "Europe/Berlin") }
         let (ann, bo) = (try site.newMember("Ann", of: labClass), try site.newMember("Bo", of: labClass))
         let labs: [String: Int64?] = ["sample/two": Self.past, "sample/three": Self.future + 60, "sample/extra": nil]
@@ -42,7 +41,6 @@ struct ClassCatalogueTests {
     @Test("Staff get a link to the dashboard, where their personal link leads too")
     func staff() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let labClass = try site.changeFirstClass()
         let assistant = try site.newMember("Kim", .assistant, of: labClass)
         let dashboard = "/classes/\(labClass.id)"

@@ -2,11 +2,12 @@ import Foundation
 import HTTPTypes
 import LabHosting
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer
 
-@Suite("Compressed responses")
+@Suite("Compressed responses", .requires("gzip"))
 struct CompressionTests {
     private static let gzip = ["Accept-Encoding": "gzip, deflate, br"]
     private static let shop = "/labs/sample/shop"
@@ -16,17 +17,13 @@ struct CompressionTests {
         try #require(answer.headers[.contentEncoding] == "gzip")
         #expect(answer.headers[.contentLength] == String(answer.bytes.count))
         #expect(answer.headers[.vary] == "Accept-Encoding")
-        let file = site.folder.appending(path: "body")
-        try Data(answer.bytes).write(to: file.appendingPathExtension("gz"))
-        let process = try Process.run(URL(filePath: "/usr/bin/env"), arguments: ["gzip", "-df", file.path + ".gz"])
-        process.waitUntilExit()
-        return try String(contentsOf: file, encoding: .utf8)
+        try site.folder.write(answer.bytes, to: "body.gz")
+        return try TestProcess.output(of: ["gzip", "-dc", "body.gz"], in: site.folder)
     }
 
     @Test("Pages, files and large bodies arrive unchanged")
     func roundTrip() async throws {
         let site = try Site()
-        defer { site.remove() }
         try await site.type("for (let i = 0; i < 900; i++) { print('x'.repeat(90), i) }", at: Self.shop)
         _ = try await site.thumbnail("shop")
         let output = Self.shop + "/output?n=1"
@@ -46,7 +43,6 @@ struct CompressionTests {
         ])
     func negotiation(header: String, isCompressed: Bool) async throws {
         let site = try Site()
-        defer { site.remove() }
         for path in ["/", PageFiles.address("site.css")] {
             let answer = try await site.get(path, headers: ["Accept-Encoding": header])
             #expect((answer.headers[.contentEncoding] != nil) == isCompressed)
@@ -56,7 +52,6 @@ struct CompressionTests {
     @Test("No compressed page contains the personal link")
     func secrets() async throws {
         let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
-        defer { site.remove() }
         let cookie = try await site.join("Ann")
         let headers = cookie.merging(Self.gzip) { $1 }
         let catalogue = try await site.get("/", headers: headers)

@@ -16,7 +16,6 @@ struct DashboardTests {
     @Test("A learner who never checks is shown with the open task, then as stuck, then as done but not checked")
     func followsWithoutChecks() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         try await group.site.type("a", "b", "c", "d", at: lab, headers: group.second.headers)
         var page = try await group.dashboard()
         #expect(page.counts == [0, 1, 0, 1])
@@ -42,7 +41,6 @@ struct DashboardTests {
     @Test("Ten active minutes without progress are stuck, but not for somebody who left yesterday")
     func stuckNow() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let inputs: [Input] = [.command("1"), .command("2"), .command("3")]
         try group.play(inputs, by: group.first, endingSecondsAgo: 86_400, pause: 400)
         try group.play(inputs, by: group.second, endingSecondsAgo: 0, pause: 400)
@@ -57,7 +55,6 @@ struct DashboardTests {
     @Test("Help in other attempts and modes is named, and late points do not count")
     func helpAndDeadline() async throws {
         let group = try await SmallClass(deadlines: ["sample/shop": PersistedSession.now() - 500])
-        defer { group.site.remove() }
         let solved: [Input] = [.command(Self.insert), .check]
         try group.play([.solution(run: false)], by: group.second, mode: .challenge, endingSecondsAgo: 900)
         try group.play(solved, by: group.second, endingSecondsAgo: 100)
@@ -72,7 +69,6 @@ struct DashboardTests {
     @Test("It shows the lab with the most recent activity, and stays with a chosen one")
     func choosesLab() async throws {
         let group = try await SmallClass(deadlines: ["sample/shop": nil, "sample/two": nil])
-        defer { group.site.remove() }
         #expect(try await group.dashboard().body.contains("data-source=\"\(group.path)\""))
         try group.play([.check], by: group.first, endingSecondsAgo: 9_000)
         try group.play([.check], by: group.second, lab: "sample/two", endingSecondsAgo: 0)
@@ -89,7 +85,6 @@ struct DashboardTests {
     @Test("A request for help comes first, and hidden names appear nowhere")
     func hidesNames() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let export = "First name,Last name,Email address\nLearner,08,a@example.org\nAbsent,Person,b@example.org\n"
         try group.classes.setRoster(
             RosterFile(name: "a.csv", bytes: Array(export.utf8), uploaded: 0), of: group.labClass.id)
@@ -110,7 +105,6 @@ struct DashboardTests {
     @Test("A new class says how to join, and the projector counts those who have")
     func joining() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let projector = try await group.dashboard("/projector").body
         #expect(projector.contains("<b>2</b> have joined") && !projector.contains("Learner 08"))
 
@@ -126,7 +120,6 @@ struct DashboardTests {
     @Test("It reads no journal, and gets the same attempts as the store does")
     func readsStatusOnly() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let store = group.site.host.store
         try await group.site.finish("shop", headers: group.second.headers)
         try await group.site.type("1", at: lab + "?seed=5", headers: group.first.headers)

@@ -47,7 +47,6 @@ struct ExerciseTests {
     @Test("Answers stay on the server until they are asked for")
     func secrets() async throws {
         let site = try site()
-        defer { site.remove() }
         for page in [try await site.get(Self.shop).body, try await send(["exercise-0-B": "1"], to: site)] {
             #expect(page.contains("exercise-0-A"))
             for secret in ["secret", "8765", "4321"] { #expect(!page.contains(secret), "\(secret)") }
@@ -59,7 +58,6 @@ struct ExerciseTests {
     @Test("Blanks and typed answers are judged, and what was typed stays text")
     func typed() async throws {
         let site = try site()
-        defer { site.remove() }
         let wrong = try await send(["exercise-0-A": "\"><img>", "exercise-0-B": "8765"], to: site)
         #expect(wrong.contains("Look at A again.") && !wrong.contains("<img>"))
         let right = try await send(
@@ -71,7 +69,6 @@ struct ExerciseTests {
     @Test("A wrong option is explained")
     func options() async throws {
         let site = try site()
-        defer { site.remove() }
         let page = try await site.get(Self.shop).body
         let first = try #require(page.firstMatch(of: /value="(\d)"><span>The first\./)).1
         #expect(try await send(["exercise-1": String(first)], to: site).contains("<b>Correct.</b>"))

@@ -23,7 +23,6 @@ struct FinishTests {
     @Test("A lab ends with its points, what was learned, and a file that verifies with the same points")
     func lab() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         try await site.finish("shop")
         let page = try await site.get("/labs/sample/shop/finish")
         for text in ["Lab complete", "<b>4</b> of 4 points", "A thing for sale.", "data-scene"] {
@@ -37,7 +36,6 @@ struct FinishTests {
     @Test("Downloads do not contain the lab's source")
     func noAnswerKey() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         try await site.finish("shop")
         let file = try await site.get("/labs/sample/shop/submission?course=shops")
         let archive = site.folder.appending(path: "course.zip")
@@ -53,7 +51,6 @@ struct FinishTests {
     @Test("The next lab is an unfinished one, and the last lab to be finished ends the course")
     func next() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         try await site.finish("two")
         // The lab after it is still locked.
         #expect(try await site.get("/labs/sample/two/finish").link("Next lab") == "/labs/sample/shop?course=shops")
@@ -70,7 +67,6 @@ struct FinishTests {
     @Test("A course's download has a file for each started lab, finished or not")
     func course() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         #expect(try await site.get("/courses/shops/submissions").status == 404)
         try await site.finish("shop")
         try await site.finish("extra")
@@ -86,7 +82,6 @@ struct FinishTests {
     @Test("Unfinished work can be downloaded from the menu and with :submit, but a demonstration cannot")
     func unfinished() async throws {
         let site = try Site.withCourses()
-        defer { site.remove() }
         let demo = try await site.type(":submit", at: "/labs/sample/shop?mode=demo")
         #expect(demo.body.contains("nothing to submit") && !demo.body.contains("/submission"))
         #expect(try await site.get("/labs/sample/shop/submission?mode=demo").status == 404)
@@ -100,7 +95,6 @@ struct FinishTests {
     @Test("Nobody can download another learner's work")
     func others() async throws {
         let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
-        defer { site.remove() }
         let (ann, bob) = (try await site.join("Ann"), try await site.join("Bob"))
         try await site.finish("shop", headers: ann)
         for path in ["/labs/sample/shop/submission?learner=Ann", "/courses/shops/submissions?learner=Ann"] {
@@ -121,7 +115,6 @@ struct FinishTests {
         ])
     func names(name: String, plain: String, encoded: String) async throws {
         let site = try Site.withCourses(learner: name)
-        defer { site.remove() }
         try await site.finish("shop")
         for (path, end) in [
             ("/labs/sample/shop/submission", "-sample-shop.submission"), ("/courses/shops/submissions", "-shops.zip"),

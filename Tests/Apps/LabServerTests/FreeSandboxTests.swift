@@ -10,7 +10,6 @@ struct FreeSandboxTests {
     @Test("Each starting point shows its scene, and its lines run", arguments: StartingPoint.all.map(\.name))
     func startingPoint(name: String) async throws {
         let site = try Site()
-        defer { site.remove() }
         let path = "/sandbox?start=\(name)"
         let page = try await site.get(path)
         #expect(page.body.contains("data-scene=\"\(name)\""))
@@ -30,7 +29,6 @@ struct FreeSandboxTests {
     @Test("It belongs to one learner, can be undone and reset, and leaves no trace in the store or the catalogue")
     func isolation() async throws {
         let site = try Site(learner: nil, access: .personalLinks(hostNames: []))
-        defer { site.remove() }
         let (ann, bob) = (try await site.join("Ann"), try await site.join("Bob"))
         let (path, count) = ("/sandbox?start=cloud", "'found ' + files.list().length * 1001")
         func found(_ headers: [String: String]) async throws -> Substring? {
@@ -52,7 +50,6 @@ struct FreeSandboxTests {
     @Test("It is replayed after it was evicted from memory")
     func eviction() async throws {
         let site = try Site()
-        defer { site.remove() }
         try await site.type("const kept = 4321", at: "/sandbox?start=cloud")
         let lab = try #require(StartingPoint.named("cloud")).labID
         #expect(site.host.attempt(AttemptKey(learner: "Ann", lab: lab)).slot.evict() > 0)
@@ -62,7 +59,6 @@ struct FreeSandboxTests {
     @Test("It has no tasks, points or submission")
     func noLab() async throws {
         let site = try Site()
-        defer { site.remove() }
         let page = try await site.type(":check", at: "/sandbox?start=cloud")
         #expect(page.body.contains("only available in a lab"))
         for text in ["value=\"check\"", "value=\"next\"", "0 points", "/submission", "/finish"] {

@@ -33,7 +33,6 @@ struct FuzzTests {
     @Test("No request causes a server error or earns points without help being recorded", arguments: UInt64(1)...4)
     func requests(seed: UInt64) async throws {
         let site = try Site(text: Self.lab)
-        defer { site.remove() }
         var random = RandomRequests(generator: Generator(seed: seed))
         var versions: [String: String] = [:]
         var statuses: Set<Int> = []

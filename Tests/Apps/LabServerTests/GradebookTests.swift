@@ -25,7 +25,6 @@ import Testing
 
     @Test func workOnTheServerIsGradedWithoutSubmitting() async throws {
         let graded = try await finishedClass()
-        defer { graded.site.remove() }
         try await graded.site.finish("three", headers: graded.instructor.headers)
         #expect(
             try await graded.csv() == [
@@ -44,7 +43,6 @@ import Testing
 
     @Test func latePointsAreShownAndDoNotCount() async throws {
         let graded = try await GradedClass(deadlines: ["sample/shop": 1_000])
-        defer { graded.site.remove() }
         try await graded.site.finish("shop", headers: graded.room.second.headers)
         #expect(try await graded.get("gradebook").body.contains("+4 late"))
         #expect(try await graded.csv().contains("Learner 08,0,0"))
@@ -52,7 +50,6 @@ import Testing
 
     @Test func theInstructorCorrectsColumnsNamesAndLoweredGrades() async throws {
         let graded = try await finishedClass(roster: Self.canvas)
-        defer { graded.site.remove() }
         #expect(try await graded.get("grades").body.contains("1 of 2 match"))
         #expect(try await graded.csv().last == "\"08, Learner\",108,l08,A,4,EX")
 
@@ -80,7 +77,6 @@ import Testing
 
     @Test func theDownloadIsWhatThePreviewShowed() async throws {
         let graded = try await finishedClass()
-        defer { graded.site.remove() }
         let shown = try await graded.csv()
         let link = try #require(await graded.get("grades").link("Download CSV"))
         try await graded.site.finish("two", headers: graded.room.first.headers)
@@ -91,7 +87,6 @@ import Testing
 
     @Test func aColumnThatWasNotPreviewedIsNotDownloaded() async throws {
         let graded = try await finishedClass(roster: Self.canvas)
-        defer { graded.site.remove() }
         let form = ["do": "columns", "column:sample/shop": "skip", "maximum:sample/shop": "", "download": "digest"]
         #expect(try await graded.post("grades", form).headers[.location]?.hasSuffix("grades?notice=review") == true)
         #expect(try await graded.post("grades", form).headers[.location]?.hasSuffix("csv?preview=digest") == true)
@@ -103,7 +98,6 @@ import Testing
 
     @Test func wrongCorrectionsAreRefused() async throws {
         let graded = try await finishedClass(roster: Self.canvas)
-        defer { graded.site.remove() }
         let before = try await graded.csv()
         let forms: [[String: String]] = [
             ["do": "columns", "column:sample/shop": "0:Missing"],
@@ -118,7 +112,6 @@ import Testing
 
     @Test func verifiedWorkIsMarkedUntilItChanges() async throws {
         let graded = try await finishedClass()
-        defer { graded.site.remove() }
         try await graded.post("verify")
         try await graded.finishReplays()
         #expect(try await graded.get("gradebook").body.contains("3 of 3 grades verified"))

@@ -8,6 +8,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import NIOCore
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -51,11 +52,7 @@ struct GradedClass {
     }
 
     func finishReplays() async throws {
-        for _ in 0..<6_000 {
-            guard try classes.replayProgress(in: id).isRunning else { return }
-            try await Task.sleep(for: .milliseconds(10))
-        }
-        Issue.record("The replays did not end.")
+        try await eventually("the replays to end") { try !classes.replayProgress(in: id).isRunning }
     }
 
     /// The lines of the download, without its byte order mark.

@@ -18,7 +18,6 @@ struct HelpTests {
     @Test("A request reaches the staff and the reply reaches its learner, both as text")
     func roundTrip() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let (site, learner) = (group.site, group.first.headers)
         let page = try await site.type("1 +\n  1", at: lab, headers: learner)
         #expect(page.body.contains(#"name="input" value="1 + 1""#))
@@ -52,7 +51,6 @@ struct HelpTests {
     @Test("Only its learner withdraws a request, and a reply that came first is not lost")
     func withdrawing() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         func withdraw(_ id: Int64, by learner: SmallClass.Member) async throws -> String {
             try await group.site.post("\(lab)/help", ["do": "withdraw", "request": "\(id)"], headers: learner.headers)
                 .body
@@ -73,7 +71,6 @@ struct HelpTests {
     @Test("The first reply stays, and a request can be closed without one")
     func replies() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         try await group.ask("One")
         try await group.ask("Two", by: group.second)
         let ids = try group.openRequests().map(\.id)
@@ -93,7 +90,6 @@ struct HelpTests {
     @Test("The staff of another class cannot reply")
     func otherClass() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         try await group.ask("One")
         let id = try #require(group.openRequests().first).id
         let other = try group.classes.addClass(named: "Other", clock: 0)
@@ -107,7 +103,6 @@ struct HelpTests {
     @Test("Length and open requests are limited, and asking again changes the open request")
     func limits() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let longest = String(repeating: "\u{E9}", count: HelpRequest.maxLength)
         #expect(try await group.ask(" \n").status == 400)
         #expect(try await group.ask(longest + "\u{301}").status == 413)
@@ -123,7 +118,6 @@ struct HelpTests {
     @Test("A single-user site has no help requests")
     func singleUser() async throws {
         let site = try Site()
-        defer { site.remove() }
         let page = try await site.get(lab).body
         #expect(!page.contains("Ask for help") && !page.contains("id=\"help\""))
         #expect(try await site.post("\(lab)/help", ["text": "Why?"]).status == 404)

@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import LabLibrary
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -39,7 +40,6 @@ struct ImageServingTests {
 
     @Test func pagesShowEachImageFromItsOwnFolder() async throws {
         let site = try Site(text: Self.text, files: Self.files)
-        defer { site.remove() }
         let page = try await site.get(Self.lab).body + site.get("/courses/mine").body
         for (description, width) in [("A &quot;wide", 300), ("Another shelf", 400), ("A map", 500)] {
             let address = try Self.address(of: description, in: page)
@@ -56,7 +56,6 @@ struct ImageServingTests {
 
     @Test func servesOnlyWhatATextNamesNow() async throws {
         let site = try Site(text: Self.text, files: Self.files)
-        defer { site.remove() }
         let first = try await Self.address(of: "A &quot;wide", in: site.get(Self.lab).body)
         let headers = try await site.get(first).headers
         #expect(headers[.contentType] == "image/svg+xml" && headers[.xContentTypeOptions] == "nosniff")

@@ -24,7 +24,6 @@ struct JoinTests {
     @Test("A class that is not open takes its code, however it is typed, and a closed one nobody")
     func code() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let labClass = try site.changeFirstClass { ($0.admission, $0.name) = (.code, "<b>Autumn") }
         let (home, path) = (try await site.get("/"), "/join/\(labClass.code)")
         #expect(home.body.contains("Join code") && !home.body.contains("Autumn"))
@@ -44,7 +43,6 @@ struct JoinTests {
     @Test("A newcomer chooses among the open classes, and only among them")
     func openClasses() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         var spring = try site.classStore.addClass(named: "Spring", clock: 0)
         let fields = ["name": "Ann", "class": "\(spring.id)"]
         #expect(try await site.post("/name", fields).status == 403)
@@ -58,7 +56,6 @@ struct JoinTests {
     @Test("A learner joins a further class as the same person, and staff keep their role")
     func furtherClass() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let (ann, bo) = (try await site.join("Ann"), try await site.join("Bo"))
         let spring = try site.classStore.addClass(named: "Spring", clock: 0)
         let staff = try site.session(of: site.newMember("Bo", .instructor, of: spring))
@@ -78,7 +75,6 @@ struct JoinTests {
     @Test("With the code, a name is matched to the roster or chosen from it")
     func roster() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let labClass = try site.changeFirstClass()
         let file = RosterFile(name: "export.csv", bytes: Array(Self.roster.utf8), uploaded: 0)
         try site.classStore.setRoster(file, of: labClass.id)
@@ -104,7 +100,6 @@ struct JoinTests {
     @Test("A link to a lab leads there after joining")
     func returning() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let lab = "/labs/sample/two?course=shops"
         let page = try await site.get(lab)
         #expect(page.status == 401 && page.body.contains("name=\"next\" value=\"\(lab)\""))
@@ -122,7 +117,6 @@ struct JoinTests {
     @Test("After too many wrong codes a browser is refused even the right one, but its neighbour is not")
     func guessing() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let right = "/join/\(try site.changeFirstClass().code)"
         let browser = try await site.get("/join/000000").cookie
         var statuses: Set<Int> = []

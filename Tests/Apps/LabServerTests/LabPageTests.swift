@@ -145,7 +145,6 @@ struct LabPageTests {
     @Test("Modules are cached only under the current version")
     func files() async throws {
         let site = try Site()
-        defer { site.remove() }
         #expect(try await site.get(PageFiles.address("lab.js")).headers[.cacheControl]?.contains("immutable") == true)
         for path in ["/files/old/lab.js", "/files/site.css"] {
             #expect(try await site.get(path).headers[.cacheControl] == "no-cache")

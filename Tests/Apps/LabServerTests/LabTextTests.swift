@@ -108,7 +108,6 @@ struct LabTextTests {
     @Test("Links lead where the learner can go, and the others stay text")
     func links() async throws {
         let site = try site()
-        defer { site.remove() }
         let first = try await site.get(Self.path)
         let expected: [String: String?] = [
             "ahead": nil, "locked": nil, "script": nil, "missing": nil, "mail": "mailto:a@example.org",
@@ -129,7 +128,6 @@ struct LabTextTests {
     @Test("Every text is Markdown in the lab's language, values are not, and ids are unique")
     func texts() async throws {
         let site = try site()
-        defer { site.remove() }
         try await site.type(":next", ":next", ":answer 1,2", ":hint", ":check", at: Self.path)
         let page = try await site.get(Self.path).body
         for word in ["Titel", "Rat", "Option"] {
@@ -150,7 +148,6 @@ struct LabTextTests {
     @Test("A course's page has its description, author, links and direction")
     func course() async throws {
         let site = try site()
-        defer { site.remove() }
         let page = try await site.get("/courses/shops")
         #expect(page.body.contains("<span lang=\"ar\" dir=\"rtl\">For <strong>all</strong>.</span>"))
         #expect(page.body.contains("By <bdi>Ops</bdi>") && page.link("two") == "/labs/sample/two?course=shops")

@@ -40,8 +40,6 @@ final class LaunchRouteTests {
         (site, second) = (base.routed(by: labSite.router()), base.routed(by: labSite.router()))
     }
 
-    deinit { site.remove() }
-
     private func query(of answer: Site.Answer) throws -> FormFields {
         FormFields(String(try #require(answer.headers[.location]).drop { $0 != "?" }.dropFirst()))
     }
@@ -138,7 +136,6 @@ final class LaunchRouteTests {
 
     @Test func addressesComeFromThePublicURL() async throws {
         let proxied = try Site(access: .personalLinks(hostNames: []), publicURL: "https://example.org/labs/")
-        defer { proxied.remove() }
         try proxied.classStore.register(Self.platform, clock: 0)
         let answer = try await proxied.post("/labs/lti/login", Self.login, headers: Self.crossSite)
         #expect(try query(of: answer)["redirect_uri"] == "https://example.org/labs/lti/launch")

@@ -12,7 +12,6 @@ struct LearnerViewTests {
     @Test("The header has the learner's deadline, and says when it has passed")
     func deadline() async throws {
         let group = try await SmallClass(deadlines: ["sample/shop": 1_000_000_000])
-        defer { group.site.remove() }
         let site = group.site
         try group.classes.setExtension(4_102_444_800, of: "sample/shop", for: group.second.id, in: group.labClass.id)
         #expect(try await site.get(lab, headers: group.first.headers).body.contains("further points do not count"))
@@ -25,7 +24,6 @@ struct LearnerViewTests {
     @Test("A finished lab is already handed in, and its main button is the next lab")
     func finished() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         try await group.site.finish("shop", headers: group.first.headers)
         let page = try await group.site.get(lab + "/finish", headers: group.first.headers)
         #expect(page.body.contains("already handed in") && page.link("Download submission") != nil)
@@ -38,7 +36,6 @@ struct LearnerViewTests {
     @Test("The staff see the class that they choose as its learners do, and their work stays out of it")
     func viewing() async throws {
         let group = try await SmallClass(deadlines: ["sample/shop": 4_102_444_800])
-        defer { group.site.remove() }
         let site = group.site
         let attended = try group.classes.addClass(named: "Seminar", clock: 0)
         try group.classes.set(.learner, of: group.assistant.id, in: attended.id, clock: 0)

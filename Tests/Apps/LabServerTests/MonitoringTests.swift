@@ -16,7 +16,6 @@ struct MonitoringTests {
     @Test("The token opens the metrics under any host name, and nothing else")
     func bearerToken() async throws {
         let plain = try Site.shared()
-        defer { plain.remove() }
         var labSite = plain.site
         labSite.metricsToken = MetricsToken(Self.token)
         let site = plain.routed(by: labSite.router())
@@ -33,7 +32,6 @@ struct MonitoringTests {
     @Test("Requests are counted by pattern, so that clients cannot create time series")
     func patterns() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         for name in ["first", "second"] {
             _ = try await site.get("/\(name)")
             _ = try await site.get("/me/\(name)")
@@ -72,15 +70,15 @@ struct MonitoringTests {
     }
 
     @Test("A query that hangs blocks no caller, and is not started again")
-    func hangingQuery() async {
+    func hangingQuery() async throws {
         let (release, calls) = (DispatchSemaphore(value: 0), Counter())
         let probe = Probe<Int>(lifetime: .seconds(3_600), timeoutMs: 10) {
-            release.wait()
+            _ = release.wait(timeout: .now() + .seconds(testTimeoutSeconds))
             return calls.value.add(1, ordering: .relaxed).newValue
         }
         for _ in 0..<3 { #expect(await probe.value() == nil) }
         release.signal()
-        while await probe.value() == nil { await Task.yield() }
+        try await eventually("the result") { await probe.value() != nil }
         #expect(await probe.value() == 1)
     }
 

@@ -40,7 +40,6 @@ struct PassbackPageTests {
     @Test("Only a class with a platform has it")
     func withoutPlatform() async throws {
         let graded = try await GradedClass()
-        defer { graded.site.remove() }
         #expect(try await graded.get("platform").status == 404)
         #expect(try await graded.post("platform", ["do": "send"]).status == 404)
         #expect(try await !graded.get("gradebook").body.contains("/platform"))
@@ -49,7 +48,6 @@ struct PassbackPageTests {
     @Test("It shows the platform's words as text, pages the log, and replaces a grade")
     func withPlatform() async throws {
         let graded = try await GradedClass()
-        defer { graded.site.remove() }
         try connect(graded)
         #expect(try await graded.get("gradebook").body.contains("1 grade has not reached &lt;u&gt;Campus"))
         let page: String = try await graded.get("platform").body

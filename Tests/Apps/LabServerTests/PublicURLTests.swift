@@ -13,7 +13,6 @@ struct PublicURLTests {
     @Test("The public URL decides links, cookies and every address in a page", arguments: ["/a/b", "/labs"])
     func prefix(prefix: String) async throws {
         let site = try site(at: "https://example.org\(prefix)/")
-        defer { site.remove() }
         let joined = try await site.post(prefix + "/name", ["name": "href=\"/x"])
         let attributes = try #require(joined.headers[.setCookie]).split(separator: "; ")
         #expect(attributes.contains("Secure") && attributes.contains("Path=\(prefix)/"))
@@ -36,7 +35,6 @@ struct PublicURLTests {
     @Test("Its host and origin are allowed, whatever Host header the proxy sends")
     func origin() async throws {
         let (site, plain) = (try site(at: "http://example.org:8080"), try site(at: nil))
-        defer { for site in [site, plain] { site.remove() } }
         #expect(try await site.get("/", headers: ["Host": "Example.org:8080"]).status == 200)
         #expect(try await site.get("/", headers: ["Host": "other.example"]).status == 421)
         let origin = ["Origin": "http://example.org:8080"]
@@ -50,7 +48,6 @@ struct PublicURLTests {
     @Test("Without a public URL, the proxy can say that it uses TLS")
     func forwardedScheme() async throws {
         let site = try site(at: nil)
-        defer { site.remove() }
         let tls = ["X-Forwarded-Proto": "https"]
         let joined = try await site.post("/name", ["name": "Ann"], headers: tls)
         #expect(joined.headers[.setCookie]?.contains("Secure") == true)

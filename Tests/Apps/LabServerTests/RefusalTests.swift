@@ -30,7 +30,6 @@ struct RefusalTests {
         ])
     func unknown(path: String, status: Int, text: String) async throws {
         let site = try Site()
-        defer { site.remove() }
         let answer = try await site.get(path)
         #expect(answer.status == status, "\(path)")
         #expect(answer.body.contains(text), "\(answer.body)")
@@ -41,7 +40,6 @@ struct RefusalTests {
     @Test("Steps that do not exist or were not reached show the present one", arguments: ["0", "-1", "99", "x", ""])
     func steps(step: String) async throws {
         let site = try Site()
-        defer { site.remove() }
         let answer = try await site.get("\(Self.shop)?step=\(step)")
         #expect(answer.status == 200)
         #expect(answer.body.contains("An item"))
@@ -58,7 +56,6 @@ struct RefusalTests {
         ] as [([String: String], Int)])
     func foreign(headers: [String: String], status: Int) async throws {
         let site = try Site()
-        defer { site.remove() }
         let answer = try await site.post(Self.shop, ["do": "line", "line": "1 + 1", "n": "0"], headers: headers)
         #expect(answer.status == status)
         expectHeaders(answer)
@@ -68,7 +65,6 @@ struct RefusalTests {
     @Test("A form that is too long; what is just short enough is taken")
     func oversized() async throws {
         let site = try Site()
-        defer { site.remove() }
         let long = try await site.post(Self.shop, ["do": "line", "line": String(repeating: "%", count: 90_000)])
         #expect(long.status == 413)
         #expect(long.body.contains("longer than 64 KiB"))
@@ -82,7 +78,6 @@ struct RefusalTests {
     @Test("A form that does not arrive")
     func slow() async throws {
         let site = try Site(uploadSeconds: 0.05)
-        defer { site.remove() }
         let (body, source) = RequestBody.makeStream()
         await source.yield(ByteBuffer(string: "do=check"))
         let answer = try await site.send(.post, Self.shop, ["X-Fetched": "1"], body)
@@ -96,7 +91,6 @@ struct RefusalTests {
         arguments: ["", "&&=&", "%zz=%", "do=%FF", "\0", "do=launch"])
     func nonsense(body: String) async throws {
         let site = try Site()
-        defer { site.remove() }
         let answer = try await site.send(
             .post, Self.shop, ["X-Fetched": "1"], RequestBody(buffer: ByteBuffer(string: body)))
         #expect(answer.status == 200)
@@ -110,7 +104,6 @@ struct RefusalTests {
         arguments: ["0", "", "-1", "x", "99999999999999999999"])
     func old(number: String) async throws {
         let site = try Site()
-        defer { site.remove() }
         _ = try await site.post(Self.shop, ["do": "line", "line": "1 + 1", "n": "0"])
         let answer = try await site.post(Self.shop, ["do": "line", "line": "db.items.drop()", "n": number])
         #expect(answer.status == 409)
@@ -129,7 +122,6 @@ struct RefusalTests {
         ])
     func proxied(headers: [String: String]) async throws {
         let (single, shared) = (try Site(), try Site(access: .personalLinks(hostNames: [])))
-        defer { for site in [single, shared] { site.remove() } }
         for answer in [
             try await single.get("/", headers: headers),
             try await single.post(Self.shop, ["do": "check", "n": "0"], headers: headers),
@@ -146,7 +138,6 @@ struct RefusalTests {
     @Test("A link from another site still opens a single-user site")
     func linked() async throws {
         let site = try Site()
-        defer { site.remove() }
         let headers = ["Sec-Fetch-Site": "cross-site", "Referer": "https://docs.example.org/"]
         #expect(try await site.get("/", headers: headers).status == 200)
     }
@@ -156,11 +147,10 @@ struct RefusalTests {
         .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func logged() async throws {
         let site = try Site()
-        defer { site.remove() }
         _ = try await site.get(Self.shop)
         _ = try await site.get("/none")
         #expect(site.log.messages.isEmpty)
-        try FileManager.default.removeItem(at: site.folder.appending(path: "progress.sqlite"))
+        try site.folder.remove("progress.sqlite")
         let answer = try await site.post(Self.shop, ["do": "check", "n": "0"])
         #expect(answer.status == 503)
         #expect(!answer.body.contains(site.folder.path))

@@ -12,7 +12,6 @@ struct ReviewTests {
     @Test("It shows the attempt after any input, marks errors and help, and changes nothing")
     func stepping() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let (site, learner) = (group.site, group.first)
         let page = try await site.type(
             "nope('<u>')", ":solution", "wait('5s')", "db.items.insertOne({ _id: 1 })", ":check", at: lab,
@@ -40,7 +39,6 @@ struct ReviewTests {
     @Test("It leads to every attempt and mode, and starts none")
     func attempts() async throws {
         let group = try await SmallClass()
-        defer { group.site.remove() }
         let (site, learner) = (group.site, group.first)
         try await group.ask("Where do I start?")
         let empty = try await group.work(of: learner).body
@@ -59,7 +57,6 @@ struct ReviewTests {
     @Test("The learner, the attempt and the lab must belong to the class")
     func boundaries() async throws {
         let group = try await SmallClass(deadlines: ["sample/shop": nil])
-        defer { group.site.remove() }
         let other = try group.classes.addClass(named: "Other", clock: 0)
         let stranger = try await SmallClass.add("Stranger", as: .learner, to: other, on: group.site)
         try await group.site.type("1", at: lab, headers: stranger.headers)

@@ -66,7 +66,6 @@ struct RoleTests {
     @Test("The table has a row for each route, and a route for each row")
     func table() throws {
         let (site, single) = (try Site.shared(), try Site())
-        defer { for site in [site, single] { site.remove() } }
         let file = site.folder.appending(path: "labs/sample/shop.md").path
         let preview = try PreviewSite(file: file, library: LabSearchPath(from: site.folder))
         let registered = [site.site.router(), single.site.router(), preview.router()].map(routes).reduce([]) {
@@ -79,7 +78,6 @@ struct RoleTests {
     @Test("A route that is not in the table is refused")
     func unlisted() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let router = site.site.router()
         router.get("/unlisted") { _, _ in Response.text("secret") }
         let headers = try site.session(of: site.classStore.setUp(clock: 0))
@@ -89,7 +87,6 @@ struct RoleTests {
     @Test("Each is answered or refused", arguments: Caller.allCases)
     func call(as caller: Caller) async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let labClass = try site.changeFirstClass { $0.name = "Autumn term" }
         let learner = try site.newMember("Learner 07", of: labClass)
         try await site.type("1 + 1", at: "/labs/sample/shop", headers: site.session(of: learner))

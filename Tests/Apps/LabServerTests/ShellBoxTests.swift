@@ -55,7 +55,6 @@ struct ShellBoxTests {
     @Test("A response to the page's script leaves out the entries that the page has, unless the page is stale")
     func knownEntries() async throws {
         let site = try Site()
-        defer { site.remove() }
         func type(_ line: String, on version: String) async throws -> String {
             try await site.post("/labs/sample/shop", ["do": "line", "line": line, "n": version]).body
         }

@@ -52,7 +52,10 @@ extension Site {
     /// Follows the redirects with which a thumbnail waits.
     func thumbnail(_ name: String) async throws -> Answer {
         var answer = try await get("/labs/sample/\(name)/thumbnail.svg")
-        while let next = answer.headers[.location] { answer = try await get(next) }
+        for _ in 0..<100 {
+            guard let next = answer.headers[.location] else { break }
+            answer = try await get(next)
+        }
         return answer
     }
 

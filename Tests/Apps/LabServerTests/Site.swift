@@ -18,6 +18,7 @@ import TestSupport
 /// A site with one lab, `sample/shop`, asked through its router, and a data folder of its own.
 struct Site {
     let folder: URL
+    let labs: LabProvider
     var host: LabHost { site.host }
     let log = CollectedLog()
     private(set) var site: LabSite
@@ -41,19 +42,16 @@ struct Site {
         learner: String? = "Ann", access: LabSite.Access = .owner, uploadSeconds: Double = 30,
         text: String = Site.lab, files: [String: String] = [:], publicURL: String? = nil, listsShippedLabs: Bool = false
     ) throws {
-        folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+        folder = try temporaryFolder()
         let store = try TestStore.open(folder: folder)
         if let learner { try store.remember(name: learner) }
         if access != .owner { try ClassStore(store).setUp(clock: 0) }
         for (path, text) in files.merging(["sample/shop.md": text], uniquingKeysWith: { own, _ in own }) {
-            let file = folder.appending(path: "labs/\(path)")
-            try FileManager.default.createDirectory(
-                at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-            try text.write(to: file, atomically: false, encoding: .utf8)
+            try folder.write(text, to: "labs/\(path)")
         }
         let own = LabsFolder(root: folder.appending(path: "labs", directoryHint: .isDirectory))
         let library = LabSearchPath(own: own, packStores: [InstalledPacks(dataFolder: folder)])
-        let labs = LabProvider(listsShippedLabs ? library : LabSearchPath(folders: [own]), store: store)
+        labs = LabProvider(listsShippedLabs ? library : LabSearchPath(folders: [own]), store: store)
         site = LabSite(labs: labs, access: access, uploadSeconds: uploadSeconds)
         site.grader = .inProcess(GradingEditions(library: labs.library))
         site.packChecker = .inProcess(labs.library)
@@ -63,7 +61,6 @@ struct Site {
     /// The page of a lab, loaded after some lines were typed into it.
     static func page(of lab: String, after lines: [String], query: String = "") async throws -> String {
         let site = try Site(text: lab)
-        defer { site.remove() }
         let path = "/labs/sample/shop" + query
         for (version, line) in lines.enumerated() {
             _ = try await site.post(path, ["do": "line", "line": line, "n": "\(version)"])
@@ -78,8 +75,7 @@ struct Site {
 
     /// Another server with the same store and labs.
     func second(publicURL: String? = nil, packChecker: PackChecker? = nil) -> Site {
-        guard case .library(let own) = host.source else { return self }
-        let labs = LabProvider(own.library, store: host.store)
+        let labs = LabProvider(self.labs.library, store: host.store)
         var other = self
         other.site = LabSite(labs: labs, access: .personalLinks(hostNames: []))
         (other.site.grader, other.site.packChecker) = (site.grader, packChecker ?? site.packChecker)
@@ -145,31 +141,7 @@ struct Site {
         func finish(_ trailingHeaders: HTTPFields?) async throws {}
     }
 
-    static let lab = """
-        ---
-        title: The Shop
-        difficulty: beginner
-        minutes: 5
-        modes: [lab, demo, challenge]
-        sandbox: { shards: 2 }
-        database: shop
-        ---
-
-        ## Fill it
-
-        ```step
-        minutes: 5
-        points: 4
-        ```
-
-        ```shell
-        db.items.insertOne({ _id: {{1 | a number}} })
-        ```
-
-        ```check points=4 "An item"
-        db.items.countDocuments() == 1   // There is no item.
-        ```
-        """
+    static let lab = SampleLab.shop
 }
 
 extension Visitor {

@@ -21,7 +21,6 @@ struct StoreChangeTests {
     func merged() async throws {
         let small = try await SmallClass()
         let (site, store) = (small.site, small.classes.progress)
-        defer { site.remove() }
         _ = try await site.get(Self.lab, headers: small.first.headers)
         try await type("db.items.insertOne({ _id: 4711 })", as: small.second, on: site)
         try store.merge(person: small.second.id, into: small.first.id)
@@ -45,7 +44,6 @@ struct StoreChangeTests {
     func restored() async throws {
         let small = try await SmallClass()
         let site = small.site
-        defer { site.remove() }
         let file = site.folder.appending(path: ProgressStore.fileName)
         try await type("'before the backup'", as: small.first, on: site)
         let backup = try Data(contentsOf: file)

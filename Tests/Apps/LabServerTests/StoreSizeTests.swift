@@ -88,7 +88,6 @@ struct StoreSizeTests {
         var costs: [[String: Int]] = []
         for isFilled in [false, true] {
             let small = try await SmallClass()
-            defer { small.site.remove() }
             _ = try await small.site.get(SmallClass.lab + "?seed=7", headers: small.assistant.headers)
             if isFilled { try fill(small.classes) }
             let before: [String: Int] = try steps(in: small.classes.progress)

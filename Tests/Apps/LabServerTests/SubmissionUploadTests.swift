@@ -13,7 +13,6 @@ import Testing
 @Suite struct SubmissionUploadTests {
     @Test func anArchiveIsReplayedAndMatched() async throws {
         let graded = try await GradedClass()
-        defer { graded.site.remove() }
         let roster = "Student,ID,Section\n\"08, Learner\",108,A\n\"Stranger, Sam\",110,A"
         try await graded.upload([("export.csv", Array(roster.utf8))], to: "grades/roster")
         let altered = String(decoding: try graded.submission(by: "Learner 08"), as: UTF8.self).replacing(
@@ -43,7 +42,6 @@ import Testing
 
     @Test func anAddedLearnerGetsAllTheirFilesAndTakesThemAlongWhenDeleted() async throws {
         let graded = try await GradedClass()
-        defer { graded.site.remove() }
         let file = { (lab: String) in (name: lab, bytes: try graded.submission(by: "laptop", lab: "sample/\(lab)")) }
         try await graded.upload([file("shop"), file("two")])
         let path = "uploads/\(try graded.classes.uploads(in: graded.id)[0].id)"
@@ -63,7 +61,6 @@ import Testing
 
     @Test func aNewServerContinuesTheReplaysButShowsNoOtherClassesUpload() async throws {
         let graded = try await GradedClass()
-        defer { graded.site.remove() }
         let file = NewUpload(name: "work", bytes: try graded.submission(by: "Learner 08"))
         _ = try graded.classes.add([file], to: graded.id, clock: 0)
         _ = graded.site.site.router()
@@ -79,7 +76,6 @@ import Testing
 
     @Test func aRefusedUploadStoresNothing() async throws {
         let graded = try await GradedClass()
-        defer { graded.site.remove() }
         let work = try graded.submission(by: "Learner 08")
         let cut = Array(try ZipWriter.archive { try $0.add("work", work) }.prefix(80))
         let answer = try await graded.upload([("work", work), ("cut.zip", cut)])

@@ -15,7 +15,6 @@ struct TextTests {
     @Test("Names, commands, documents and addresses are shown as text")
     func escaped() async throws {
         let site = try Site(learner: Self.attack)
-        defer { site.remove() }
         let catalogue = try await site.get("/")
         #expect(catalogue.body.contains("&lt;img"))
         expectHarmless(catalogue)

@@ -13,18 +13,9 @@ import Testing
 struct TwoSitesTests {
     private static let lab = SmallClass.lab
 
-    /// It counts polls instead of time, because other tests can occupy all threads for minutes.
-    private func wait(while condition: () throws -> Bool) async throws {
-        for _ in 0..<6_000 {
-            guard try condition() else { return }
-            try await Task.sleep(for: .milliseconds(20))
-        }
-    }
-
     @Test("Pages, playbacks and outputs are the same on both", arguments: [lab, lab + "?mode=demo"])
     func pages(path: String) async throws {
         let small = try await SmallClass()
-        defer { small.site.remove() }
         let (sites, headers) = ([small.site, small.site.second()], small.first.headers)
         let forms: [[String: String]] = [
             ["do": "line", "line": "db.items.insertOne({ _id: 1 })"], ["do": "line", "line": "wait('5s')"],
@@ -55,7 +46,6 @@ struct TwoSitesTests {
     @Test("The next request sees a new role, a new name and a sign-out")
     func accounts() async throws {
         let small = try await SmallClass()
-        defer { small.site.remove() }
         let (other, headers) = (small.site.second(), small.assistant.headers)
         #expect(try await other.get(small.path, headers: headers).status == 200)
         try small.classes.set(.learner, of: small.assistant.id, in: small.labClass.id, clock: 0)
@@ -103,7 +93,6 @@ struct TwoSitesTests {
     @Test("A download of grades is what the other server's preview showed")
     func gradePreview() async throws {
         let graded = try await GradedClass()
-        defer { graded.site.remove() }
         try await graded.site.finish("shop", headers: graded.room.first.headers)
         let shown = try await graded.get("grades.csv").bytes
         let link = try #require(await graded.get("grades").link("Download CSV"))
@@ -114,7 +103,6 @@ struct TwoSitesTests {
     @Test("With a public URL the cookie does not depend on the Host header, and an earlier one still works")
     func cookie() async throws {
         let site = try Site.shared()
-        defer { site.remove() }
         let earlier = try await site.join("Ann")
         let other = site.second(publicURL: "https://labs.example.org/")
         let cookie = try await other.post("/name", ["name": "Bob"], headers: ["Host": "127.0.0.1:1"]).cookie
@@ -148,7 +136,9 @@ struct TwoSitesTests {
         try await Task.sleep(for: .seconds(Lease.intervalSeconds))
         #expect(try classes.packs(in: id).map(\.state) == [.pending] && classes.replayProgress(in: id).done == 0)
         try store.write { try $0.execute(sql: "UPDATE lease SET expires = 0") }
-        try await wait(while: { try classes.nextPendingPack() != nil || classes.replayProgress(in: id).isRunning })
+        try await eventually("the takeover") {
+            try classes.nextPendingPack() == nil && !classes.replayProgress(in: id).isRunning
+        }
         #expect(try classes.packs(in: id).map(\.state) == [.current] && classes.checks(in: id).count == 1)
         withExtendedLifetime(other) {}
     }
@@ -164,17 +154,15 @@ struct TwoSitesTests {
         let pack = try classes.addPack(ManagedSite.pack(), fileName: "mine.labs", to: id, taught: [id], clock: 0)
         let jobs = JobRunner(store: classes.progress) { Issue.record("\($0): \($1)") }
         jobs.submit(queue.job)
-        try await wait(while: { try classes.nextPendingPack()?.progress == nil })
+        try await eventually("the check to start") { try classes.nextPendingPack()?.progress != nil }
         #expect(try isLeased())
         try classes.removePack(pack, clock: 0)
-        try await wait(while: { try isLeased() })
-        #expect(try !isLeased())
+        try await eventually("the release of the lease") { try !isLeased() }
     }
 
     @Test("Servers that start at the same time make one class and one instructor, and all their links work")
     func starting() async throws {
         let site = try Site(learner: nil)
-        defer { site.remove() }
         let (store, address) = (
             site.host.store, ServerAddress(host: nil, names: [], publicURL: SiteURL("https://a.example"))
         )

@@ -24,7 +24,6 @@ struct VisitorTests {
     @Test("Each has work of their own, and comes back by the personal link")
     func own() async throws {
         let site = try site()
-        defer { site.remove() }
         let (ann, bob) = (try await cookie("Ann", on: site), try await cookie("Bob", on: site))
         _ = try await site.post(Self.shop, ["do": "line", "line": "1 + 1", "n": "0"], headers: ["Cookie": ann])
         #expect(try await site.get(Self.shop, headers: ["Cookie": "other=1; \(ann)"]).version == "1")
@@ -43,7 +42,6 @@ struct VisitorTests {
         ])
     func guessed(cookie: String) async throws {
         let site = try site()
-        defer { site.remove() }
         let own = try await self.cookie("Ann", on: site)
         let token = String(own.drop { $0 != "=" }.dropFirst())
         let headers = ["Cookie": cookie.replacing("TOKEN", with: token)]
@@ -62,7 +60,6 @@ struct VisitorTests {
     @Test("An open page does not bring a deleted learner back, nor open the work of a new one with that name")
     func forgotten() async throws {
         let site = try site()
-        defer { site.remove() }
         let zed = ["Cookie": try await cookie("Zed", on: site)]
         #expect(try await site.get(Self.shop, headers: zed).status == 200)
         try site.host.store.forget(learner: "Zed")
@@ -76,7 +73,6 @@ struct VisitorTests {
     @Test("Names that are taken, empty or too long", arguments: [("ann", 409), ("  ", 400), ("\u{200B}", 400)])
     func names(name: String, status: Int) async throws {
         let site = try site()
-        defer { site.remove() }
         _ = try await cookie("Ann", on: site)
         let answer = try await site.post("/name", ["name": name])
         #expect(answer.status == status)

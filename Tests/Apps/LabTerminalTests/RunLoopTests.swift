@@ -4,6 +4,7 @@ import LabFormat
 import LabLibrary
 import LabViews
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabTerminal
@@ -164,8 +165,7 @@ struct RunLoopTests {
             (" replication", "replicas"),
         ])
     func svg(view: String, kind: String) throws {
-        let file = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID()).svg")
-        defer { try? FileManager.default.removeItem(at: file) }
+        let file = try temporaryFolder().appending(path: "view.svg")
         _ = try present(":svg \(file.path)\(view)")
         #expect(try String(contentsOf: file, encoding: .utf8).contains("data-scene=\"\(kind)\""))
     }

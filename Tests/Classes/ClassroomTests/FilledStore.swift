@@ -10,11 +10,12 @@ import Testing
 
 /// A store in which a person can be given a row in every table.
 final class FilledStore {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+    let folder: URL
     let store: ProgressStore
     let classes: ClassStore
 
     init() throws {
+        folder = try temporaryFolder()
         store = try TestStore.open(folder: folder)
         classes = ClassStore(store)
         let url = "https://lms.example.org"
@@ -23,8 +24,6 @@ final class FilledStore {
                 name: "LMS", issuer: url, clientID: "1", authURL: url, tokenURL: url, jwksURL: url, deployments: []),
             clock: 1)
     }
-
-    deinit { try? FileManager.default.removeItem(at: folder) }
 
     /// Its rows contain its name.
     func addClass(_ name: String) throws -> LabClass {

@@ -1,9 +1,10 @@
 import Foundation
 import Grading
 import LabEngine
+import TestSupport
 import Testing
 
-@Suite("Archives are read as tar and unzip read them")
+@Suite("Archives are read as tar and unzip read them", .requires("python3"))
 struct ArchiveTests {
     private let room: Classroom
 
@@ -14,13 +15,8 @@ struct ArchiveTests {
     }
 
     private func pack(_ script: String) throws {
-        let process = Process()
-        process.executableURL = URL(filePath: "/usr/bin/env")
-        process.arguments = ["python3", "-c", "import tarfile, zipfile\n" + script]
-        process.currentDirectoryURL = URL(filePath: room.path(""))
-        try process.run()
-        process.waitUntilExit()
-        try #require(process.terminationStatus == 0)
+        try TestProcess.output(
+            of: ["python3", "-c", "import tarfile, zipfile\n" + script], in: URL(filePath: room.path("")))
     }
 
     private func accepted(in results: [VerifiedFile]) -> [String] {

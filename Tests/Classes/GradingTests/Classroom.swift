@@ -13,58 +13,27 @@ final class Classroom {
     /// 2026-09-28 08:00 UTC.
     static let monday: Int64 = 1_790_582_400
 
-    private static let lab = """
-        ---
-        title: Base
-        difficulty: beginner
-        minutes: 5
-        modes: [lab, challenge]
-        sandbox: { shards: 2 }
-        ---
-
-        ## Insert
-
-        ```step
-        minutes: 5
-        ```
-
-        Insert a document.
-
-        ```check points=3 "It is there"
-        db.t.countDocuments() == 1   // Nothing is there.
-        ```
-
-        ```hint
-        Insert it.
-        ```
-        """
-
     let store: ProgressStore
-    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+    private let root: URL
     var library: LabSearchPath { LabSearchPath(from: root) }
 
     /// With `isOnDisk`, the store is in the folder `data`.
     init(isOnDisk: Bool = false) throws {
+        root = try temporaryFolder()
         store = try isOnDisk ? ProgressStore(folder: root.appending(path: "data")) : TestStore.open()
-        for name in ["base", "more"] { try write(Self.lab, to: "labs/t/\(name).md") }
+        for name in ["base", "more"] { try write(SampleLab.base, to: "labs/t/\(name).md") }
         try write(
             "---\ntitle: Both\nlabs: [t/base, t/more]\nmodes: [lab]\naudience: All.\nstory: None.\n---\n",
             to: "labs/courses/both.md")
     }
 
-    deinit { try? FileManager.default.removeItem(at: root) }
-
     func path(_ name: String) -> String { root.path + "/" + name }
 
-    func write(_ text: String, to name: String) throws { try write(Data(text.utf8), to: name) }
+    func write(_ text: String, to name: String) throws { try root.write(text, to: name) }
 
-    func write(_ data: Data, to name: String) throws {
-        let url = root.appending(path: name)
-        try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try data.write(to: url)
-    }
+    func write(_ data: Data, to name: String) throws { try root.write(data, to: name) }
 
-    func read(_ name: String) throws -> String { try String(contentsOfFile: path(name), encoding: .utf8) }
+    func read(_ name: String) throws -> String { try root.read(name) }
 
     /// Stores a new attempt whose inputs all arrive at `clock`.
     func play(

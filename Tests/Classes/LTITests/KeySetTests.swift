@@ -1,6 +1,7 @@
 import Foundation
 import Synchronization
 import SystemIO
+import TestSupport
 import Testing
 
 @testable import LTI
@@ -67,7 +68,10 @@ struct KeySetTests {
         let (threads, gate) = (PlatformThreads(maxThreads: 1, maxWaiting: 1), DispatchSemaphore(value: 0))
         try await withThrowingTaskGroup(of: Bool.self) { group in
             for _ in 0..<3 {
-                group.addTask { (try? await threads.run(for: "slow") { gate.wait(timeout: .now() + 60) }) != nil }
+                group.addTask {
+                    (try? await threads.run(for: "slow") { gate.wait(timeout: .now() + .seconds(testTimeoutSeconds)) })
+                        != nil
+                }
             }
             // One runs, one waits, and one is refused at once.
             #expect(try await group.next() == false)

@@ -1,14 +1,14 @@
 import Foundation
 import LabEngine
 import Storage
+import TestSupport
 import Testing
 
 @Suite("One run per attempt")
 struct AttemptLockTests {
     @Test("A second run is told who has the lock, and gets it after the first has ended")
     func second() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let attempt = SavedAttempt(id: 4, header: Samples.header(), began: 0)
         var first: AttemptLock? = try AttemptLock(attempt: attempt, folder: folder)
         let holder = "process \(ProcessInfo.processInfo.processIdentifier)"

@@ -2,6 +2,7 @@ import Foundation
 import GRDB
 import LabEngine
 import SQLDatabase
+import TestSupport
 import Testing
 
 @testable import Storage
@@ -9,7 +10,7 @@ import Testing
 @Suite("A file that cannot be used is named, and stays as it is")
 struct BadFileTests {
     private func folder(holding bytes: Data) throws -> (URL, URL) {
-        let folder = try Samples.folder()
+        let folder = try temporaryFolder()
         let file = folder.appendingPathComponent(ProgressStore.fileName)
         try bytes.write(to: file)
         return (folder, file)
@@ -28,7 +29,6 @@ struct BadFileTests {
     func notADatabase() throws {
         let bytes = Data(String(repeating: "this is not a database\n", count: 100).utf8)
         let (folder, file) = try folder(holding: bytes)
-        defer { try? FileManager.default.removeItem(at: folder) }
         guard case .damaged(let path, _) = error(opening: folder) else {
             Issue.record("opened a text file as progress")
             return
@@ -39,8 +39,7 @@ struct BadFileTests {
 
     @Test("A newer version's file is refused")
     func newer() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let store = try ProgressStore(folder: folder)
         try store.write { db in
             try db.execute(sql: "INSERT INTO grdb_migrations (identifier) VALUES ('from the future')")
@@ -50,8 +49,7 @@ struct BadFileTests {
 
     @Test("A page overwritten with noise is damaged, not a trap")
     func noise() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let file = folder.appendingPathComponent(ProgressStore.fileName)
         do {
             let store = try ProgressStore(folder: folder)
@@ -75,15 +73,13 @@ struct BadFileTests {
     @Test("An emptied file is not begun again")
     func emptied() throws {
         let (folder, file) = try folder(holding: Data())
-        defer { try? FileManager.default.removeItem(at: folder) }
         #expect(error(opening: folder) == .damaged(path: file.path, detail: "it is empty"))
         #expect(try Data(contentsOf: file).isEmpty)
     }
 
     @Test("Another program's database gets no tables of ours")
     func foreign() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let path = folder.appendingPathComponent(ProgressStore.fileName).path
         let database = try DatabaseQueue(path: path)
         try database.write { try $0.execute(sql: "CREATE TABLE recipe (name TEXT)") }
@@ -98,8 +94,7 @@ struct BadFileTests {
             "UPDATE line SET json = '{'", "DROP TABLE line", "ALTER TABLE attempt RENAME COLUMN mode TO fashion",
         ]) func wrongValue(sql: String) throws
     {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let store = try ProgressStore(folder: folder)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         try store.append(Samples.line(1), after: nil, to: attempt)
@@ -120,8 +115,7 @@ struct BadFileTests {
 
     @Test("A transaction that has ended survives a power failure")
     func durable() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let store = try ProgressStore(folder: folder)
         // With a truncated journal FULL (2) is enough, with a deleted one it takes EXTRA (3).
         #expect(try store.read { try String.fetchOne($0, sql: "PRAGMA journal_mode") } == "truncate")
@@ -130,8 +124,7 @@ struct BadFileTests {
 
     @Test("On a full disk the line is not acknowledged, and what stood before still stands")
     func full() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let store = try ProgressStore(folder: folder)
         let attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
         try store.append(Samples.line(1), after: nil, to: attempt)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Storage
@@ -6,8 +7,7 @@ import Testing
 @Suite("Command history")
 struct CommandHistoryTests {
     private func withStore(_ body: (ProgressStore) throws -> Void) throws {
-        let folder = FileManager.default.temporaryDirectory.appending(path: "history-\(UUID().uuidString)")
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         try body(ProgressStore(folder: folder))
     }
 

@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import SQLDatabase
+import TestSupport
 import Testing
 
 @testable import Storage
@@ -12,12 +13,10 @@ final class DataFolderTests {
     private let journal: URL
 
     init() throws {
-        folder = try Samples.folder()
+        folder = try temporaryFolder()
         file = folder.appending(path: ProgressStore.fileName)
         journal = URL(filePath: ProgressFile.journal(file.path))
     }
-
-    deinit { try? FileManager.default.removeItem(at: folder) }
 
     private func mode(_ url: URL) throws -> Int? {
         try (FileManager.default.attributesOfItem(atPath: url.path)[.posixPermissions] as? NSNumber)?.intValue

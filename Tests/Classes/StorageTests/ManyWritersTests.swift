@@ -9,8 +9,7 @@ import Testing
 @Suite("Learners who type at the same time wait for each other, and none is refused")
 struct ManyWritersTests {
     @Test func all() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let errors = Mutex<[String]>([])
         let (learners, inputs) = (20, 5)
         DispatchQueue.concurrentPerform(iterations: learners) { number in

@@ -12,11 +12,9 @@ final class MergeTests {
     private let store: ProgressStore
 
     init() throws {
-        folder = try Samples.folder()
+        folder = try temporaryFolder()
         store = try TestStore.open(folder: folder)
     }
-
-    deinit { try? FileManager.default.removeItem(at: folder) }
 
     private func opening(
         _ learner: String, seed: UInt64? = nil, salt: String? = nil, mode: Mode = .lab, again: Bool = false

@@ -13,11 +13,9 @@ final class MigrationTests {
     private let file: URL
 
     init() throws {
-        folder = try Samples.folder()
+        folder = try temporaryFolder()
         file = folder.appending(path: ProgressStore.fileName)
     }
-
-    deinit { try? FileManager.default.removeItem(at: folder) }
 
     private func released(_ version: String) throws -> Data {
         return try Data(contentsOf: Checkout.released.appending(path: "\(version)/progress.sqlite"))

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Storage
@@ -13,13 +14,11 @@ final class ReplacedFileTests {
     private let attempt: SavedAttempt
 
     init() throws {
-        folder = try Samples.folder()
+        folder = try temporaryFolder()
         file = folder.appending(path: ProgressStore.fileName)
         store = try ProgressStore(folder: folder)
         attempt = try store.begin(Samples.header(), texts: Samples.texts, clock: 1)
     }
-
-    deinit { try? FileManager.default.removeItem(at: folder) }
 
     @Test func theRevisionFollowsPeopleAndBackupsButNotInputs() throws {
         let (before, other) = (try #require(store.revision), try ProgressStore(existing: folder))

@@ -40,8 +40,7 @@ struct SameAttemptTests {
 
     @Test("A backup that is restored during a run is not written to", arguments: [true, false])
     func restored(inPlace: Bool) throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let store = try ProgressStore(folder: folder)
         let file = folder.appendingPathComponent(ProgressStore.fileName)
         let ann = try begin("ann", in: store)
@@ -56,8 +55,7 @@ struct SameAttemptTests {
 
     @Test("A learner whose attempt is locked by a run is not forgotten")
     func open() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let store = try TestStore.open(folder: folder)
         let header = Samples.header()
         let (ann, lock) = try store.lockedAttempt(header, texts: Samples.texts, clock: 1)

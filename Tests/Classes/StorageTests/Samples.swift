@@ -1,7 +1,6 @@
-import Foundation
 import LabEngine
 import Storage
-import Synchronization
+import TestSupport
 
 /// Values that several tests start from.
 enum Samples {
@@ -22,26 +21,11 @@ enum Samples {
 
     static let texts = LogicTexts(path: "labs/a/b.md", lab: "# text", enhancements: [])
 
-    /// A new, empty folder for one test.
-    static func folder() throws -> URL {
-        let url = FileManager.default.temporaryDirectory.appendingPathComponent("shardlab-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
-        return url
-    }
-
     /// Runs `body` on several threads at once, however few cores there are, and returns the errors.
     static func onThreads(_ count: Int, _ body: @escaping @Sendable (Int) throws -> Void) -> [String] {
-        let errors = Mutex<[String]>([])
-        let group = DispatchGroup()
-        let record: @Sendable (any Error) -> Void = { error in errors.withLock { $0.append("\(error)") } }
-        for number in 0..<count {
-            group.enter()
-            Thread.detachNewThread {
-                do { try body(number) } catch { record(error) }
-                group.leave()
-            }
+        (0..<count).map { number in Background { try body(number) } }.compactMap { thread in
+            do { try thread.value() } catch { return "\(error)" }
+            return nil
         }
-        group.wait()
-        return errors.withLock { $0 }
     }
 }

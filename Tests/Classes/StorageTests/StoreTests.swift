@@ -36,8 +36,7 @@ struct StoreTests {
     func beginningAtOnce() throws {
         let errors = Mutex<[any Error]>([])
         for _ in 0..<(TestStore.isPostgres ? 3 : 20) {
-            let folder = try Samples.folder()
-            defer { try? FileManager.default.removeItem(at: folder) }
+            let folder = try temporaryFolder()
             DispatchQueue.concurrentPerform(iterations: 8) { number in
                 do {
                     let store = try TestStore.open(folder: folder)
@@ -53,8 +52,7 @@ struct StoreTests {
 
     @Test("What was committed survives the process's store; another store on the same data reads it")
     func reopening() throws {
-        let folder = try Samples.folder()
-        defer { try? FileManager.default.removeItem(at: folder) }
+        let folder = try temporaryFolder()
         let attempt = try TestStore.open(folder: folder).begin(Samples.header(), texts: Samples.texts, clock: 1)
         try TestStore.open(folder: folder).append(Samples.line(1), after: nil, to: attempt)
         #expect(try TestStore.open(folder: folder).lines(of: attempt) == [Samples.line(1)])

@@ -13,11 +13,9 @@ final class TransactionTests: Sendable {
     private let store: ProgressStore
 
     init() throws {
-        folder = try Samples.folder()
+        folder = try temporaryFolder()
         store = try TestStore.open(folder: folder)
     }
-
-    deinit { try? FileManager.default.removeItem(at: folder) }
 
     private func insert(_ name: String, _ db: Database) throws {
         try db.execute(sql: "INSERT INTO setting (name, value) VALUES (?, '0')", arguments: [name])

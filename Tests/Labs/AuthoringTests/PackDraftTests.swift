@@ -34,9 +34,7 @@ import Testing
     }
 
     private func write(_ text: String, to name: String) throws {
-        let path = "\(workspace.labs)/\(name)"
-        try FileManager.default.createDirectory(atPath: LabFolderFiles.parent(path), withIntermediateDirectories: true)
-        try text.write(toFile: path, atomically: true, encoding: .utf8)
+        try URL(filePath: workspace.labs).write(text, to: name)
     }
 
     @Test func aCourseIsPackedWithExactlyWhatItUses() throws {

@@ -1,10 +1,11 @@
 import Authoring
 import Foundation
 import LabLibrary
+import TestSupport
 
 /// A temporary directory whose `labs` folder has the template lab `shop/first`.
 final class Workspace {
-    let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-authoring-\(UUID())").path
+    let root: String
     var labs: String { root + "/labs" }
     var lab: String { labs + "/shop/first.md" }
     var library: LabSearchPath {
@@ -12,10 +13,9 @@ final class Workspace {
     }
 
     init() throws {
+        root = try temporaryFolder().path
         _ = try LabTemplate.create("shop/first", in: labs)
     }
-
-    deinit { try? FileManager.default.removeItem(atPath: root) }
 
     /// Saves the template lab with one replacement, and returns the path.
     @discardableResult
@@ -24,8 +24,7 @@ final class Workspace {
     {
         let path = "\(labs)/\(name)"
         let changed = try String(contentsOfFile: lab, encoding: .utf8).replacing(text, with: other)
-        try FileManager.default.createDirectory(atPath: LabFolderFiles.parent(path), withIntermediateDirectories: true)
-        try changed.write(toFile: path, atomically: true, encoding: .utf8)
+        try URL(filePath: labs).write(changed, to: name)
         return path
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import LabFormat
+import TestSupport
 import Testing
 
 /// Whatever bytes stand in a file, reading it ends in diagnostics.
@@ -60,7 +61,7 @@ struct HostileTextTests {
         "a|b\n-|-\n\n", "|", "[^a] ", "&#27;",
     ])
     func aFileFullOfIsRead(_ part: String) {
-        let head = "---\ntitle: x\ndifficulty: beginner\nminutes: 1\nmodes: [lab]\nsandbox: { shards: 2 }\n---\n"
+        let head = SampleLab.frontMatter
         let places = [
             "", "---\n", "---\nsandbox:\n  ", head, head + "## a\n\n```shell\n", head + "## a\n\n```shell wrong \"a\"",
         ]

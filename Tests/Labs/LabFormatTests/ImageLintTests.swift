@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import LabFormat
@@ -11,7 +12,7 @@ struct ImageLintTests {
 
     /// The text starts on line 16.
     private static func lab(_ text: String, files: LabFiles = files, heading: String = "Read") -> ParsedLab {
-        let head = "---\ntitle: x\ndifficulty: beginner\nminutes: 1\nmodes: [lab]\nsandbox: { shards: 2 }\n---\n"
+        let head = SampleLab.frontMatter
         let step = "\n## \(heading)\n\n```step\nminutes: 1\npoints: 0\n```\n\n"
         return parseLab(text: head + step + text + "\n", path: "t/lab.md", files: files)
     }
@@ -101,12 +102,8 @@ struct ImageLintTests {
 
     @Test func refusesASymbolicLinkThatLeavesTheFolder() throws {
         let manager = FileManager.default
-        let root = manager.temporaryDirectory.appending(path: UUID().uuidString)
-        try manager.createDirectory(at: root.appending(path: "t/images"), withIntermediateDirectories: true)
-        defer { try? manager.removeItem(at: root) }
-        for file in ["outside.png", "t/images/own.png"] {
-            try Data(SampleImages.png()).write(to: root.appending(path: file))
-        }
+        let root = try temporaryFolder()
+        for file in ["outside.png", "t/images/own.png"] { try root.write(SampleImages.png(), to: file) }
         for (link, target) in [("t/out.png", "../outside.png"), ("t/in.png", "images/own.png")] {
             try manager.createSymbolicLink(atPath: root.appending(path: link).path, withDestinationPath: target)
         }

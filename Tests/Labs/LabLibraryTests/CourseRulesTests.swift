@@ -3,54 +3,27 @@ import LabEngine
 import LabFormat
 import LabLibrary
 import Storage
+import TestSupport
 import Testing
 
 @Suite("Work counts for every course whose rules it meets")
 final class CourseRulesTests {
-    private static let lab = """
-        ---
-        title: Base
-        difficulty: beginner
-        minutes: 5
-        modes: [lab, challenge]
-        sandbox: { shards: 2 }
-        ---
-
-        ## Insert
-
-        ```step
-        minutes: 5
-        ```
-
-        Insert a document.
-
-        ```check points=3 "It is there"
-        db.t.countDocuments() == 1   // Nothing is there.
-        ```
-        """
     private static let solved: [Input] = [.command("db.t.insertOne({ _id: 1 })"), .check]
 
-    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+    private let root: URL
     private let store: ProgressStore
     private var library: LabSearchPath { LabSearchPath(from: root) }
 
     init() throws {
+        root = try temporaryFolder()
         store = try ProgressStore()
-        for file in ["labs/t/base.md", "labs/t/more.md"] { try write(Self.lab, to: file) }
+        for file in ["labs/t/base.md", "labs/t/more.md"] { try root.write(SampleLab.base, to: file) }
         let labs = "[t/base, { lab: t/more, requires: [t/base] }]"
         for (name, modes) in [("easy", "lab, challenge"), ("hard", "challenge")] {
-            try write(
+            try root.write(
                 "---\ntitle: \(name)\nlabs: \(labs)\nmodes: [\(modes)]\naudience: All.\nstory: None.\n---\n",
                 to: "labs/courses/\(name).md")
         }
-    }
-
-    deinit { try? FileManager.default.removeItem(at: root) }
-
-    private func write(_ text: String, to file: String) throws {
-        let url = root.appending(path: file)
-        try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try Data(text.utf8).write(to: url)
     }
 
     private func play(
@@ -93,7 +66,7 @@ final class CourseRulesTests {
 
     @Test("An easier copy of a lab does not count")
     func easierCopy() throws {
-        try write(Self.lab.replacing("== 1", with: "== 0"), to: "own/t/base.md")
+        try root.write(SampleLab.base.replacing("== 1", with: "== 0"), to: "own/t/base.md")
         try play(root.appending(path: "own/t/base.md").path, [.check])
         #expect(try store.summaries().map(\.status.points) == [3])
         #expect(try !progress("easy").isStarted)
@@ -102,7 +75,7 @@ final class CourseRulesTests {
     @Test("Work still counts after the course's lab was edited")
     func editedLab() throws {
         try play("t/base")
-        try write(Self.lab.replacing("== 1", with: "== 2"), to: "labs/t/base.md")
+        try root.write(SampleLab.base.replacing("== 1", with: "== 2"), to: "labs/t/base.md")
         #expect(try progress("easy").points == 3)
     }
 

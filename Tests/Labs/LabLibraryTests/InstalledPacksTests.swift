@@ -1,15 +1,16 @@
 import Foundation
 import LabEngine
 import LabFormat
+import TestSupport
 import Testing
 
 @testable import LabLibrary
 
 @Suite final class InstalledPacksTests {
-    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID())")
+    private let root: URL
     private var store: InstalledPacks { InstalledPacks(dataFolder: root.appending(path: "data")) }
 
-    deinit { try? FileManager.default.removeItem(at: root) }
+    init() throws { root = try temporaryFolder() }
 
     private func bytes(_ files: [String: String]) -> [String: [UInt8]] { files.mapValues { Array($0.utf8) } }
 

@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import LabLibrary
+import TestSupport
 import Testing
 
 struct LabImagesTests {
@@ -44,20 +45,15 @@ struct LabImagesTests {
     }
 
     @Test func aWatchReportsEachChangeOfANamedFileOnce() throws {
-        let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-        defer { try? FileManager.default.removeItem(at: folder) }
-        func write(_ name: String, _ bytes: some Sequence<UInt8>) throws {
-            try Data(bytes).write(to: folder.appending(path: name))
-        }
-        try write("lab.md", Self.lab.utf8)
+        let folder = try temporaryFolder()
+        try folder.write(Self.lab.utf8, to: "lab.md")
         let (path, library) = (folder.path + "/lab.md", LabSearchPath.bundled)
         let texts = try library.texts(of: path)
         var images = library.images(of: texts)
         var watch = LabWatch([path])
         watch.follow(LabWatch.files(namedBy: texts, images))
         func polls() -> [Bool] { (0..<3).map { _ in watch.hasChange([path]) } }
-        try write("unnamed.svg", Self.svg(width: 1))
+        try folder.write(Self.svg(width: 1), to: "unnamed.svg")
         #expect(polls() == [false, false, false])
         for (name, bytes) in [("a.csv", Array("a\n1\n".utf8)), ("a.svg", Self.svg(width: 10)), ("lab.md", [])] {
             try write(name, bytes)
@@ -65,7 +61,7 @@ struct LabImagesTests {
         }
         images = library.images(of: texts, known: images)
         #expect(images.file("a.svg")?.info.width == 10)
-        try FileManager.default.removeItem(at: folder.appending(path: "a.svg"))
+        try folder.remove("a.svg")
         #expect(polls() == [false, true, false])
     }
 }

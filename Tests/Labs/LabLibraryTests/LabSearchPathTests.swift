@@ -1,25 +1,20 @@
 import Foundation
 import LabEngine
 import LabFormat
+import TestSupport
 import Testing
 
 @testable import LabLibrary
 
 @Suite final class LabSearchPathTests {
-    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID())")
+    private let root: URL
 
-    deinit { try? FileManager.default.removeItem(at: root) }
-
-    private func write(_ text: String, to path: String) throws {
-        let file = root.appending(path: path)
-        try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try Data(text.utf8).write(to: file)
-    }
+    init() throws { root = try temporaryFolder() }
 
     @Test func findsTheNearestLabsFolderAboveADirectory() throws {
-        try write("outer", to: "labs/t/outer.md")
-        try write("inner", to: "course/labs/t/inner.md")
-        try write("not a lab", to: "course/week/labs/notes.txt")
+        try root.write("outer", to: "labs/t/outer.md")
+        try root.write("inner", to: "course/labs/t/inner.md")
+        try root.write("not a lab", to: "course/week/labs/notes.txt")
         let library = LabSearchPath(from: root.appending(path: "course/week"))
         #expect(library.own?.ids() == ["t/inner"])
         #expect(try library.texts(of: "t/inner").lab == "inner")
@@ -27,7 +22,7 @@ import Testing
     }
 
     @Test func ownLabsHideBundledLabsOfTheSameName() throws {
-        try write("own", to: "labs/scale-out/overview.md")
+        try root.write("own", to: "labs/scale-out/overview.md")
         let library = LabSearchPath(from: root)
         #expect(try library.texts(of: "scale-out/overview").lab == "own")
         #expect(library.folder(ofLab: "scale-out/setup")?.isBundled == true)
@@ -50,7 +45,7 @@ import Testing
     }
 
     @Test func aLabWithErrorsNamesTheFirst() throws {
-        try write("No front matter.", to: "labs/t/bad.md")
+        try root.write("No front matter.", to: "labs/t/bad.md")
         let texts = try LabSearchPath(from: root).texts(of: "t/bad")
         let error = try #require(throws: LibraryError.self) { try PlayableLab.edition(texts) }
         #expect(error.message.contains("t/bad.md:1:"))

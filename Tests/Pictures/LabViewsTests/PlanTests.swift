@@ -60,7 +60,7 @@ import Testing
         let picture = SVGPicture(text)
         #expect(picture.faults == [])
         #expect(picture.texts.contains { $0.text == "shard-02: COLLSCAN (full scan)" })
-        #expect(try Golden.text("plan.svg", is: text))
+        try Golden.expect(text, named: "plan.svg")
     }
 
     @Test func aPlanThatWasNotRun() throws {

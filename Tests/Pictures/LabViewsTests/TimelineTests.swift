@@ -77,7 +77,7 @@ import Testing
     @Test func pictureIsAsRecorded() throws {
         let text = TimelineSVG.document(Self.picture)
         #expect(SVGPicture(text).faults == [])
-        #expect(try Golden.text("timeline.svg", is: text))
+        try Golden.expect(text, named: "timeline.svg")
     }
 
     @Test func nothingIsSaidToHaveHappened() {

@@ -4,6 +4,7 @@ import LabSandbox
 import LabShell
 import LabViews
 import Scenes
+import TestSupport
 import Testing
 
 /// A sandbox with a shell, for setting up a scene and for comparing its figures with the shell's.
@@ -39,20 +40,13 @@ struct Playground {
     }
 }
 
-/// Compares a scene with `Golden/NAME.svg` and `Golden/NAME.txt`. `SHARDLAB_RECORD=1` rewrites the files.
+/// Compares a scene with `Golden/NAME.svg` and `Golden/NAME.txt`.
 func expectGolden(_ scene: any Scene, _ name: String, sourceLocation: SourceLocation = #_sourceLocation) throws {
-    let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Golden")
     let files = [
         "svg": RenderedScene(scene).markup.source.replacing("><", with: ">\n<") + "\n",
         "txt": scene.lines(on: Surface(width: 120)).joined(separator: "\n") + "\n",
     ]
     for (suffix, text) in files {
-        let file = folder.appending(path: "\(name).\(suffix)")
-        if ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] != nil {
-            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-            try text.write(to: file, atomically: true, encoding: .utf8)
-        }
-        #expect(
-            try String(contentsOf: file, encoding: .utf8) == text, "\(name).\(suffix)", sourceLocation: sourceLocation)
+        try Golden.expect(text, named: "\(name).\(suffix)", sourceLocation: sourceLocation)
     }
 }

@@ -3,6 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabLibrary
 import NIOCore
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -37,7 +38,7 @@ extension ManagedSite {
     }
 
     func finishChecks() async throws {
-        while try classes.nextPendingPack() != nil { try await Task.sleep(for: .milliseconds(10)) }
+        try await eventually("the pack checks to end") { try classes.nextPendingPack() == nil }
     }
 
     /// The path of the page of the class's latest upload.

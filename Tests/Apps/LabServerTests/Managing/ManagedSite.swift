@@ -37,8 +37,6 @@ final class ManagedSite {
         instructor = try Self.signIn(#require(person), classes)
     }
 
-    deinit { site.remove() }
-
     var labClass: LabClass { get throws { try #require(try classes.labClass(id: classID)) } }
     var schedule: Schedule { get throws { try classes.schedule(of: labClass) } }
     var names: [String] { get throws { try classes.members(of: classID).map(\.person.name) } }

@@ -5,6 +5,7 @@ import HTTPTypes
 import LabHosting
 import LabLibrary
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -136,14 +137,13 @@ struct PackUploadTests {
     func death(signal: String, message: String) async throws {
         // A site for a single user has no queue that could take the pack first.
         let stopped = try Site(learner: nil)
-        defer { stopped.remove() }
         let (classes, headers) = (stopped.classStore, try stopped.session(of: stopped.classStore.setUp(clock: 0)))
         let classID = try classes.classes()[0].id
         let id = try classes.addPack(ManagedSite.pack(), fileName: "a", to: classID, taught: [], clock: 0)
         let progress = #"{"progress":{"_0":{"done":0,"total":1,"file":"mine/first.md"}}}"#
         let script = "ulimit -c 0; read pack; echo '\(progress)'; kill -\(signal) $$"
         let restarted = stopped.second(packChecker: .script(script))
-        while try classes.nextPendingPack() != nil { try await Task.sleep(for: .milliseconds(10)) }
+        try await eventually("the pack checks to end") { try classes.nextPendingPack() == nil }
         let page = try await restarted.get("/classes/\(classID)/packs/\(id)", headers: headers)
         #expect(page.body.contains(message) && page.body.contains("mine/first.md"))
     }

@@ -60,7 +60,7 @@ import Testing
 
     @Test func structure() throws {
         let page = document(report("x"))
-        #expect(try Golden.text("report.html", is: page))
+        try Golden.expect(page, named: "report.html")
         #expect(page == document(report("x")))
         #expect(page.prefix(4_096).contains(ReportPage.mark))
     }

@@ -6,22 +6,21 @@ import LabLibrary
 import LabViews
 import StaticPages
 import Storage
+import TestSupport
 import Testing
 
 @Suite("Evidence of stored and submitted work")
 final class WorkEvidenceTests {
     private static let lab = "scale-out/overview"
 
-    private let folder = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)").path
+    private let folder: String
     private let editions = GradingEditions(library: .bundled)
     private let store: ProgressStore
 
     init() throws {
+        folder = try temporaryFolder().path
         store = try ProgressStore()
-        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
     }
-
-    deinit { try? FileManager.default.removeItem(atPath: folder) }
 
     @discardableResult
     private func play(_ learner: String, _ inputs: [Input], mode: Mode = .lab, seed: UInt64? = nil) throws
@@ -43,7 +42,8 @@ final class WorkEvidenceTests {
 
     /// The evidence of the work's submission file, and whether it needed a replay that the grader had not accepted.
     private func submitted(_ work: LearnerWork) throws -> (evidence: WorkEvidence, wasUntrusted: Bool) {
-        let submission = try PreparedSubmission(work.attempts(on: Self.lab, orPractice: true), of: work, for: .storeOwner)
+        let submission = try PreparedSubmission(
+            work.attempts(on: Self.lab, orPractice: true), of: work, for: .storeOwner)
         let file = try SubmissionTarget.folder(folder + "/").write(submission).path
         var wasUntrusted = false
         let evidence = try WorkEvidence(file: file, editions: editions, grader: .inProcess(editions)) {

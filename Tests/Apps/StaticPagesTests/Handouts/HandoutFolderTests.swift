@@ -1,13 +1,14 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import StaticPages
 
 @Suite("The folder of an export")
 final class HandoutFolderTests {
-    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID())").path
+    private let root: String
 
-    deinit { try? FileManager.default.removeItem(atPath: root) }
+    init() throws { root = try temporaryFolder().path }
 
     private func export(_ names: [String], text: String = "", to folder: String = "site") throws {
         let pages = names.map { Handout.Page(name: $0, html: PageFrame.mark(ofPage: $0) + text) }
@@ -15,8 +16,7 @@ final class HandoutFolderTests {
     }
 
     private func put(_ text: String, _ name: String) throws {
-        try FileManager.default.createDirectory(atPath: "\(root)/site", withIntermediateDirectories: true)
-        try text.write(toFile: "\(root)/site/\(name)", atomically: false, encoding: .utf8)
+        try URL(filePath: root).write(text, to: "site/\(name)")
     }
 
     private func files() throws -> [String] { try FileManager.default.subpathsOfDirectory(atPath: root).sorted() }

@@ -6,6 +6,7 @@ import LTI
 import Storage
 import Synchronization
 import SystemIO
+import TestSupport
 import Testing
 
 @Suite("Scores survive outages and refusals, and stay in order")
@@ -187,7 +188,7 @@ struct DeliveryTests {
         let gate = DispatchGroup()
         gate.enter()
         hanging.platform.setFault { _, handle in
-            gate.wait()
+            _ = gate.wait(timeout: .now() + .seconds(testTimeoutSeconds))
             return handle()
         }
         let servers = (1...2).map { _ in
@@ -201,9 +202,7 @@ struct DeliveryTests {
         for (server, runner) in zip(servers, runners) { runner.poll(for: "passback", every: 1, due: server.dueJobs) }
         defer { for runner in runners { runner.stop() } }
         for (course, subject) in [(other, "bo"), (hanging, "ada")] {
-            for _ in 0..<1_200 where try course.report.count(.sent) == 0 {
-                try await Task.sleep(for: .milliseconds(100))
-            }
+            try await eventually("the score of \(subject)") { try course.report.count(.sent) > 0 }
             #expect(course.platform.percent(of: subject) == 25 && course.platform.scores.count == 1)
             if course === other { gate.leave() }
         }

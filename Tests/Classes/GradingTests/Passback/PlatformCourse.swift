@@ -34,7 +34,7 @@ final class PlatformCourse: Sendable {
     let platform: SimulatedPlatform
     let classes: ClassStore
     let platformID: Int64
-    private let root = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID().uuidString)")
+    private let root: URL
     private let library: LabSearchPath
     private let sessions = Mutex<[String: (Session, SavedAttempt)]>([:])
     private let storedJobs = Mutex<PassbackJobs?>(nil)
@@ -56,12 +56,11 @@ final class PlatformCourse: Sendable {
     }
 
     init(on platform: SimulatedPlatform, store: ProgressStore? = nil) throws {
+        root = try temporaryFolder()
         (self.platform, classes) = (platform, ClassStore(try store ?? Self.newStore()))
-        let folder: URL = root.appending(path: "labs/t")
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         let head = "---\ntitle: Base\ndifficulty: beginner\nminutes: 4\nmodes: [lab]\nsandbox: { shards: 1 }\n---\n\n"
         let text: String = head + (1...4).map { Self.step.replacing("NUMBER", with: "\($0)") }.joined(separator: "\n")
-        for name in ["base", "more"] { try Data(text.utf8).write(to: folder.appending(path: "\(name).md")) }
+        for name in ["base", "more"] { try root.write(text, to: "labs/t/\(name).md") }
         library = LabSearchPath(from: root)
         let origin: String = platform.origin
         platformID = try classes.register(
@@ -80,8 +79,6 @@ final class PlatformCourse: Sendable {
         }
         return store
     }
-
-    deinit { try? FileManager.default.removeItem(at: root) }
 
     /// Another server on the same store. `afterGrading` runs between reading grades and queueing them.
     func server(

@@ -33,17 +33,9 @@ final class PostgresOutageTests: Sendable {
         try store.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease") }
     }
 
-    private func wait(until isDone: () throws -> Bool) throws {
-        for _ in 0..<600 {
-            if try isDone() { return }
-            Thread.sleep(forTimeInterval: 0.1)
-        }
-        Issue.record("Timed out.")
-    }
-
     private func recover() throws {
         proxy.mode = .relaying
-        try wait { (try? count(in: store)) != nil }
+        try eventually("the database") { (try? count(in: store)) != nil }
         #expect(try count(in: store) == 0)
     }
 
@@ -81,7 +73,7 @@ final class PostgresOutageTests: Sendable {
             try? stalling.write { try $0.execute(sql: "SELECT CAST(? AS TEXT)", arguments: [FaultyProxy.marker]) }
         }
         let query = "SELECT COUNT(*) FROM pg_locks WHERE objid = CAST(hashtext(current_schema()) AS oid)"
-        try wait { try direct.read { try Int.fetchOne($0, sql: query) } == 1 }
+        try eventually("the write lock") { try direct.read { try Int.fetchOne($0, sql: query) } == 1 }
         #expect(throws: ProgressError.self) { try other.write(insert) }
         #expect((1...10).contains { _ in (try? other.write(insert)) != nil })
     }

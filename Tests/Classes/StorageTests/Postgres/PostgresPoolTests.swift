@@ -93,7 +93,7 @@ struct PostgresPoolTests {
                 try increment(["a", "b"][number], db)
                 #expect(db.changesCount == 1)
                 if isFirstRun(number) { locked.leave() }
-                locked.wait()
+                #expect(locked.wait(timeout: .now() + .seconds(testTimeoutSeconds)) == .success)
                 try increment(["b", "a"][number], db)
             }
         }

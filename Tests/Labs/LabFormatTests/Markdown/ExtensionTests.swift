@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import LabFormat
@@ -63,7 +64,7 @@ struct ExtensionTests {
     }
 
     @Test func randomSyntaxNeverTraps() {
-        let head = "---\ntitle: x\ndifficulty: beginner\nminutes: 1\nmodes: [lab]\nsandbox: { shards: 2 }\n---\n"
+        let head = SampleLab.frontMatter
         for seed in 1...400 {
             var generator = MarkdownGenerator(seed: seed)
             let text = generator.noise(withHTML: true)

@@ -1,10 +1,11 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Generated texts give the same tree here as in cmark-gfm, the parser of GitHub.
 ///
 /// SHARDLAB_TEXTS sets the number of texts of each kind, and prints those that differ.
-@Suite(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/cmark-gfm"), "cmark-gfm is not installed"))
+@Suite(.requires("cmark-gfm"))
 struct GitHubComparisonTests {
     private static let requested = ProcessInfo.processInfo.environment["SHARDLAB_TEXTS"].flatMap { Int($0) }
     private static let seeds = 1...(requested ?? 150)
@@ -39,21 +40,12 @@ struct GitHubComparisonTests {
 
     /// Definitions apply to a whole input, so each text is a file of its own.
     private static func github(_ texts: [String]) throws -> [String] {
-        let folder = FileManager.default.temporaryDirectory.appending(path: "markdown-\(UUID())")
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-        defer { try? FileManager.default.removeItem(at: folder) }
-        for (index, text) in texts.enumerated() { try Data(text.utf8).write(to: folder.appending(path: "\(index).md")) }
+        let folder = try temporaryFolder()
+        for (index, text) in texts.enumerated() { try folder.write(text, to: "\(index).md") }
         let options = "--unsafe -e table -e strikethrough -e autolink -e tasklist -e footnotes"
-        let process = Process()
-        process.executableURL = URL(filePath: "/bin/sh")
-        process.arguments = [
-            "-c", "cd \"$0\" && for f in *.md; do cmark-gfm \(options) $f > $f.html; done", folder.path,
-        ]
-        try process.run()
-        process.waitUntilExit()
-        return try texts.indices.map {
-            try String(contentsOf: folder.appending(path: "\($0).md.html"), encoding: .utf8)
-        }
+        try TestProcess.output(
+            of: ["sh", "-ec", "for f in *.md; do cmark-gfm \(options) $f > $f.html; done"], in: folder)
+        return try texts.indices.map { try folder.read("\($0).md.html") }
     }
 
     private static let replacements: [(pattern: NSRegularExpression?, template: String)] = [

@@ -1,5 +1,6 @@
 import Foundation
 import ShardCluster
+import TestSupport
 import Testing
 
 /// A script: blocks of a directive, `----` and the output that it must have, up to an empty line; `#` begins a comment.
@@ -68,7 +69,7 @@ struct ScriptTests {
         let script = try Script(named: name)
         var world = ScriptWorld()
         var outputs: [[String]] = []
-        let records = ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] == "1"
+        let records = Golden.isRecording
         for block in script.blocks {
             let output = try world.run(block.input)
             outputs.append(output)

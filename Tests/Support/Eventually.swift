@@ -1,0 +1,44 @@
+import Foundation
+package import Testing
+
+/// How long a test waits for a thread, a process or a socket. Only a failing test should ever reach it.
+package let testTimeoutSeconds = 600
+
+/// Polls until the condition is true. Otherwise the test fails with "Timed out waiting for `what`".
+@_disfavoredOverload
+package func eventually(
+    _ what: @autoclosure () -> String, sourceLocation: SourceLocation = #_sourceLocation,
+    _ condition: () throws -> Bool
+) throws {
+    var polls = Polls()
+    while try !condition() {
+        try polls.count(what, sourceLocation)
+        Thread.sleep(forTimeInterval: Polls.intervalSeconds)
+    }
+}
+
+/// The same, without blocking a thread between polls.
+package func eventually(
+    _ what: @autoclosure () -> String, sourceLocation: SourceLocation = #_sourceLocation,
+    _ condition: () async throws -> Bool
+) async throws {
+    var polls = Polls()
+    while try await !condition() {
+        try polls.count(what, sourceLocation)
+        try await Task.sleep(for: .seconds(Polls.intervalSeconds))
+    }
+}
+
+/// Other tests can occupy all threads for minutes, so a timeout takes a number of polls as well as a time.
+private struct Polls {
+    static let intervalSeconds = 0.01
+
+    private let deadline = ContinuousClock.now + .seconds(120)
+    private var remaining = 2_000
+
+    mutating func count(_ what: () -> String, _ sourceLocation: SourceLocation) throws {
+        remaining -= 1
+        if remaining > 0 { return }
+        try #require(ContinuousClock.now < deadline, "Timed out waiting for \(what())", sourceLocation: sourceLocation)
+    }
+}
