@@ -56,7 +56,7 @@ struct LabImagesTests {
         try folder.write(Self.svg(width: 1), to: "unnamed.svg")
         #expect(polls() == [false, false, false])
         for (name, bytes) in [("a.csv", Array("a\n1\n".utf8)), ("a.svg", Self.svg(width: 10)), ("lab.md", [])] {
-            try write(name, bytes)
+            try folder.write(bytes, to: name)
             #expect(polls() == [false, true, false], "\(name)")
         }
         images = library.images(of: texts, known: images)

@@ -24,7 +24,8 @@ struct AdminHarness {
             advance(to: cluster.now + latency)
             return reply
         case .waiting(let operation):
-            while let next = cluster.nextEventTime {
+            let end = cluster.now + .minutes(24 * 60)
+            while let next = cluster.nextEventTime, next < end {
                 advance(to: next)
                 if let (reply, latency) = cluster.poll(operation) {
                     advance(to: cluster.now + latency)

@@ -14,6 +14,7 @@ struct BalancingPhasesTests {
             ["moveRange": "test.items", "toShard": "shard-02", "min": ["key": 50]], database: "admin")
         var seen: [String] = []
         while let migration = harness.cluster.migrations.active.first, let next = harness.cluster.nextEventTime {
+            try #require(seen.count < 100, "The migration does not end.")
             seen.append(name(migration.phase))
             harness.advance(to: next)
         }

@@ -141,6 +141,7 @@ struct ElectionTests {
         cluster.inject(.killed([.member(set, 0)]), named: "kill")
         while !cluster[set].members.contains(where: { $0.isPrimary }) {
             let next = try #require(cluster.nextEventTime)
+            try #require(next < .minutes(10), "No primary was elected.")
             cluster.advance(to: next)
         }
         let primary = try #require(cluster[set].members.firstIndex { $0.isPrimary })

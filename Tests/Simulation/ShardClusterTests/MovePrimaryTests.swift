@@ -56,7 +56,8 @@ struct MovePrimaryTests {
     @Test func criticalSectionBlocksReadsAndWrites() throws {
         var harness = harness()
         _ = harness.begin(["movePrimary": "test", "to": "shard-02"], in: "admin")
-        while harness.cluster.movingPrimaries.first?.isCritical == false {
+        let end = harness.cluster.now + .minutes(10)
+        while harness.cluster.movingPrimaries.first?.isCritical == false, harness.cluster.now < end {
             harness.cluster.advance(to: try #require(harness.cluster.nextEventTime))
         }
         #expect(harness.cluster.movingPrimaries.first?.isCritical == true)

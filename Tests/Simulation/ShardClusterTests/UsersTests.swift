@@ -14,7 +14,8 @@ struct Guarded {
             cluster.advance(to: cluster.now + latency)
             return reply
         case .waiting(let operation):
-            while let next = cluster.nextEventTime {
+            let end = cluster.now + .minutes(24 * 60)
+            while let next = cluster.nextEventTime, next < end {
                 cluster.advance(to: next)
                 if let (reply, _) = cluster.poll(operation) { return reply }
             }
