@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// Calls of `shardlab` with what is typed, what is shown, and how they end, as a text.
 ///

@@ -4,6 +4,7 @@ import LabEngine
 import LabHosting
 import SQLDatabase
 import Storage
+import Synchronization
 import TestSupport
 import Testing
 
@@ -133,7 +134,14 @@ struct TwoSitesTests {
         _ = try classes.addPack(ManagedSite.pack(), fileName: "mine.labs", to: id, taught: [id], clock: 0)
         try await managed.post(managed.path("verify"), [:])
         let other = managed.site.second()
-        try await Task.sleep(for: .seconds(Lease.intervalSeconds))
+        // Polls run in order, so the site's own have looked for work before this one does.
+        let hasPolled = Atomic(false)
+        other.site.jobs.poll(for: "the test") {
+            hasPolled.store(true, ordering: .relaxed)
+            return []
+        }
+        try await eventually("the other server's poll") { hasPolled.load(ordering: .relaxed) }
+        #expect(try store.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM lease WHERE holder = 'dead'") } == 2)
         #expect(try classes.packs(in: id).map(\.state) == [.pending] && classes.replayProgress(in: id).done == 0)
         try store.write { try $0.execute(sql: "UPDATE lease SET expires = 0") }
         try await eventually("the takeover") {
