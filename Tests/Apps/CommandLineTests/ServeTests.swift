@@ -155,7 +155,7 @@ extension CommandLineTests {
                     "old/progress.sqlite (attempt to write a readonly database)"
                 ),
                 (
-                    "mount -t tmpfs -o size=256k tmpfs full; cp old/progress.sqlite full; dd if=/dev/zero of=full/x 2>&-; mount --bind full old",
+                    "mount -t tmpfs -o size=4m tmpfs full; cp old/progress.sqlite full; dd if=/dev/zero of=full/x 2>&-; mount --bind full old",
                     "old/progress.sqlite (database or disk is full)"
                 ),
                 (
