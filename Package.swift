@@ -155,7 +155,7 @@ let package = Package(
                 "LabServer", "StaticPages", "Benchmarks", "WireServer", "RemoteCluster", "CBuildInfo", arguments,
             ],
             path: "Sources/Apps/shardlab", swiftSettings: settings, linkerSettings: [staticSwiftLibraries]),
-        apps.module("LabTerminal", ["LabLibrary", "LabScenes", "LabDrivers", "CEditLine"]),
+        apps.module("LabTerminal", ["Classroom", "LabScenes", "LabDrivers", "CEditLine"]),
         apps.module("LabHosting", ["Classroom", "LabScenes"]),
         apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
         apps.module("StaticPages", ["Grading", "LabMarkup"]),

@@ -1,26 +1,32 @@
 import ArgumentParser
 import ShellSyntax
-import SystemIO
 
 /// Reports unknown commands, which the argument parser would call unexpected arguments.
 enum CommandNames {
+    /// Advice for words that people try for a task whose command has another name.
+    private static let tasks = [
+        "grades": "To write a gradebook, run: shardlab verify <submissions or data folder> --csv grades.csv",
+        "backup": "To back up a store, run: shardlab store copy <data folder or database> <new folder>",
+    ]
+
     static func check(_ arguments: [String]) throws(Problem) {
-        var parent: any ParsableCommand.Type = ShardLab.self
+        var parent = ShardLab.configuration
         var call: [String] = []
         for word in arguments {
-            let children = parent.configuration.subcommands
-            guard !children.isEmpty, !word.hasPrefix("-") else { return }
+            guard !parent.subcommands.isEmpty, parent.defaultSubcommand == nil, !word.hasPrefix("-") else { return }
             if call.isEmpty, word == "help" { continue }
-            guard let child = children.first(where: { $0._commandName == word }) else {
-                throw unknown((call + [word]).joined(separator: " "), word, among: children.map { $0._commandName })
-            }
-            parent = child
             call.append(word)
+            guard let child = parent.subcommands.first(where: { $0._commandName == word }) else {
+                throw Problem("Unknown command \"\(call.joined(separator: " "))\". \(advice(for: word, in: parent))")
+            }
+            parent = child.configuration
         }
     }
 
-    private static func unknown(_ call: String, _ word: String, among names: [String]) -> Problem {
+    private static func advice(for word: String, in parent: CommandConfiguration) -> String {
+        if let advice = tasks[word] { return advice }
+        let names = parent.subcommands.filter { $0.configuration.shouldDisplay }.map { $0._commandName }
         let near = nearest(word, in: names).map { "Did you mean \($0)? " } ?? ""
-        return Problem("Unknown command \"\(call)\". \(near)Available commands: \(names.joined(separator: ", ")).")
+        return "\(near)Available commands: \(names.joined(separator: ", "))."
     }
 }

@@ -1,6 +1,9 @@
 import ArgumentParser
 import Foundation
+import LTI
 import LabEngine
+import LabLibrary
+import Storage
 import SystemIO
 
 /// An interactive lab engine for sharding and elastic scaling, with a whole sharded cluster inside.
@@ -10,13 +13,28 @@ struct ShardLab: ParsableCommand {
         commandName: "shardlab",
         abstract: "Hands-on labs on sharding and elastic scaling, with a simulated sharded cluster built in.",
         version: Release.version,
-        subcommands: [
-            Run.self, Serve.self, List.self, Show.self, ShellCommand.self, SandboxCommand.self, New.self, Preview.self,
-            Lint.self, Test.self,
-            Schema.self, Export.self, PackCommand.self, Add.self, Remove.self, ProgressCommand.self,
-            Submit.self, Verify.self, ClassCommand.self, Report.self, Learners.self, StoreCommand.self,
-            LTICommand.self, Bench.self, Version.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Learn",
+                subcommands: [
+                    Run.self, Serve.self, List.self, Show.self, Submit.self, Report.self, Add.self, Remove.self,
+                ]),
+            CommandGroup(
+                name: "Teach",
+                subcommands: [ProgressCommand.self, ClassCommand.self, Verify.self, Export.self, Learners.self]),
+            CommandGroup(
+                name: "Write labs",
+                subcommands: [New.self, Preview.self, Lint.self, Test.self, Schema.self, PackCommand.self]),
+            CommandGroup(name: "Connect", subcommands: [SandboxCommand.self, ShellCommand.self]),
+            CommandGroup(name: "Operate", subcommands: [StoreCommand.self, LTICommand.self, Bench.self, Version.self]),
         ])
+
+    private static let examples = """
+        EXAMPLES:
+          shardlab run scale-out/overview        Start the first lab in the terminal.
+          shardlab serve --host 0.0.0.0          Run a class that joins in a browser.
+          shardlab verify work --csv grades.csv  Grade a folder of submissions.
+        """
 
     /// Parses the arguments, runs the command and ends the process with its exit code.
     static func main() {
@@ -42,6 +60,7 @@ struct ShardLab: ParsableCommand {
                 try Worker.parse(Array(arguments.dropFirst())).run()
                 return .success
             }
+            let arguments = ReleasedSpellings.updated(arguments)
             try CommandNames.check(arguments)
             var command = try parseAsRoot(arguments)
             try command.run()
@@ -50,6 +69,10 @@ struct ShardLab: ParsableCommand {
             return status
         } catch let error as any UserError {
             return fail(with: error)
+        } catch let error as ProgressError {
+            return fail(with: Problem(error.description))
+        } catch let error as LTIError {
+            return fail(with: Problem(error.description))
         } catch {
             return report(error)
         }
@@ -57,11 +80,12 @@ struct ShardLab: ParsableCommand {
 
     private static func fail(with error: any UserError) -> ExitStatus {
         Console.printError(error.message)
-        return switch error.kind {
-        case .invalidInput: .usageError
-        case .failedCheck: .failed
-        case .bug: .internalError
-        }
+        return ExitStatus(error.kind)
+    }
+
+    /// The argument parser can neither put a section last nor name one without the word "subcommands".
+    private static func overview(from help: String) -> String {
+        help.replacing(" SUBCOMMANDS:\n", with: ":\n") + "\n\n" + examples
     }
 
     /// Help and version texts are answers; every other error of the argument parser is a usage error.
@@ -69,7 +93,7 @@ struct ShardLab: ParsableCommand {
         let text = fullMessage(for: error)
         if exitCode(for: error) == .success {
             do {
-                try Console.print(text)
+                try Console.print(text == helpMessage() ? overview(from: text) : text)
                 return .success
             } catch {
                 return fail(with: error)

@@ -15,15 +15,15 @@ extension CommandLineTests {
                 ),
                 (
                     ["frob"],
-                    "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, shell, sandbox, new, preview, lint, test, schema, export, pack, add, remove, progress, submit, verify, class, report, learners, store, lti, bench, version.\n"
+                    "shardlab: Unknown command \"frob\". Available commands: run, serve, list, show, submit, report, add, remove, progress, class, verify, export, learners, new, preview, lint, test, schema, pack, sandbox, shell, store, lti, bench, version.\n"
                 ),
                 (
                     ["sumbit", "sample/shop"],
-                    "shardlab: Unknown command \"sumbit\". Did you mean submit? Available commands: run, serve, list, show, shell, sandbox, new, preview, lint, test, schema, export, pack, add, remove, progress, submit, verify, class, report, learners, store, lti, bench, version.\n"
+                    "shardlab: Unknown command \"sumbit\". Did you mean submit? Available commands: run, serve, list, show, submit, report, add, remove, progress, class, verify, export, learners, new, preview, lint, test, schema, pack, sandbox, shell, store, lti, bench, version.\n"
                 ),
                 (
                     ["learners", "lits"],
-                    "shardlab: Unknown command \"learners lits\". Did you mean list? Available commands: list, link, rename, merge, export, forget.\n"
+                    "shardlab: Unknown command \"learners lits\". Did you mean list? Available commands: list, link, rename, merge, export, delete.\n"
                 ),
                 (
                     ["lint", "nofile"],

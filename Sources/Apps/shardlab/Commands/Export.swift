@@ -1,10 +1,10 @@
 import ArgumentParser
+import Classroom
 import LabEngine
 import LabFormat
 import LabLibrary
 import LabServer
 import LabTerminal
-import LabViews
 import StaticPages
 import Storage
 import SystemIO
@@ -13,22 +13,24 @@ import Wording
 /// Writes a course or a lab as static pages.
 struct Export: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Write a course or a lab as a handout: static pages to publish or print.",
+        abstract: "Write a handout of a course or a lab, as web pages.",
         discussion: """
-            The pages open without a server. To make a PDF, print \(Handout.printPage) from a browser. \
-            The folder must be new, empty, or an earlier export.
+            The pages open without a server. To make a PDF, open \(Handout.printPage) in a browser and print it. \
+            The folder must be new, empty, or an earlier handout.
             """)
 
     @Argument(help: "A course name, topic/name, or the path of a lab file.", completion: .labs)
     var name: String
 
-    @Option(name: .shortAndLong, help: "The folder to write to.", completion: .directory)
+    @Option(
+        name: .shortAndLong, help: ArgumentHelp("The folder to write to.", valueName: "folder"), completion: .directory)
     var output = "site"
 
     @Flag(help: "Include answers, hints, solutions and their results.")
     var answers = false
 
-    @Option(help: "Use the values and option order from this learner's graded attempt.")
+    @Option(
+        help: ArgumentHelp("Use the values and option order from this learner's graded attempt.", valueName: "name"))
     var learner: String?
 
     @Option(help: "With --learner and a single lab: the course in which the learner plays it.")
@@ -80,7 +82,7 @@ struct Export: ParsableCommand {
         }
         let pages = try handout.pages()
         try folder.write(pages)
-        for line in summary(of: handout, pages: pages.count) { try Console.print(TerminalText.cleanLine(line)) }
+        try Console.printClean(summary(of: handout, pages: pages.count))
     }
 
     /// Without a store, there is no learner, and practice values are used.
@@ -89,9 +91,9 @@ struct Export: ParsableCommand {
             return SessionIdentity(
                 lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? Self.defaultSeed)
         }
-        let learner = try LearnerOption.stored(learner, in: store)
+        let learner = try LearnerChoice(learner).stored(in: store)
         let requested = try store.requestedIdentity(of: learner, lab: lab.id, course: course)
-        return try Problem.wrapping { () throws(ProgressError) in try store.identity(opening: requested, mode: mode) }
+        return try store.identity(opening: requested, mode: mode)
     }
 
     private func summary(of handout: Handout, pages: Int) -> [String] {

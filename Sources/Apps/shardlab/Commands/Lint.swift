@@ -3,13 +3,13 @@ import Authoring
 import Foundation
 import LabFormat
 import LabLibrary
-import LabViews
 import SystemIO
 
 /// Finds mistakes in labs, enhancements and courses.
 struct Lint: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Check labs, enhancements and courses for mistakes.")
+        abstract: "Check labs, enhancements and courses for mistakes.",
+        discussion: "Exits with 1 if there is an error, in every output format. Warnings do not affect the exit code.")
 
     @Argument(
         help: "Labs, courses, files, folders or packs to check, or - for standard input. Defaults to your own labs.",
@@ -63,10 +63,10 @@ struct Lint: ParsableCommand {
                     try contents.map { try LintPaths.diagnostics(ofFile: name, contents: $0, in: library) }
                     ?? [LabSource.tooLarge(name, bytes: nil)]
             } else {
-                Self.printScope(paths, in: library, format: format)
+                format.printScope(paths, in: library)
                 diagnostics = try LintPaths.diagnostics(paths, in: library)
             }
-            try Self.print(diagnostics, as: format, arguments: name.map { [$0] } ?? paths, unsaved: unsaved)
+            try format.print(diagnostics, arguments: name.map { [$0] } ?? paths, unsaved: unsaved)
             if diagnostics.contains(where: { $0.severity == .error }) { throw ExitStatus.failed }
         }
     }
@@ -79,41 +79,5 @@ struct Lint: ParsableCommand {
         } catch {
             throw Problem("Cannot read standard input. Pipe the text of a lab into the command.")
         }
-    }
-
-    static func print(
-        _ diagnostics: [Diagnostic], as format: ReportFormat = .text, arguments: [String] = [],
-        unsaved: [String: [UInt8]] = [:]
-    ) throws {
-        let paths = format.paths(for: arguments)
-        let shown = diagnostics.map { paths.shown($0) }
-        let lines: [String] =
-            switch format {
-            case .text: shown.map { TerminalText.cleanLine($0.rendered) }
-            case .gcc: shown.map { TerminalText.cleanLine($0.renderedWithSeverity) }
-            case .github: shown.map { GitHubAnnotation($0).text }
-            case .json: [try JSONText.pretty(shown.map(DiagnosticRecord.init))]
-            case .sarif: [try JSONText.pretty(SARIFLog(diagnostics, unsaved: unsaved))]
-            }
-        for line in lines { try Console.print(line) }
-    }
-
-    /// Says what is checked or skipped where that may be a surprise.
-    static func printScope(_ arguments: [String], in library: LabSearchPath, format: ReportFormat = .text) {
-        if arguments.isEmpty, library.own == nil {
-            Console.printError("There is no labs folder here or above, so the bundled labs are checked.")
-        }
-        let paths = format.paths(for: arguments)
-        for path in LabPaths.skippedFiles(arguments, in: library) {
-            let message = "Skipping \(paths.shown(path)). Labs must be named topic/name.md inside the labs folder."
-            Console.printError(format.cleaned(message))
-        }
-    }
-}
-
-extension Diagnostic {
-    /// The line as compilers print it, which editors can read.
-    fileprivate var renderedWithSeverity: String {
-        "\(path):\(line):\(column): \(severity.rawValue): \(sentences) [\(rule)]"
     }
 }

@@ -1,8 +1,6 @@
 import ArgumentParser
-import LabLibrary
+import Authoring
 import LabServer
-import Storage
-import SystemIO
 
 /// Shows a lab in a browser while it is written.
 struct Preview: ParsableCommand {
@@ -22,28 +20,13 @@ struct Preview: ParsableCommand {
 
     func run() throws {
         let library = try labs.searchPath()
-        let path = try Self.path(of: lab, in: library)
-        let site = try Problem.wrapping { () throws(ProgressError) in
-            try PreviewSite(file: path, library: library)
-        }
+        let path = try library.editablePath(of: lab)
+        let site = try PreviewSite(file: path, library: library)
         try port.run(SiteServer(router: site.router(), address: ServerAddress.loopback)) { port in
             [
                 "Previewing \(path) at http://127.0.0.1:\(port)/",
                 "The page updates when you save the file. Press Ctrl-C to stop.",
             ]
         }
-    }
-
-    /// The file to follow.
-    private static func path(of lab: String, in library: LabSearchPath) throws -> String {
-        if let folder = library.folder(ofLab: lab) {
-            guard folder.diskPath != nil else {
-                let kind = folder.isBundled ? "a bundled lab" : "in a pack file"
-                throw Problem("\(lab) is \(kind) and cannot be edited. Pass the path of a lab file.")
-            }
-            return DisplayPath.relative(folder.path(lab + ".md"))
-        }
-        _ = try library.texts(of: lab)
-        return lab
     }
 }

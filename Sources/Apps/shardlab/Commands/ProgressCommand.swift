@@ -2,22 +2,22 @@ import ArgumentParser
 import Classroom
 import LabLibrary
 import LabTerminal
-import LabViews
 import Storage
 import SystemIO
 
 /// Shows the progress of learners.
 struct ProgressCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "progress", abstract: "Show learners' progress in labs and courses.")
+        commandName: "progress", abstract: "Show learners' progress in labs and courses.",
+        discussion: "Shows the points as they are stored. To confirm them for grades, use verify.")
 
-    @Option(help: "Show only this learner.")
+    @Option(help: ArgumentHelp("Show only this learner.", valueName: "name"))
     var learner: String?
 
     @Flag(help: "Print a JSON array.")
     var json = false
 
-    @Flag(help: "Print no columns, for screen readers.")
+    @Flag(help: "For screen readers: no columns.")
     var plain = false
 
     @Flag(help: "Show progress by course, lab by lab.")
@@ -40,19 +40,18 @@ struct ProgressCommand: ParsableCommand {
         let store = try data.storeToRead()
         let waiting = learner == nil ? try ClassStore(store).namesWithoutAttempts() : []
         if notStarted {
-            if json { return try Console.print(JSONText.pretty(waiting.map { ["learner": $0] })) }
-            for name in waiting { try Console.print(TerminalText.cleanLine(name)) }
-            return
+            if json { return try Console.printJSON(waiting.map { ["learner": $0] }) }
+            return try Console.printClean(waiting)
         }
         let report = try ProgressReport(
             store: store, learner: learner, library: labs.searchPath(data).withUploads(in: store))
         if json {
-            return try Console.print(courses ? JSONText.pretty(report.courses()) : JSONText.pretty(report.attempts))
+            return try courses ? Console.printJSON(report.courses()) : Console.printJSON(report.attempts)
         }
         let surface = TerminalFacts.now().tableSurface(isPlain: plain)
         let text = ProgressText(
             attempts: report.attempts, courses: try report.courses(), notStarted: waiting, now: PersistedSession.now(),
             surface: surface)
-        for line in courses ? text.byCourse : text.byAttempt { try Console.print(line) }
+        try Console.print(courses ? text.byCourse : text.byAttempt)
     }
 }

@@ -1,25 +1,28 @@
 import ArgumentParser
+import Classroom
 import Grading
 import LabLibrary
-import LabViews
+import LabTerminal
 import StaticPages
 import SystemIO
 
 /// Writes an evidence page of a learner's work, with the measured series beside it.
 struct Report: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Write a report of your work on a lab: an HTML page and the measured series.",
+        abstract: "Write an evidence page of your work on a lab.",
         discussion: """
-            The page opens without a server and can be printed. It shows your best graded attempt, or a practice \
-            attempt if there is none. Given a submission file, it shows that work and whether verify accepts it.
+            The page opens without a server and can be printed. The measured series are written beside it. It shows \
+            your best graded attempt, or a practice attempt if there is none. Given a submission file, it shows that \
+            work and whether verify accepts it.
             """)
 
     @Argument(help: "The lab, as topic/name, or a submission file.", completion: .labs)
     var lab: String
 
     @Option(
-        name: [.customShort("o"), .customLong("output")],
-        help: "The folder to write to. Defaults to a folder named after the learner and the lab.")
+        name: .shortAndLong,
+        help: ArgumentHelp(
+            "The folder to write to. Defaults to a folder named after the learner and the lab.", valueName: "folder"))
     var output: String?
 
     @OptionGroup var learner: LearnerOption
@@ -33,7 +36,7 @@ struct Report: ParsableCommand {
             valueName: "path"), completion: .file())
     var labs: String?
 
-    @Flag(help: "Print a JSON object that describes the report.")
+    @Flag(help: "Print a JSON object that describes the page.")
     var json = false
 
     @OptionGroup var data: DataFolder
@@ -44,7 +47,7 @@ struct Report: ParsableCommand {
         let isFile = lab.hasSuffix(".submission") || FileFacts(lab)?.kind == .file && !lab.hasSuffix(".md")
         let evidence = isFile ? try submitted() : try stored()
         let written = try (folder ?? ReportFolder(for: evidence)).write(evidence)
-        try Console.print(json ? try JSONText.pretty(written) : TerminalText.cleanLine(written.line))
+        try json ? Console.printJSON(written) : Console.printClean([written.line])
     }
 
     private func submitted() throws -> WorkEvidence {
@@ -61,7 +64,7 @@ struct Report: ParsableCommand {
     private func stored() throws -> WorkEvidence {
         let store = try data.storeToRead()
         let library = try LabSearchPath(labs: labs, dataPath: data.path).withUploads(in: store)
-        let work = try LearnerWork(of: learner.stored(in: store), store: store, library: library, course: course)
+        let work = try LearnerWork(of: learner.choice.stored(in: store), store: store, library: library, course: course)
         return try WorkEvidence(lab: lab, of: work, editions: GradingEditions(library: library))
     }
 }

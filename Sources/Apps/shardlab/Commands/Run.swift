@@ -1,21 +1,18 @@
 import ArgumentParser
-import Foundation
-import LabEngine
 import LabFormat
 import LabLibrary
 import LabTerminal
-import LabViews
-import Storage
-import SystemIO
-import Wording
 
 /// Plays a lab, step by step.
 struct Run: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Play a lab, step by step.",
+        abstract: "Play a lab in the terminal, step by step.",
         discussion: """
             Type shell commands, or session commands that start with a colon (:help lists them). \
             Your work is saved; run the same command again to resume.
+
+            With --script, exits with 1 if the last check of a step failed or an answer was wrong, and with 2 if an \
+            input was invalid, was refused or ended with an error.
             """)
 
     @Argument(
@@ -30,20 +27,19 @@ struct Run: ParsableCommand {
     private static let modes = Mode.allCases.map { "\($0.rawValue) \($0.summary)" }.joined(separator: "; ")
 
     @Option(
-        name: .customLong("mode"),
         help:
             "How to play the lab: \(modes). Defaults to lab, or to the first mode of a course that does not allow lab.")
-    var chosenMode: Mode?
-
-    private var mode: Mode { chosenMode ?? .lab }
+    var mode: Mode?
 
     @Option(help: "Practise with this seed (not graded).")
     var seed: UInt64?
 
-    @Option(help: "Practise from this step. Earlier steps are solved for you, and nothing is saved.")
+    @Option(
+        help: ArgumentHelp(
+            "Practise from this step. Earlier steps are solved for you, and nothing is saved.", valueName: "number"))
     var step: Int?
 
-    @Option(help: "Read inputs from a file, one per line. Use - for standard input.")
+    @Option(help: ArgumentHelp("Read inputs from a file, one per line. Use - for standard input.", valueName: "file"))
     var script: String?
 
     @Flag(help: "Print one JSON object per line.")
@@ -61,7 +57,7 @@ struct Run: ParsableCommand {
     @Flag(help: "Start a new attempt with different values. Earlier attempts are kept.")
     var again = false
 
-    @Option(help: "Return to the earlier attempt with this number.")
+    @Option(help: ArgumentHelp("Return to the earlier attempt with this number.", valueName: "number"))
     var attempt: Int?
 
     @OptionGroup var driverPort: DriverPortOption
@@ -75,15 +71,22 @@ struct Run: ParsableCommand {
     }
 
     func run() throws {
-        var command = self
-        if chosenMode == nil, let modes = try labs.searchPath(data).course(played: course)?.modes, !modes.contains(.lab)
-        {
-            command.chosenMode = modes.first(where: \.counts) ?? modes.first
-        }
-        try command.play()
+        let library = try labs.searchPath(data)
+        var run = LabRun(lab: lab, course: course, learner: learner.choice, data: data, labsPath: labs.path)
+        run.mode = try mode ?? LabRun.defaultMode(in: library.course(played: course))
+        run.seed = seed
+        run.step = step
+        run.attempt = attempt
+        run.startsAgain = again
+        run.replays = replay
+        try checkCombination(in: run.mode, isStored: run.isStored)
+        var player = SessionPlayer(library: library, script: script, isJSON: json, isPlain: plain)
+        player.driverPort = try driverPort.listen()
+        try run.play(with: player, driverPort: driverPort.number).check()
     }
 
-    private func play() throws {
+    /// Not part of `validate`, because the mode can come from the course.
+    private func checkCombination(in mode: Mode, isStored: Bool) throws {
         if mode == .demo, again { throw Problem("--again cannot be used with --mode demo, which saves nothing.") }
         if step != nil, again { throw Problem("--again cannot be used with --step, which saves nothing.") }
         if attempt != nil, again || !isStored {
@@ -95,109 +98,7 @@ struct Run: ParsableCommand {
         if mode == .demo, driverPort.number != nil {
             throw Problem("--driver-port cannot be used with --mode demo, which takes no input.")
         }
-        let library = try labs.searchPath(data)
-        var player = SessionPlayer(library: library, script: script, isJSON: json, isPlain: plain)
-        player.driverPort = try driverPort.listen()
-        // What is not stored only reads the store, and works without it.
-        let store = try isStored ? data.store() : (try? data.existingStore()) ?? ProgressStore()
-        let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
-        let guide = try library.course(played: course).map { found throws in
-            try CourseGuide(
-                found, learner: learner, library: library, store: isStored ? store : data.existingStore(),
-                dataOptions: data.arguments)
-        }
-        let lab = try chosenLab(guide)
-        let texts = store.restoringFiles(of: try library.texts(of: lab))
-        let edition = try PlayableLab.edition(texts)
-        try guide?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
-        try guide?.checkEdition(edition, path: texts.path)
-        let requested = try store.requestedIdentity(
-            of: learner, lab: edition.lab.id, course: course, practiceSeed: seed)
-        let identity = try openedIdentity(requested, store)
-        let argument = try Problem.wrapping { () throws(ProgressError) in try store.argument(for: learner) }
-        var call = RunCall(
-            lab: lab, learner: argument, course: course, mode: mode, seed: seed, step: step, isPlain: plain,
-            dataOptions: data.arguments, labsPath: labs.path)
-        call.driverPort = driverPort.number
-        guard isStored else { return try playUnstored(edition, identity, player, call).check() }
-        let opening = AttemptOpening(
-            edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)
-        guard let attempt = try opening.attempt(replaying: replay) else { return }
-        var notice = (guide?.introduction(to: edition.lab.id) ?? []) + attempt.notices
-        for file in texts.files where file.problem != nil {
-            notice.append("Cannot read \(file.path), so the copy that is stored with your progress is used.")
-        }
-        if identity.practiceSeed != seed {
-            notice.append("This seed belongs to a graded attempt, so practice uses different values.")
-        }
-        if player.isTyped, !plain { store.createHistoryFolder() }
-        let result = try player.play(
-            PersistedSession(attempt), player.display(call), resumeCommand: call.text, notice: notice,
-            history: store.history(of: learner))
-        if let course = guide?.progress.course, !json {
-            let after = try CourseGuide(
-                course, learner: learner, library: library, store: store, dataOptions: data.arguments
-            ).conclusion(of: edition.lab.id)
-            for line in after { try Console.print(TerminalText.cleanLine(line)) }
-        }
-        try result.check()
     }
-
-    private var isStored: Bool { PersistedSession.isStored(mode: mode, startsAtStep: step != nil) }
-
-    private func playUnstored(
-        _ edition: LabEdition, _ identity: SessionIdentity, _ player: SessionPlayer, _ call: RunCall
-    ) throws -> PlayResult {
-        let session = try ProgressLine.during("solving the earlier steps", isShown: player.showsProgress) {
-            try UnstoredSession.opened(edition, identity, mode: mode, step: step)
-        }
-        guard mode == .demo else {
-            return try player.play(
-                session, player.display(call), resumeCommand: call.text, notice: step.map(UnstoredSession.notice) ?? [])
-        }
-        let pause = player.facts.isOutputTerminal && !json ? Self.demoPause : 0
-        var demo = DemoLoop(
-            session, display: player.display(call), pause: pause, showsProgress: player.showsProgress)
-        return try demo.run()
-    }
-
-    /// The attempt that this command continues or starts.
-    private func openedIdentity(_ requested: SessionIdentity, _ store: ProgressStore) throws -> SessionIdentity {
-        do {
-            if step != nil { return try UnstoredSession.practice(requested, isNamed: learner.name != nil, in: store) }
-            if let attempt {
-                let attempts = try store.attempts(like: store.separatedFromGradedWork(requested), mode: mode)
-                let numbered = attempts.filter { $0.attempt.header.number == attempt }
-                // After a merge, two attempts can have the same number. The former name selects the merged one.
-                let name = LearnerName.key(learner.name ?? requested.learner)
-                let named = numbered.last { LearnerName.key($0.attempt.header.learner) == name }
-                let own = numbered.last { $0.attempt.header.learner == requested.learner }
-                guard let chosen = named ?? own ?? numbered.last else {
-                    let numbers = listed(attempts.map { "\($0.attempt.header.number)" })
-                    throw Problem("There is no attempt \(attempt) on \(requested.lab). Your attempts: \(numbers).")
-                }
-                try store.resume(chosen.attempt)
-            }
-            return try store.identity(opening: requested, mode: mode, again: again)
-        } catch let error as ProgressError {
-            throw Problem(error.description)
-        }
-    }
-
-    /// The lab that the command names, or the next one of the course.
-    private func chosenLab(_ guide: CourseGuide?) throws -> String {
-        if let lab { return lab }
-        guard let guide else {
-            throw Problem(
-                course.isEmpty
-                    ? "Specify a lab, or a course with --course. Run shardlab list to see both."
-                    : "Unknown course \"\(course)\". Specify a lab, or run shardlab list to see the courses.")
-        }
-        return try guide.next()
-    }
-
-    /// Seconds before each command of a demonstration, so that an audience can read it.
-    private static let demoPause = 1.2
 }
 
 extension Mode: ExpressibleByArgument {}

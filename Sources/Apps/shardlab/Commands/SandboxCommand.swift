@@ -9,7 +9,7 @@ import WireServer
 /// A cluster that MongoDB's drivers and tools can connect to.
 struct SandboxCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "sandbox", abstract: "Serve a cluster that MongoDB drivers and tools can connect to.",
+        commandName: "sandbox", abstract: "Start a simulated cluster for MongoDB drivers.",
         discussion: """
             Prints the connection string when the cluster is ready, and runs until it is interrupted. Nothing is saved. \
             The admin command {shardlab: ...} injects faults, lets time pass, and saves or restores the cluster.
@@ -28,7 +28,7 @@ struct SandboxCommand: ParsableCommand {
     @Flag(help: "Also serve a page with the live scenes, on a free port of 127.0.0.1.")
     var web = false
 
-    @Option(help: "The port of that page. Implies --web.")
+    @Option(help: ArgumentHelp("The port of that page. Implies --web.", valueName: "port"))
     var webPort: Int?
 
     @Flag(help: "Print the connection string and the ports as one line of JSON.")
@@ -43,7 +43,7 @@ struct SandboxCommand: ParsableCommand {
 
     func run() throws {
         // The web server handles signals itself.
-        let stop: StopSignals? = web || webPort != nil ? nil : StopSignals()
+        let stop: TerminationSignals? = web || webPort != nil ? nil : TerminationSignals()
         var sandbox: Sandbox = try cluster.sandbox(authorization: access.user != nil)
         try access.createUser(in: &sandbox)
         let owner = SandboxOwner(
@@ -93,24 +93,4 @@ struct SandboxCommand: ParsableCommand {
         if let page { fields.append("web", .string(page)) }
         return ExtendedJSON.relaxed(.document(fields))
     }
-}
-
-/// Catches SIGINT and SIGTERM as soon as it is created.
-private struct StopSignals {
-    private let received = DispatchSemaphore(value: 0)
-    private let sources: [any DispatchSourceSignal]
-
-    init() {
-        sources = [SIGINT, SIGTERM].map { [received] (number: Int32) in
-            let source: any DispatchSourceSignal = DispatchSource.makeSignalSource(signal: number, queue: .global())
-            let isRegistered = DispatchSemaphore(value: 0)
-            source.setEventHandler { received.signal() }
-            source.setRegistrationHandler { isRegistered.signal() }
-            source.activate()
-            isRegistered.wait()
-            return source
-        }
-    }
-
-    func wait() { withExtendedLifetime(sources) { received.wait() } }
 }

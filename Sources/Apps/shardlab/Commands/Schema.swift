@@ -15,12 +15,12 @@ struct Schema: ParsableCommand {
     var kind: String?
 
     func run() throws {
-        guard let kind else { return try Console.print(try JSONText.pretty(LabSchema.all)) }
+        guard let kind else { return try Console.printJSON(LabSchema.all) }
         guard let schema = LabSchema.schema(of: kind) else {
             let near = nearest(kind, in: LabSchema.names).map { "Did you mean \($0)? " } ?? ""
             throw Problem(
                 "Unknown kind \"\(kind)\". \(near)Available kinds: \(LabSchema.names.joined(separator: ", ")).")
         }
-        try Console.print(try JSONText.pretty(schema))
+        try Console.printJSON(schema)
     }
 }

@@ -10,7 +10,7 @@ import SystemIO
 /// Opens the labs in a browser.
 struct Serve: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Open the labs in a browser.",
+        abstract: "Serve the labs to your browser, or to a class.",
         discussion: """
             The browser and shardlab run share the same work. By default the server is for one user on this machine. \
             With --host, --name or --public-url it runs a class: it prints the address where learners join, and a \
@@ -19,7 +19,9 @@ struct Serve: ParsableCommand {
 
     @OptionGroup var port: PortOption
 
-    @Option(help: "The address to listen on, so that others can join. Use 0.0.0.0 for all addresses.")
+    @Option(
+        help: ArgumentHelp(
+            "The address to listen on, so that others can join. Use 0.0.0.0 for all addresses.", valueName: "address"))
     var host: String?
 
     @Option(name: .customLong("name"), help: "A host name of the server or its proxy, such as labs.example.org.")
@@ -73,14 +75,12 @@ struct Serve: ParsableCommand {
         try data.checkIsUnambiguous()
         let library = try labs.searchPath(data)
         let store = try data.store()
-        try Problem.wrapping { () throws(ProgressError) in try store.checkWritable() }
+        try store.checkWritable()
         store.onReopening { ServerLog.warning($0) }
         let address = ServerAddress(
             host: host, names: names.compactMap(HostName.init), publicURL: publicURL.flatMap(SiteURL.init))
         if address.access != .owner {
-            try Problem.wrapping { () throws(ProgressError) in
-                _ = try ClassStore(store).setUp(clock: PersistedSession.now())
-            }
+            _ = try ClassStore(store).setUp(clock: PersistedSession.now())
         }
         let drivers: DriverPort? = try driverPort.listen()
         defer { drivers?.close() }
@@ -101,6 +101,6 @@ struct Serve: ParsableCommand {
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.
         guard store.folder != nil else { return }
-        try Problem.wrapping { () throws(ProgressError) in _ = try store.serverAddress() }
+        _ = try store.serverAddress()
     }
 }

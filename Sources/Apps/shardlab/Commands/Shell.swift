@@ -10,20 +10,22 @@ import SystemIO
 /// A cluster to try commands on, without a lab.
 struct ShellCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "shell", abstract: "Try commands on an empty cluster, without a lab. Nothing is saved.",
-        discussion:
-            "With --uri, the commands run on a real MongoDB deployment instead, and their changes are permanent.")
+        commandName: "shell", abstract: "Open a shell on a simulated or a real cluster.",
+        discussion: """
+            By default, commands run on an empty simulated cluster, and nothing is saved. With --uri, they run on a \
+            real MongoDB deployment, and their changes are permanent. A script has the same exit codes as in run.
+            """)
 
     @Option(
         help: ArgumentHelp(
             "Connect to a real cluster: mongodb://[user@]host:port/[database].",
-            discussion: "A missing password is read from SHARDLAB_MONGODB_PASSWORD, or asked for."))
+            discussion: "A missing password is read from $\(EnvironmentVariable.mongoDBPassword), or asked for."))
     var uri: String?
 
-    @Option(help: "The number of shards.")
+    @Option(help: ArgumentHelp("The number of shards.", valueName: "count"))
     var shards = 2
 
-    @Option(help: "The number of members in each shard's replica set.")
+    @Option(help: ArgumentHelp("The number of members in each shard's replica set.", valueName: "count"))
     var replicas = 3
 
     @Option(help: "The size of the servers, M10 to M60.")
@@ -32,7 +34,7 @@ struct ShellCommand: ParsableCommand {
     @Option(help: "The seed for latencies and elections.")
     var seed: UInt64 = 1
 
-    @Option(help: "Read commands from a file, one per line. Use - for standard input.")
+    @Option(help: ArgumentHelp("Read commands from a file, one per line. Use - for standard input.", valueName: "file"))
     var script: String?
 
     @Flag(help: "Print one JSON object per line.")
@@ -58,7 +60,7 @@ struct ShellCommand: ParsableCommand {
         do throws(RemoteError) {
             cluster = try MongoCluster(
                 uri: Passwords.original(of: uri) ?? uri,
-                password: ProcessInfo.processInfo.environment["SHARDLAB_MONGODB_PASSWORD"],
+                password: ProcessInfo.processInfo.environment[EnvironmentVariable.mongoDBPassword.rawValue],
                 readPassword: SessionPlayer.readPassword)
         } catch {
             throw Problem(error.message)

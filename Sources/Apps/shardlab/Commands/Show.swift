@@ -16,7 +16,7 @@ struct Show: ParsableCommand {
 
     @OptionGroup var labs: LabsOptions
 
-    @OptionGroup var data: DataFolder
+    @OptionGroup var data: PackFolder
 
     func run() throws {
         let library = try labs.searchPath(data)

@@ -1,11 +1,10 @@
 import ArgumentParser
-import Foundation
+import Classroom
 import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
 import LabTerminal
-import LabViews
 import Storage
 import SystemIO
 import Wording
@@ -24,8 +23,9 @@ struct Submit: ParsableCommand {
     var lab: String?
 
     @Option(
-        name: [.customShort("o"), .customLong("output")],
-        help: "The file or folder to write to. Defaults to a file named after you and the lab.")
+        name: .shortAndLong,
+        help: ArgumentHelp(
+            "The file or folder to write to. Defaults to a file named after you and the lab.", valueName: "path"))
     var output: String?
 
     @OptionGroup var learner: LearnerOption
@@ -58,7 +58,7 @@ struct Submit: ParsableCommand {
     func run() throws {
         let store = try data.storeToRead()
         if all { return try submitAll(in: store) }
-        let name = try name(in: store)
+        let name = try learner.choice.submitter(in: store)
         let work = try LearnerWork(
             of: name, store: store, library: labs.searchPath(data).withUploads(in: store), course: course, mode: mode,
             unnamed: claim ? .claim(clock: PersistedSession.now()) : .ifAlone)
@@ -68,8 +68,7 @@ struct Submit: ParsableCommand {
             try print(target.write(submission, force: force), of: submission)
         }
         if work.learner == SessionIdentity.unnamed {
-            Console.printError(
-                "warning: This submission has no name, so it gets no row in a gradebook. Add --learner 'First Last'.")
+            Console.warn("This submission has no name, so it gets no row in a gradebook. Add --learner 'First Last'.")
         }
     }
 
@@ -97,7 +96,7 @@ struct Submit: ParsableCommand {
                     try? print(written, of: submission)
                 } catch {
                     failures += 1
-                    Console.printError(TerminalText.cleanLine("\(work.learner), \(lab): \(error.message)"))
+                    Console.printCleanError("\(work.learner), \(lab): \(error.message)")
                 }
             }
         }
@@ -110,19 +109,6 @@ struct Submit: ParsableCommand {
     private func print(_ written: SubmissionTarget.Written, of submission: PreparedSubmission) throws {
         let remarks =
             [written.remark].compactMap(\.self) + submission.remarks(dataOptions: data.arguments, labsPath: labs.path)
-        for line in ["\(written.path): \(submission.summary)"] + remarks {
-            try Console.print(TerminalText.cleanLine(line))
-        }
-    }
-
-    /// The learner whose work is submitted. At a terminal, a missing name is asked for.
-    private func name(in store: ProgressStore) throws -> String {
-        let stored = try learner.stored(in: store)
-        let facts = TerminalFacts.now()
-        let shown = try Problem.wrapping { () throws(ProgressError) in try store.displayName(of: stored) }
-        guard shown == SessionIdentity.unnamed, facts.isInputTerminal, facts.isOutputTerminal,
-            let name = try LearnerOption.ask("What is your name? It will appear in the submission. ")
-        else { return stored }
-        return try Problem.wrapping { () throws(ProgressError) in try store.knownName(name) }
+        try Console.printClean(["\(written.path): \(submission.summary)"] + remarks)
     }
 }

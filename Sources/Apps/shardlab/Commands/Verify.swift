@@ -7,12 +7,14 @@ import SystemIO
 /// Verifies submissions.
 struct Verify: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Replay submissions to confirm their points, and write a gradebook.",
+        abstract: "Grade submissions, and write a gradebook.",
         discussion: """
-            Pass files, folders, the archives that a learning platform provides, or a server's data folder or database. \
-            Submissions are graded against \
-            your labs, not the learners' copies, and each verdict names the lab's file. Edits to a lab's text do not \
-            affect grading. For work on an older edition of a lab, pass that edition's folder with --labs.
+            Pass files, folders, the archives that a learning platform provides, or a server's data folder or \
+            database. Each submission is replayed to confirm its points. It is graded against your labs, not the \
+            learner's copy, and its verdict names the lab's file. Edits to a lab's text do not affect grading. For \
+            work on an older edition of a lab, pass that edition's folder with --labs.
+
+            Exits with 1 if a submission is refused, and with 2 if a file cannot be read or there are no submissions.
             """)
 
     @OptionGroup var work: WorkOptions
@@ -21,26 +23,31 @@ struct Verify: ParsableCommand {
     var json = false
 
     @Option(
-        help:
-            "Write a gradebook to this file, with a row for each learner and a column for each lab. Use - to print it.")
+        help: ArgumentHelp(
+            "Write a gradebook to this file, with a row for each learner and a column for each lab. Use - to print it.",
+            valueName: "file"))
     var csv: String?
 
-    @Option(help: "A gradebook exported from Canvas or Moodle. --csv then writes a file that the platform can import.")
-    var classList: String?
+    @Option(
+        name: .customLong("roster"),
+        help: ArgumentHelp(
+            "A gradebook exported from Canvas or Moodle. --csv then writes a file that the platform can import.",
+            valueName: "file"), completion: .file())
+    var rosterFile: String?
 
     @Option(
-        help: ArgumentHelp("Put a lab's points in this column of the class list. Repeatable.", valueName: "lab=title"))
+        help: ArgumentHelp("Put a lab's points in this column of the roster. Repeatable.", valueName: "lab=title"))
     var column: [String] = []
 
     @Option(help: ArgumentHelp("Scale all labs, or one lab, to this maximum. Repeatable.", valueName: "[lab=]points"))
     var maxPoints: [String] = []
 
-    @Flag(help: "Replace grades in the class list even if they are higher or not numbers. EX is always kept.")
+    @Flag(help: "Replace grades in the roster even if they are higher or not numbers. EX is always kept.")
     var overwriteGrades = false
 
     @Option(
         help: ArgumentHelp(
-            "Match a learner or a file to a person on the class list. Repeatable.", valueName: "name=id"))
+            "Match a learner or a file to a person on the roster. Repeatable.", valueName: "name=id"))
     var match: [String] = []
 
     @Flag(help: "Write the gradebook for Excel: with totals, maximum points and a byte order mark.")
@@ -62,9 +69,9 @@ struct Verify: ParsableCommand {
 
     func validate() throws {
         if json, csv == "-" { throw ValidationError("--json cannot be used with --csv -. Pass a file to --csv.") }
-        if spreadsheet, classList != nil { throw ValidationError("--spreadsheet cannot be used with --class-list.") }
+        if spreadsheet, rosterFile != nil { throw ValidationError("--spreadsheet cannot be used with --roster.") }
         let others = [
-            ("--class-list", classList != nil), ("--max-points", !maxPoints.isEmpty), ("--spreadsheet", spreadsheet),
+            ("--roster", rosterFile != nil), ("--max-points", !maxPoints.isEmpty), ("--spreadsheet", spreadsheet),
         ]
         if csv == nil, let option = others.first(where: \.1)?.0 { throw ValidationError("\(option) requires --csv.") }
     }
@@ -77,7 +84,7 @@ struct Verify: ParsableCommand {
 
     func run() throws {
         let deadlines = try Deadlines(due: due, extensions: extensions)
-        let roster = try classList.map { try Roster(path: $0) }
+        let roster = try rosterFile.map { try Roster(path: $0) }
         let options = try GradebookOptions(
             columns: column, maxPoints: maxPoints, matches: match, overwritesGrades: overwriteGrades,
             isSpreadsheet: spreadsheet)
@@ -85,13 +92,13 @@ struct Verify: ParsableCommand {
         let source = try work.source(in: library)
         if let importOption, roster == nil, !source.hasRoster || spreadsheet || csv == nil {
             throw ValidationError(
-                "\(importOption) requires \(source.hasRoster && csv == nil ? "--csv" : "--class-list").")
+                "\(importOption) requires \(source.hasRoster && csv == nil ? "--csv" : "--roster").")
         }
         let file = try csv.flatMap {
-            $0 == "-" ? nil : try GradebookFile($0, classList: classList, files: source.inputs)
+            $0 == "-" ? nil : try GradebookFile($0, classList: rosterFile, files: source.inputs)
         }
         let batch = try work.verify(source, in: library, deadlines: deadlines, lab: lab)
-        if json { try Console.print(try JSONText.pretty(batch.results)) }
+        if json { try Console.printJSON(batch.results) }
         try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + source.remarks + batch.remarks)
         if batch.results.isEmpty { throw Problem("No submissions found in \(work.paths).") }
         if csv != nil {

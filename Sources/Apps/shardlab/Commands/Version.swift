@@ -8,7 +8,7 @@ import SystemIO
 
 struct Version: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Show the version, the commit, and the versions of the file formats.",
+        abstract: "Show the versions of shardlab and its file formats.",
         discussion: "The behaviour is the version of the simulation and scoring rules.")
 
     @Flag(help: "Print a JSON object.")
@@ -27,7 +27,7 @@ struct Version: ParsableCommand {
     func run() throws {
         let commit = String(cString: shardlab_commit())
         let versions = Versions(commit: commit.isEmpty ? nil : commit)
-        if json { return try Console.print(try JSONText.pretty(versions)) }
+        if json { return try Console.printJSON(versions) }
         try Console.print(
             """
             shardlab \(versions.version)

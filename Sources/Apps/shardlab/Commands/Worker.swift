@@ -30,13 +30,16 @@ struct Worker: ParsableCommand {
         } catch let error as any UserError {
             ServerLog.error("A worker cannot start. \(error.message)")
             throw ExitStatus.usageError
+        } catch let error as ProgressError {
+            ServerLog.error("A worker cannot start. \(error)")
+            throw ExitStatus.usageError
         }
     }
 
     private func work() throws {
         let library = try LabSearchPath(labs: onlyLabs ?? labs, dataPath: dataDir)
-        let store = try store.map { try StoreArgument.location($0, option: "--store") }.map { location in
-            try Problem.wrapping { () throws(ProgressError) in try ProgressStore(existing: location) }
+        let store = try store.map { try StoreArgument.location($0, option: "--store") }.map {
+            try ProgressStore(existing: $0)
         }
         switch role {
         case .classes, .singleUser:

@@ -8,7 +8,7 @@ extension CompletionKind {
     static let courses = custom { words, _, _ in searchPath(words).courseNames().sorted() }
 
     static let packs = custom { words, _, _ in
-        DataFolder.packStores(value(of: "--data-dir", in: words))[0].entries().map(\.name)
+        InstalledPacks.searched(dataPath: value(of: "--data-dir", in: words))[0].entries().map(\.name)
     }
 
     /// The search path of the command that is being typed.

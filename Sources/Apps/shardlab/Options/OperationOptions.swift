@@ -1,7 +1,7 @@
 import ArgumentParser
-import Foundation
 import LabServer
 import Storage
+import SystemIO
 
 extension LogSettings.Level: ExpressibleByArgument {}
 extension LogSettings.Format: ExpressibleByArgument {}
@@ -13,12 +13,17 @@ struct OperationOptions: ParsableArguments {
 
     @Option(
         name: .customLong("log-level"),
-        help: ArgumentHelp("What to log. With info, every request is logged. (default: warning)", valueName: "level"))
+        help: ArgumentHelp(
+            "What to log. With info, every request is logged. "
+                + "Defaults to $\(EnvironmentVariable.logLevel), or warning.",
+            valueName: "level"))
     var level: LogSettings.Level?
 
     @Option(
         name: .customLong("log-format"),
-        help: ArgumentHelp("The format of the log on standard error. (default: text)", valueName: "format"))
+        help: ArgumentHelp(
+            "The format of the log on standard error. Defaults to $\(EnvironmentVariable.logFormat), or text.",
+            valueName: "format"))
     var format: LogSettings.Format?
 
     @Option(
@@ -38,13 +43,13 @@ struct OperationOptions: ParsableArguments {
 
     func startLog() throws(Problem) {
         LogSettings(
-            level: try Self.choice(level, or: LogSettings.levelVariable),
-            format: try Self.choice(format, or: LogSettings.formatVariable)
+            level: try Self.choice(level, or: .logLevel),
+            format: try Self.choice(format, or: .logFormat)
         ).apply()
     }
 
     func metricsToken() throws(Problem) -> MetricsToken? {
-        guard let text = Self.variable(MetricsToken.variable) else { return nil }
+        guard let text = EnvironmentVariable.metricsToken.value else { return nil }
         guard let token = MetricsToken(text) else {
             throw Problem(
                 "\(MetricsToken.variable) must be at least \(MetricsToken.minLength) ASCII characters without spaces. "
@@ -54,17 +59,12 @@ struct OperationOptions: ParsableArguments {
     }
 
     private static func choice<Choice: ExpressibleByArgument>(
-        _ option: Choice?, or name: String
+        _ option: Choice?, or variable: EnvironmentVariable
     ) throws(Problem) -> Choice? {
-        guard option == nil, let text = variable(name) else { return option }
+        guard option == nil, let text = variable.value else { return option }
         guard let choice = Choice(argument: text) else {
-            throw Problem("\(name) must be one of \(Choice.allValueStrings.joined(separator: ", ")).")
+            throw Problem("\(variable) must be one of \(Choice.allValueStrings.joined(separator: ", ")).")
         }
         return choice
-    }
-
-    /// An empty variable counts as unset.
-    private static func variable(_ name: String) -> String? {
-        ProcessInfo.processInfo.environment[name].flatMap { $0.isEmpty ? nil : $0 }
     }
 }

@@ -6,7 +6,10 @@ import SystemIO
 struct PortOption: ParsableArguments {
     static let defaultPort = 8137
 
-    @Option(help: "The port to listen on. Use 0 for any free port.")
+    @Option(
+        help:
+            "The port to listen on. Use 0 for any free port. (default: \(defaultPort), or a free one if that is in use)"
+    )
     var port: Int?
 
     func validate() throws {

@@ -3,23 +3,28 @@ import BSON
 import Foundation
 import LabSandbox
 import ShardCluster
+import SystemIO
 
 /// Who can connect to `shardlab sandbox`.
 struct SandboxAccessOptions: ParsableArguments {
-    private static let passwordVariable = "SHARDLAB_PASSWORD"
-
-    @Option(help: "The IP address to listen on. A non-loopback address requires --user and a password.")
+    @Option(
+        help: ArgumentHelp(
+            "The IP address to listen on. A non-loopback address requires --user and a password.", valueName: "address")
+    )
     var host = "127.0.0.1"
 
-    @Option(help: "Require a login, and create this user with the role root.")
+    @Option(help: ArgumentHelp("Require a login, and create this user with the role root.", valueName: "name"))
     var user: String?
 
-    @Option(help: "The user's password. Other users of this machine can see it; prefer $\(passwordVariable).")
+    @Option(
+        help:
+            "The user's password. Others on this machine can see it; prefer $\(EnvironmentVariable.sandboxPassword)."
+    )
     var password: String?
 
     var address: String { host == "localhost" ? "127.0.0.1" : host }
 
-    private var secret: String { password ?? ProcessInfo.processInfo.environment[Self.passwordVariable] ?? "" }
+    private var secret: String { password ?? EnvironmentVariable.sandboxPassword.value ?? "" }
 
     func validate() throws {
         var parsed = [UInt8](repeating: 0, count: 16)
@@ -29,7 +34,8 @@ struct SandboxAccessOptions: ParsableArguments {
         }
         guard user != nil || password == nil else { throw ValidationError("--password requires --user.") }
         guard user == nil || !secret.isEmpty else {
-            throw ValidationError("--user requires a password. Set \(Self.passwordVariable) or use --password.")
+            throw ValidationError(
+                "--user requires a password. Set \(EnvironmentVariable.sandboxPassword) or use --password.")
         }
         guard user != nil || (isVersion4 ? address.hasPrefix("127.") : address == "::1") else {
             throw ValidationError(

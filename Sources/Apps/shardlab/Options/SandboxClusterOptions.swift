@@ -6,13 +6,13 @@ import SimKernel
 
 /// The cluster of `shardlab sandbox`.
 struct SandboxClusterOptions: ParsableArguments {
-    @Option(help: "The number of shards. Use 0 for a replica set without routers.")
+    @Option(help: ArgumentHelp("The number of shards. Use 0 for a replica set without routers.", valueName: "count"))
     var shards = 2
 
-    @Option(help: "The number of members in each replica set: 1, 3, 5 or 7.")
+    @Option(help: ArgumentHelp("The number of members in each replica set: 1, 3, 5 or 7.", valueName: "count"))
     var replicas = 3
 
-    @Option(help: "The number of routers.")
+    @Option(help: ArgumentHelp("The number of routers.", valueName: "count"))
     var routers = 1
 
     @Option(help: "The seed for latencies and elections.")

@@ -26,14 +26,18 @@ struct WorkOptions: ParsableArguments {
     var labs: String?
 
     @Option(
-        name: .customLong("data-dir"), help: "Also grade against the packs that are installed in this data folder.",
+        name: .customLong("data-dir"),
+        help: ArgumentHelp("Also grade against the packs that are installed in this data folder.", valueName: "folder"),
         completion: .directory)
     var dataPath: String?
 
     @Option(
         name: .customLong("store"),
         help: ArgumentHelp(
-            "The PostgreSQL database to read: a URL, or env:NAME. Defaults to $\(StoreLocation.variable). Any files are also graded against its uploaded packs.",
+            """
+            The PostgreSQL database to read: a URL, or env:NAME. Defaults to $\(EnvironmentVariable.store). Any files \
+            are also graded against its uploaded packs.
+            """,
             valueName: "url"))
     var database: String?
 
@@ -100,7 +104,7 @@ struct WorkOptions: ParsableArguments {
         guard !files.isEmpty, let url = try namedDatabase() else { return command }
         let store = StoreLocation.postgres(url)
         // An unusable database is reported once, and not by every worker.
-        guard try Problem.wrapping(store.hasStore) else { throw Problem(store.missingStoreMessage) }
+        guard try store.hasStore() else { throw Problem(store.missingStoreMessage) }
         return command.includingPacks(of: nil, in: store)
     }
 }

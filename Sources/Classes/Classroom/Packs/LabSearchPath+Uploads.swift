@@ -1,10 +1,7 @@
-import Classroom
-import LabLibrary
-import Storage
+package import LabLibrary
+package import Storage
 
 extension LabSearchPath {
     /// With the packs that were uploaded to the classes of a store, for the commands that read stored work.
-    func withUploads(in store: ProgressStore) throws(Problem) -> LabSearchPath {
-        try Problem.wrapping { () throws(ProgressError) in try ClassStore(store).library(self) }
-    }
+    package func withUploads(in store: ProgressStore) throws -> LabSearchPath { try ClassStore(store).library(self) }
 }

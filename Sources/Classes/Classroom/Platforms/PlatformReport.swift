@@ -1,30 +1,34 @@
-import Classroom
-import LTI
-import SystemIO
+package import LTI
+package import SystemIO
 
 /// What the `lti` commands print.
-struct PlatformReport {
+package struct PlatformReport {
     let urls: ToolURLs?
     let asJSON: Bool
 
-    func print(_ platform: RegisteredPlatform, heading: String) throws {
+    package init(urls: ToolURLs?, asJSON: Bool) {
+        self.urls = urls
+        self.asJSON = asJSON
+    }
+
+    package func print(_ platform: RegisteredPlatform, heading: String) throws {
         guard !asJSON else {
-            return try Console.print(JSONText.pretty(["platform": Self.json(platform), "tool": tool] as JSON))
+            return try Console.printJSON(["platform": Self.json(platform), "tool": tool] as JSON)
         }
         try Console.print(([heading] + Self.lines(platform) + [""] + toolLines).joined(separator: "\n"))
     }
 
-    func print(_ platforms: [RegisteredPlatform]) throws {
+    package func print(_ platforms: [RegisteredPlatform]) throws {
         guard !asJSON else {
             let list: JSON = ["platforms": .array(platforms.map(Self.json)), "tool": tool]
-            return try Console.print(JSONText.pretty(list))
+            return try Console.printJSON(list)
         }
         let blocks: [String] = platforms.flatMap { ["Platform \($0.id): \($0.platform.name)"] + Self.lines($0) + [""] }
         let empty: [String] = ["No platform is registered. Add one with shardlab lti invite or shardlab lti add.", ""]
         try Console.print(((platforms.isEmpty ? empty : blocks) + toolLines).joined(separator: "\n"))
     }
 
-    static func json(_ stored: RegisteredPlatform) -> JSON {
+    package static func json(_ stored: RegisteredPlatform) -> JSON {
         let platform: LearningPlatform = stored.platform
         return [
             "id": .number(Double(stored.id)), "name": .string(platform.name), "issuer": .string(platform.issuer),

@@ -1,46 +1,73 @@
-import ArgumentParser
-import Authoring
+import LabEngine
+package import LabFormat
+package import LabLibrary
 import LabViews
 import SystemIO
 
-/// The values of `--format`.
-enum ReportFormat: String, CaseIterable {
+/// The output formats of `lint` and `test`.
+package enum ReportFormat: String, CaseIterable, Sendable {
     case text
     case gcc
     case github
     case json
     case sarif
 
-    /// The format that `--format` and its short forms such as `--json` agree on.
-    static func chosen(_ option: ReportFormat?, flags: [(format: ReportFormat, isSet: Bool)]) throws -> ReportFormat {
-        let named = flags.filter(\.isSet).map { ($0.format, "--\($0.format.rawValue)") }
-        let given: [(format: ReportFormat, name: String)] = named + (option.map { [($0, "--format \($0)")] } ?? [])
-        guard let first = given.first else { return .text }
-        if let other = given.first(where: { $0.format != first.format }) {
-            throw ValidationError("\(first.name) and \(other.name) cannot be used together.")
+    /// - Parameter unsaved: The contents of files that were read from standard input, by path.
+    package func print(_ diagnostics: [Diagnostic], arguments: [String] = [], unsaved: [String: [UInt8]] = [:]) throws {
+        let paths = paths(for: arguments)
+        let shown = diagnostics.map { paths.shown($0) }
+        switch self {
+        case .text: try Console.print(shown.map { TerminalText.cleanLine($0.rendered) })
+        case .gcc: try Console.print(shown.map { TerminalText.cleanLine($0.renderedWithSeverity) })
+        case .github: try Console.print(shown.map { GitHubAnnotation($0).text })
+        case .json: try Console.printJSON(shown.map(DiagnosticRecord.init))
+        case .sarif: try Console.printJSON(SARIFLog(diagnostics, unsaved: unsaved))
         }
-        return first.format
     }
 
-    /// Reads the value of `--format` for a command that has these formats.
-    static func parse(_ name: String, among formats: [ReportFormat]) throws -> ReportFormat {
-        if let format = ReportFormat(rawValue: name), formats.contains(format) { return format }
-        throw ValidationError("Available formats: \(formats.map(\.rawValue).joined(separator: ", ")).")
+    func print(_ reports: [LabReport], arguments: [String], in library: LabSearchPath) throws {
+        let paths = paths(for: arguments)
+        switch self {
+        case .json: try Console.printJSON(reports.map { paths.shown($0) })
+        case .github: try Console.print(reports.flatMap { LabReportText.annotations($0, in: library, paths: paths) })
+        case .text, .gcc, .sarif:
+            let lines = reports.flatMap { LabReportText.lines($0, in: library, paths: paths) }
+            try Console.print(lines.map { TerminalText.clean($0) })
+        }
+    }
+
+    /// Says what is checked or skipped where that may be a surprise.
+    package func printScope(_ arguments: [String], in library: LabSearchPath) {
+        if arguments.isEmpty, library.own == nil {
+            Console.printError("There is no labs folder here or above, so the bundled labs are checked.")
+        }
+        let paths = paths(for: arguments)
+        for path in LabPaths.skippedFiles(arguments, in: library) {
+            let message = "Skipping \(paths.shown(path)). Labs must be named topic/name.md inside the labs folder."
+            Console.printError(cleaned(message))
+        }
+    }
+
+    /// Runs a command, and cleans the message of the error that ends it.
+    package func cleaningErrors(_ body: () throws -> Void) throws {
+        do {
+            try body()
+        } catch let error as any UserError {
+            throw LibraryError(cleaned(error.message), kind: error.kind)
+        }
     }
 
     func paths(for arguments: [String]) -> ReportPaths { self == .github ? .inRepository() : .asTyped(arguments) }
 
     /// A message that may contain text from a lab, made safe for where this format is read.
-    func cleaned(_ message: String) -> String {
+    private func cleaned(_ message: String) -> String {
         self == .github ? GitHubAnnotation.inert(message) : TerminalText.clean(message)
     }
+}
 
-    /// Runs a command, and cleans the message of the error that ends it.
-    func cleaningErrors(_ body: () throws -> Void) throws {
-        do {
-            try body()
-        } catch let error as any UserError {
-            throw Problem(cleaned(error.message), kind: error.kind)
-        }
+extension Diagnostic {
+    /// The line as compilers print it, which editors can read.
+    fileprivate var renderedWithSeverity: String {
+        "\(path):\(line):\(column): \(severity.rawValue): \(sentences) [\(rule)]"
     }
 }

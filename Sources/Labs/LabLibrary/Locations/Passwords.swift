@@ -3,12 +3,12 @@ import SQLDatabase
 import Synchronization
 
 /// Removes database passwords from the arguments before they are parsed, so that no message can repeat one.
-enum Passwords {
+package enum Passwords {
     /// The original arguments, keyed by the text that replaced them.
     private static let originals = Mutex<[String: String]>([:])
 
     /// The arguments without passwords. From now on, `ps` shows them like this too.
-    static func removeFromArguments() -> [String] {
+    package static func removeFromArguments() -> [String] {
         let typed: [String] = CommandLine.arguments
         return typed.indices.dropFirst().map { index in
             let shown: String = removing(from: typed[index])
@@ -20,7 +20,7 @@ enum Passwords {
     }
 
     /// Nil unless `text` has replaced something that may contain a password.
-    static func original(of text: String) -> String? { originals.withLock { $0[text] } }
+    package static func original(of text: String) -> String? { originals.withLock { $0[text] } }
 
     private static func removing(from argument: String) -> String {
         let name: Substring = argument.prefix { $0 == "-" || $0.isLetter }

@@ -1,64 +1,79 @@
 import Foundation
-import SQLDatabase
-import Storage
+package import SQLDatabase
+package import Storage
 import Synchronization
 import SystemIO
 
 /// Reads an argument that names a database: a URL, or `env:NAME` for the URL in an environment variable.
 ///
 /// Its errors never quote the text, which may contain a password.
-enum StoreArgument {
-    static let example = "postgres://user@host/database"
+package enum StoreArgument {
+    private static let example = "postgres://user@host/database"
     /// So that a password is asked for only once.
     private static let completed = Mutex<[PostgresURL: PostgresURL]>([:])
 
     /// Whether the variable `SHARDLAB_STORE` is set and not empty.
-    static var isInEnvironment: Bool { variable(StoreLocation.variable) != nil }
+    package static var isInEnvironment: Bool { EnvironmentVariable.store.value != nil }
 
     /// The URL of `SHARDLAB_STORE`.
-    static func environmentURL() throws(Problem) -> PostgresURL? {
-        guard let text = variable(StoreLocation.variable) else { return nil }
+    package static func environmentURL() throws(LibraryError) -> PostgresURL? {
+        guard let text = EnvironmentVariable.store.value else { return nil }
         return completing(try parsed(text, from: StoreLocation.variable))
     }
 
     /// - Parameter option: What to call the argument in an error.
-    static func url(_ text: String, option: String) throws(Problem) -> PostgresURL {
+    package static func url(_ text: String, option: String) throws(LibraryError) -> PostgresURL {
         completing(try check(text, option: option))
     }
 
     /// Does not connect, or ask for a password.
     @discardableResult
-    static func check(_ text: String, option: String) throws(Problem) -> PostgresURL {
+    package static func check(_ text: String, option: String) throws(LibraryError) -> PostgresURL {
         guard text.hasPrefix(StoreLocation.variablePrefix) else {
             return try parsed(Passwords.original(of: text) ?? text, from: option)
         }
         let name = String(text.dropFirst(StoreLocation.variablePrefix.count))
         guard !name.isEmpty, name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") }) else {
-            throw Problem("\(option) needs the name of a variable after env:, such as env:\(StoreLocation.variable).")
+            throw LibraryError(
+                "\(option) needs the name of a variable after env:, such as env:\(StoreLocation.variable).")
         }
-        guard let value = variable(name) else { throw Problem("The environment variable \(name) is not set.") }
+        guard let value = EnvironmentVariable.value(named: name) else {
+            throw LibraryError("The environment variable \(name) is not set.")
+        }
         return try parsed(value, from: name)
     }
 
     /// For an argument that can also be a data folder.
-    static func location(_ text: String, option: String) throws(Problem) -> StoreLocation {
+    package static func location(_ text: String, option: String) throws(LibraryError) -> StoreLocation {
         namesDatabase(text) ? .postgres(try url(text, option: option)) : .folder(text)
     }
 
+    /// For the source or the destination of a copy, which can also be named by its progress file.
+    package static func copyLocation(_ text: String, role: String) throws(LibraryError) -> StoreLocation {
+        let location: StoreLocation = try Self.location(text, option: role)
+        guard case .folder = location else { return location }
+        if (text as NSString).lastPathComponent == ProgressStore.fileName {
+            let folder: String = (text as NSString).deletingLastPathComponent
+            return .folder(folder.isEmpty ? "." : folder)
+        }
+        // A URL with a typo must not become a folder.
+        let isLikeURL: Bool = FileFacts(text) == nil && (text.contains(":/") || text.drop { $0 != ":" }.contains("@"))
+        guard !text.isEmpty, !isLikeURL else {
+            throw LibraryError("\(role) must be a folder, or a URL such as \(example).")
+        }
+        return location
+    }
+
     /// Whether an argument that can also be a path is meant to be a database URL, even if it is malformed.
-    static func namesDatabase(_ text: String) -> Bool {
+    package static func namesDatabase(_ text: String) -> Bool {
         if PostgresURL(text) != nil || Passwords.original(of: text) != nil { return true }
         return text.hasPrefix(StoreLocation.variablePrefix) && FileFacts(text) == nil
     }
 
-    private static func variable(_ name: String) -> String? {
-        ProcessInfo.processInfo.environment[name].flatMap { $0.isEmpty ? nil : $0 }
-    }
-
-    private static func parsed(_ text: String, from source: String) throws(Problem) -> PostgresURL {
-        guard let url = PostgresURL(text) else { throw Problem("\(source) must be a URL such as \(example).") }
+    private static func parsed(_ text: String, from source: String) throws(LibraryError) -> PostgresURL {
+        guard let url = PostgresURL(text) else { throw LibraryError("\(source) must be a URL such as \(example).") }
         guard url.isWellFormed else {
-            throw Problem(
+            throw LibraryError(
                 "\(source) is not a valid URL such as \(example). Percent-encode @, /, ? and % in a user name or password."
             )
         }

@@ -1,4 +1,5 @@
 package import LabLibrary
+import ShellSyntax
 
 /// A named measurement.
 package struct Benchmark: Sendable {
@@ -31,4 +32,12 @@ package struct Benchmark: Sendable {
         .elasticDay, .swarm, .elasticSwarm,
         .lint, .wire, .serve(),
     ]
+
+    package static func named(_ name: String) throws(BenchError) -> Benchmark {
+        if let benchmark = all.first(where: { $0.name == name }) { return benchmark }
+        let names = all.map(\.name)
+        let near = nearest(name, in: names).map { "Did you mean \($0)? " } ?? ""
+        throw BenchError(
+            "Unknown benchmark \"\(name)\". \(near)Available benchmarks: \(names.joined(separator: ", ")).")
+    }
 }

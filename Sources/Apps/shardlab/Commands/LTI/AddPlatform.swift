@@ -1,6 +1,7 @@
 import ArgumentParser
 import Classroom
 import LTI
+import LabLibrary
 import Storage
 
 struct AddPlatform: ParsableCommand {
@@ -32,11 +33,9 @@ struct AddPlatform: ParsableCommand {
             name: Origin(issuer)?.host ?? issuer, issuer: issuer, clientID: clientID, authURL: authURL,
             tokenURL: tokenURL, jwksURL: jwksURL, deployments: [])
         settings.apply(to: &platform)
-        try options.using(options.data.store()) { classes in
-            let stored: RegisteredPlatform = try classes.register(platform, clock: PersistedSession.now())
-            try PlatformReport(urls: options.urls(in: classes.progress), asJSON: options.json)
-                .print(stored, heading: "Added platform \(stored.id): \(stored.platform.name)")
-        }
+        let classes = ClassStore(try options.data.store())
+        let stored = try classes.register(platform, clock: PersistedSession.now())
+        try options.report(for: classes).print(stored, heading: "Added platform \(stored.id): \(stored.platform.name)")
     }
 }
 
@@ -64,17 +63,16 @@ struct UpdatePlatform: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        try options.using(options.data.storeToRead()) { classes in
-            let stored: RegisteredPlatform = try classes.changePlatform(id) { platform in
-                if replace { (platform.deployments, platform.serviceOrigins) = ([], []) }
-                platform.authURL = authURL ?? platform.authURL
-                platform.tokenURL = tokenURL ?? platform.tokenURL
-                platform.jwksURL = jwksURL ?? platform.jwksURL
-                settings.apply(to: &platform)
-            }
-            try PlatformReport(urls: options.urls(in: classes.progress), asJSON: options.json)
-                .print(stored, heading: "Updated platform \(stored.id): \(stored.platform.name)")
+        let classes = ClassStore(try options.data.storeToRead())
+        let stored = try classes.changePlatform(id) { platform in
+            if replace { (platform.deployments, platform.serviceOrigins) = ([], []) }
+            platform.authURL = authURL ?? platform.authURL
+            platform.tokenURL = tokenURL ?? platform.tokenURL
+            platform.jwksURL = jwksURL ?? platform.jwksURL
+            settings.apply(to: &platform)
         }
+        try options.report(for: classes).print(
+            stored, heading: "Updated platform \(stored.id): \(stored.platform.name)")
     }
 }
 

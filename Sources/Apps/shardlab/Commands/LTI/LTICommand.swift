@@ -6,7 +6,7 @@ import Storage
 
 struct LTICommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "lti", abstract: "Register learning platforms such as Canvas and Moodle.",
+        commandName: "lti", abstract: "Register learning platforms (Canvas, Moodle).",
         subcommands: [
             AddPlatform.self, InvitePlatform.self, ListPlatforms.self, UpdatePlatform.self, RemovePlatform.self,
             RotateKey.self,
@@ -15,10 +15,7 @@ struct LTICommand: ParsableCommand {
 
 /// The options of all `lti` commands.
 struct LTIOptions: ParsableArguments {
-    @Option(
-        name: .customLong("public-url"),
-        help: ArgumentHelp(
-            "The server's address. Defaults to the one that shardlab serve printed last.", valueName: "url"))
+    @Option(name: .customLong("public-url"), help: .publicURL)
     var publicURL: String?
 
     @Flag(help: "Print a JSON object.")
@@ -37,14 +34,7 @@ struct LTIOptions: ParsableArguments {
         try (publicURL ?? store.serverAddress()).flatMap(SiteURL.init).map { ToolURLs(base: $0.description) }
     }
 
-    /// Runs `body`; an error of the store or of LTI ends the command like any other problem.
-    func using<T>(_ store: ProgressStore, _ body: (ClassStore) throws -> T) throws -> T {
-        do {
-            return try body(ClassStore(store))
-        } catch let error as ProgressError {
-            throw Problem(error.description)
-        } catch let error as LTIError {
-            throw Problem(error.description)
-        }
+    func report(for classes: ClassStore) throws -> PlatformReport {
+        PlatformReport(urls: try urls(in: classes.progress), asJSON: json)
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Classroom
 import LTI
+import LabLibrary
 import Storage
 import SystemIO
 
@@ -11,10 +12,8 @@ struct ListPlatforms: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        try options.using(options.data.storeToRead()) { classes in
-            try PlatformReport(urls: options.urls(in: classes.progress), asJSON: options.json).print(
-                classes.platforms())
-        }
+        let classes = ClassStore(try options.data.storeToRead())
+        try options.report(for: classes).print(classes.platforms())
     }
 }
 
@@ -32,33 +31,33 @@ struct RemovePlatform: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let removed: RegisteredPlatform = try options.using(options.data.storeToRead()) { classes in
-            if !force, try classes.platformClassCounts()[id] != nil {
-                throw Problem(
-                    "Platform \(id) has classes, which cannot be linked to it again. To remove it, add --force.")
-            }
-            return try classes.removePlatform(id)
+        let classes = ClassStore(try options.data.storeToRead())
+        if !force, try classes.platformClassCounts()[id] != nil {
+            throw Problem("Platform \(id) has classes, which cannot be linked to it again. To remove it, add --force.")
         }
-        let json: JSON = ["platform": PlatformReport.json(removed)]
-        try Console.print(options.json ? JSONText.pretty(json) : "Removed platform \(id): \(removed.platform.name)")
+        let removed = try classes.removePlatform(id)
+        if options.json { return try Console.printJSON(["platform": PlatformReport.json(removed)]) }
+        try Console.print("Removed platform \(id): \(removed.platform.name)")
     }
 }
 
 struct InvitePlatform: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "invite", abstract: "Print a link for dynamic registration.",
-        discussion: "Enter it in the platform. It works once, within \(ClassStore.registrationCodeHours) hours.")
+        commandName: "invite", abstract: "Print a link with which a platform registers itself.",
+        discussion:
+            "Enter it in the platform for dynamic registration. "
+            + "It works once, within \(ClassStore.registrationCodeHours) hours."
+    )
 
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let url: String = try options.using(options.data.store()) { classes in
-            guard let urls = try options.urls(in: classes.progress) else {
-                throw Problem("The server's address is not known yet. Pass it with --public-url.")
-            }
-            return urls.registration(code: try classes.addRegistrationCode(clock: PersistedSession.now()))
+        let classes = ClassStore(try options.data.store())
+        guard let urls = try options.urls(in: classes.progress) else {
+            throw Problem("The server's address is not known yet. Pass it with --public-url.")
         }
-        try Console.print(options.json ? JSONText.pretty(["url": url]) : url)
+        let url = urls.registration(code: try classes.addRegistrationCode(clock: PersistedSession.now()))
+        try options.json ? Console.printJSON(["url": url]) : Console.print(url)
     }
 }
 
@@ -70,9 +69,7 @@ struct RotateKey: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let key: SigningKey = try options.using(options.data.store()) {
-            try $0.rotateKey(clock: PersistedSession.now())
-        }
-        try Console.print(options.json ? JSONText.pretty(["keyID": key.id]) : "Now signing with key \(key.id).")
+        let key = try ClassStore(options.data.store()).rotateKey(clock: PersistedSession.now())
+        try options.json ? Console.printJSON(["keyID": key.id]) : Console.print("Now signing with key \(key.id).")
     }
 }

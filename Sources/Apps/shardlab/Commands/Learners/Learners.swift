@@ -1,6 +1,7 @@
 import ArgumentParser
 import Classroom
-import LabViews
+import LabLibrary
+import LabTerminal
 import Storage
 import SystemIO
 import Wording
@@ -8,10 +9,10 @@ import Wording
 /// Manages the people in a store.
 struct Learners: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "List, rename and merge learners, print their links, and export or delete their data.",
+        abstract: "Manage learners, their links and their data.",
         subcommands: [
             ListLearners.self, LinkLearner.self, RenameLearner.self, MergeLearners.self, ExportLearner.self,
-            ForgetLearner.self,
+            DeleteLearner.self,
         ])
 
     static let nameHelp: ArgumentHelp = "The learner's name, a former name, or an id such as id:42."
@@ -28,27 +29,8 @@ struct ListLearners: ParsableCommand {
     @OptionGroup var data: DataFolder
 
     func run() throws {
-        let store = try data.storeToRead()
-        let learners = try Problem.wrapping { () throws(ProgressError) in try store.learners() }
-        let byName = Dictionary(grouping: learners) { LearnerName.key($0.name) }
-        /// The learner's id, if the name would also select somebody else.
-        func id(of learner: SavedLearner, insteadOf name: String) -> String? {
-            let isShared = byName[LearnerName.key(name)]?.contains { $0.person != learner.person } ?? false
-            return isShared ? ProgressStore.argument(id: learner.person) : nil
-        }
-        guard !json else {
-            // Scripts pass the field `id` to --learner.
-            var rows = learners
-            for index in rows.indices {
-                rows[index].id = id(of: rows[index], insteadOf: rows[index].id) ?? rows[index].id
-            }
-            return try Console.print(try JSONText.pretty(rows))
-        }
-        for learner in learners {
-            var columns = [learner.name, counted(learner.attempts, "attempt")]
-            if let id = id(of: learner, insteadOf: learner.name) { columns.append(id) }
-            try Console.print(TerminalText.cleanLine(columns.joined(separator: "  ")))
-        }
+        let listing = LearnerListing(try data.storeToRead().learners())
+        try json ? Console.printJSON(listing.records) : Console.printClean(listing.lines)
     }
 }
 
@@ -67,12 +49,9 @@ struct RenameLearner: ParsableCommand {
 
     func run() throws {
         let store = try data.storeToRead()
-        let message = try Problem.wrapping { () throws(ProgressError) -> String in
-            let person = try store.existingPerson(named: learner)
-            try store.rename(person: person.id, to: newName)
-            return "Renamed \(person.name) to \(try store.displayName(of: person.learner))."
-        }
-        try Console.print(TerminalText.cleanLine(message))
+        let person = try store.existingPerson(named: learner)
+        try store.rename(person: person.id, to: newName)
+        try Console.printClean(["Renamed \(person.name) to \(try store.displayName(of: person.learner))."])
     }
 }
 
@@ -91,13 +70,10 @@ struct MergeLearners: ParsableCommand {
 
     func run() throws {
         let store = try data.storeToRead()
-        let message = try Problem.wrapping { () throws(ProgressError) -> String in
-            let (source, target) = (try store.existingPerson(named: from), try store.existingPerson(named: into))
-            try store.merge(person: source.id, into: target.id)
-            let attempts = try store.summaries(learner: target.learner).count
-            return "Merged \(source.name) into \(target.name), who now has \(counted(attempts, "attempt"))."
-        }
-        try Console.print(TerminalText.cleanLine(message))
+        let (source, target) = (try store.existingPerson(named: from), try store.existingPerson(named: into))
+        try store.merge(person: source.id, into: target.id)
+        let attempts = counted(try store.summaries(learner: target.learner).count, "attempt")
+        try Console.printClean(["Merged \(source.name) into \(target.name), who now has \(attempts)."])
     }
 }
 
@@ -112,16 +88,13 @@ struct ExportLearner: ParsableCommand {
 
     func run() throws {
         let store = try data.storeToRead()
-        let export = try Problem.wrapping { () throws(ProgressError) in
-            try store.export(person: store.existingPerson(named: learner).id)
-        }
-        try Console.print(try JSONText.pretty(export))
+        try Console.printJSON(store.export(person: store.existingPerson(named: learner).id))
     }
 }
 
-struct ForgetLearner: ParsableCommand {
+struct DeleteLearner: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "forget", abstract: "Delete a learner and all of their work. This cannot be undone.")
+        commandName: "delete", abstract: "Delete a learner and all of their work. This cannot be undone.")
 
     @Argument(help: Learners.nameHelp)
     var learner: String
@@ -130,16 +103,11 @@ struct ForgetLearner: ParsableCommand {
 
     func run() throws {
         let store = try data.storeToRead()
-        let lines = try Problem.wrapping { () throws(ProgressError) -> [String] in
-            let (person, classes) = (try store.existingPerson(named: learner), ClassStore(store))
-            var lines = ["Deleted \(person.name) and all of their work."]
-            for labClass in try classes.memberships(of: person).map(\.labClass)
-            where try classes.roster(of: labClass.id) != nil {
-                lines.append("The roster of \(labClass.name) was not changed. Replace it if they are listed there.")
-            }
-            try store.delete(person: person.id)
-            return lines
-        }
-        for line in lines { try Console.print(TerminalText.cleanLine(line)) }
+        let (person, classes) = (try store.existingPerson(named: learner), ClassStore(store))
+        let rosters = try classes.memberships(of: person).map(\.labClass)
+            .filter { try classes.roster(of: $0.id) != nil }
+            .map { "The roster of \($0.name) was not changed. Replace it if they are listed there." }
+        try store.delete(person: person.id)
+        try Console.printClean(["Deleted \(person.name) and all of their work."] + rosters)
     }
 }

@@ -1,13 +1,14 @@
 import ArgumentParser
 import Classroom
 import Foundation
+import LabLibrary
 import LabServer
 import Storage
 import SystemIO
 
 struct LinkLearner: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "link", abstract: "Print a new personal link for `shardlab serve --host`.",
+        commandName: "link", abstract: "Print a new link that signs a person in to the class server.",
         discussion: "Earlier links keep working, unless you add --replace.")
 
     @Argument(help: Learners.nameHelp)
@@ -19,8 +20,8 @@ struct LinkLearner: ParsableCommand {
     @Flag(help: "Revoke the person's other links, and sign them out of all browsers.")
     var replace = false
 
-    @Option(help: "The server's address. Defaults to the one that shardlab serve printed last.")
-    var address: String?
+    @Option(name: .customLong("public-url"), help: .publicURL)
+    var publicURL: String?
 
     @OptionGroup var data: DataFolder
 
@@ -37,21 +38,11 @@ struct LinkLearner: ParsableCommand {
             throw Problem("\(data.url.path) has no progress file. Pass the server's folder with --data-dir.")
         }
         let store = try existing ?? data.storeToRead()
-        let link = try Problem.wrapping { () throws(ProgressError) -> String in
-            let clock = PersistedSession.now()
-            let person: Person
-            if let learner {
-                person = try store.existingPerson(named: learner)
-            } else {
-                person = try ClassStore(store).setUp(clock: clock)
-            }
-            let token =
-                try replace
-                ? store.replaceLinks(of: person.id, clock: clock) : store.addLink(for: person.id, clock: clock)
-            let stored = try store.serverAddress()
-            let server = address ?? stored ?? "http://localhost:\(PortOption.defaultPort)"
-            return ServerAddress.personalLink(token: token, at: server)
-        }
-        try Console.print(link)
+        let clock = PersistedSession.now()
+        let person = try learner.map { try store.existingPerson(named: $0) } ?? ClassStore(store).setUp(clock: clock)
+        let token =
+            try replace ? store.replaceLinks(of: person.id, clock: clock) : store.addLink(for: person.id, clock: clock)
+        let server = try publicURL ?? store.serverAddress() ?? "http://localhost:\(PortOption.defaultPort)"
+        try Console.print(ServerAddress.personalLink(token: token, at: server))
     }
 }

@@ -1,28 +1,28 @@
 import ArgumentParser
 import LabLibrary
-import LabViews
+import LabTerminal
 import SystemIO
 
 struct Remove: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Remove an installed pack.",
+        abstract: "Remove an installed pack of labs.",
         discussion: "Work on its labs is kept, and continues if you add the pack again.")
 
     @Argument(help: "The pack's name, as shardlab list --packs shows it.", completion: .packs)
     var pack: String
 
-    @OptionGroup var data: DataFolder
+    @OptionGroup var data: PackFolder
 
     func run() throws {
-        let stores = DataFolder.packStores(data.path)
+        let stores = InstalledPacks.searched(dataPath: data.path)
         let installed = stores.map { $0.entries().map(\.name) }
         if !installed[0].contains(pack), installed.last?.contains(pack) == true {
             throw Problem("The pack \(pack) is installed in your own data folder. Omit --data-dir to remove it.")
         }
         try stores[0].remove(pack)
-        try Console.print(TerminalText.cleanLine("Removed the pack \(pack). Work on its labs is kept."))
+        try Console.printClean(["Removed the pack \(pack). Work on its labs is kept."])
         for other in stores[0].entries() where other.requires.contains(pack) {
-            PackText.warn("The pack \(other.name) needs \(pack), so parts of it are now missing.")
+            Console.warn("The pack \(other.name) needs \(pack), so parts of it are now missing.")
         }
     }
 }

@@ -1,0 +1,140 @@
+import Classroom
+import LabEngine
+package import LabFormat
+package import LabLibrary
+import Storage
+import SystemIO
+import Wording
+
+/// Opens the attempt that the options of `shardlab run` select, and plays it.
+package struct LabRun {
+    /// Seconds before each command of a demonstration, so that an audience can read it.
+    private static let demoPause = 1.2
+
+    /// Nil for the next lab of the course.
+    private let lab: String?
+    private let course: String
+    private let learner: LearnerChoice
+    private let data: any DataOptions
+    private let labsPath: String?
+    package var mode = Mode.lab
+    package var seed: UInt64?
+    /// Where practice begins.
+    package var step: Int?
+    /// The number of an earlier attempt to return to.
+    package var attempt: Int?
+    package var startsAgain = false
+    /// Whether work that another version recorded is replayed without asking.
+    package var replays = false
+
+    package init(lab: String?, course: String, learner: LearnerChoice, data: any DataOptions, labsPath: String?) {
+        self.lab = lab
+        self.course = course
+        self.learner = learner
+        self.data = data
+        self.labsPath = labsPath
+    }
+
+    package static func defaultMode(in course: Course?) -> Mode {
+        guard let modes = course?.modes, !modes.contains(.lab) else { return .lab }
+        return modes.first(where: \.counts) ?? modes.first ?? .lab
+    }
+
+    package var isStored: Bool { PersistedSession.isStored(mode: mode, startsAtStep: step != nil) }
+
+    /// - Parameter driverPort: The value of `--driver-port`, for the command that resumes the attempt.
+    package func play(with player: SessionPlayer, driverPort: Int?) throws -> PlayResult {
+        let library = player.library
+        // What is not stored only reads the store, and works without it.
+        let store = try isStored ? data.store() : (try? data.existingStore()) ?? ProgressStore()
+        let learner = try isStored ? learner.player(in: store, canAsk: player.isTyped) : learner.stored(in: store)
+        func guide(_ course: Course) throws -> CourseGuide {
+            try CourseGuide(
+                course, learner: learner, library: library, store: isStored ? store : data.existingStore(),
+                dataOptions: data.arguments)
+        }
+        let before = try library.course(played: course).map(guide)
+        let lab = try chosenLab(before)
+        let texts = store.restoringFiles(of: try library.texts(of: lab))
+        let edition = try PlayableLab.edition(texts)
+        try before?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
+        try before?.checkEdition(edition, path: texts.path)
+        let requested = try store.requestedIdentity(
+            of: learner, lab: edition.lab.id, course: course, practiceSeed: seed)
+        let identity = try openedIdentity(requested, store)
+        var call = RunCall(
+            lab: lab, learner: try store.argument(for: learner), course: course, mode: mode, seed: seed, step: step,
+            isPlain: player.isPlain, dataOptions: data.arguments, labsPath: labsPath)
+        call.driverPort = driverPort
+        guard isStored else { return try playUnstored(edition, identity, player, call) }
+        let opening = AttemptOpening(
+            edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)
+        guard let attempt = try opening.attempt(replaying: replays) else { return .success }
+        let notice = (before?.introduction(to: edition.lab.id) ?? []) + attempt.notices + notices(texts, identity)
+        if player.isTyped, !player.isPlain { store.createHistoryFolder() }
+        let result = try player.play(
+            PersistedSession(attempt), player.display(call), resumeCommand: call.text, notice: notice,
+            history: store.history(of: learner))
+        if let course = before?.progress.course, !player.isJSON {
+            try Console.printClean(guide(course).conclusion(of: edition.lab.id))
+        }
+        return result
+    }
+
+    private func notices(_ texts: LogicTexts, _ identity: SessionIdentity) -> [String] {
+        var notices = texts.files.filter { $0.problem != nil }.map {
+            "Cannot read \($0.path), so the copy that is stored with your progress is used."
+        }
+        if identity.practiceSeed != seed {
+            notices.append("This seed belongs to a graded attempt, so practice uses different values.")
+        }
+        return notices
+    }
+
+    private func playUnstored(
+        _ edition: LabEdition, _ identity: SessionIdentity, _ player: SessionPlayer, _ call: RunCall
+    ) throws -> PlayResult {
+        let session = try ProgressLine.during("solving the earlier steps", isShown: player.showsProgress) {
+            try UnstoredSession.opened(edition, identity, mode: mode, step: step)
+        }
+        guard mode == .demo else {
+            return try player.play(
+                session, player.display(call), resumeCommand: call.text, notice: step.map(UnstoredSession.notice) ?? [])
+        }
+        let pause = player.facts.isOutputTerminal && !player.isJSON ? Self.demoPause : 0
+        var demo = DemoLoop(
+            session, display: player.display(call), pause: pause, showsProgress: player.showsProgress)
+        return try demo.run()
+    }
+
+    /// The attempt that this command continues or starts.
+    private func openedIdentity(_ requested: SessionIdentity, _ store: ProgressStore) throws -> SessionIdentity {
+        if step != nil { return try UnstoredSession.practice(requested, isNamed: learner.name != nil, in: store) }
+        if let attempt {
+            let attempts = try store.attempts(like: store.separatedFromGradedWork(requested), mode: mode)
+            let numbered = attempts.filter { $0.attempt.header.number == attempt }
+            // After a merge, two attempts can have the same number. The former name selects the merged one.
+            let name = LearnerName.key(learner.name ?? requested.learner)
+            let named = numbered.last { LearnerName.key($0.attempt.header.learner) == name }
+            let own = numbered.last { $0.attempt.header.learner == requested.learner }
+            guard let chosen = named ?? own ?? numbered.last else {
+                let numbers = listed(attempts.map { "\($0.attempt.header.number)" })
+                throw TerminalError("There is no attempt \(attempt) on \(requested.lab). Your attempts: \(numbers).")
+            }
+            try store.resume(chosen.attempt)
+        }
+        return try store.identity(opening: requested, mode: mode, again: startsAgain)
+    }
+
+    /// The lab that the command names, or the next one of the course.
+    private func chosenLab(_ guide: CourseGuide?) throws -> String {
+        if let lab { return lab }
+        guard let guide else {
+            throw TerminalError(
+                course.isEmpty
+                    ? "Specify a lab, or a course with --course. Run shardlab list to see both."
+                    : "Unknown course \"\(course)\". Specify a lab, or run shardlab list to see the courses.")
+        }
+        return try guide.next()
+    }
+}

@@ -1,0 +1,30 @@
+package import LabLibrary
+import SystemIO
+
+extension LabSearchPath {
+    /// The path of a lab's file, for a lab that its author can edit.
+    package func editablePath(of lab: String) throws -> String {
+        guard let folder = folder(ofLab: lab) else {
+            _ = try texts(of: lab)
+            return lab
+        }
+        guard folder.diskPath != nil else {
+            let kind = folder.isBundled ? "a bundled lab" : "in a pack file"
+            throw LibraryError("\(lab) is \(kind) and cannot be edited. Pass the path of a lab file.")
+        }
+        return DisplayPath.relative(folder.path(lab + ".md"))
+    }
+
+    /// The folder for a new lab. Unlike elsewhere, `--labs` can name one that is empty or does not exist yet.
+    package static func folderForNewLab(labs: String?) throws -> String {
+        guard let named = labs ?? EnvironmentVariable.labs.value else {
+            return try LabSearchPath(labs: nil).own?.diskPath ?? "labs"
+        }
+        guard FileFacts(named)?.kind != .file else {
+            throw LibraryError("\(named) is a file, so nothing can be created in it. Pass a folder to --labs.")
+        }
+        let root = String(named.dropLast(named.hasSuffix("/") ? 1 : 0))
+        let isProject = FileFacts(root + "/labs")?.kind == .folder
+        return isProject ? root + "/labs" : root
+    }
+}

@@ -1,0 +1,84 @@
+package import Foundation
+package import Storage
+import SystemIO
+
+/// The values of `--data-dir` and `--store`, which select the store and the installed packs.
+package protocol DataOptions {
+    var path: String? { get }
+    var database: String? { get }
+}
+
+private let databaseAdvice =
+    "To use the database, add --store \(StoreLocation.variablePrefix)\(StoreLocation.variable)."
+
+/// A global is initialized once, so the warning is printed once.
+private let ignoredVariableWarning: Void = Console.printError(
+    "warning: \(StoreLocation.variable) is ignored, because --data-dir is given. \(databaseAdvice)")
+
+extension DataOptions {
+    /// The options as they are repeated in suggested commands. `Passwords` has already removed a password.
+    package var arguments: [String] {
+        (path.map { ["--data-dir", $0] } ?? []) + (database.map { ["--store", $0] } ?? [])
+    }
+
+    package var url: URL { path.map { URL(filePath: $0, directoryHint: .isDirectory) } ?? .userDataFolder }
+
+    /// Nobody watches a service start, so a server does not choose between two stores with only a warning.
+    package func checkIsUnambiguous() throws {
+        guard ignoresVariable else { return }
+        throw LibraryError(
+            "Both --data-dir and \(StoreLocation.variable) are set. \(databaseAdvice) "
+                + "To use the folder, unset the variable.")
+    }
+
+    /// `--store` comes first, then `--data-dir`, then the variable.
+    package func location() throws -> StoreLocation {
+        if let database { return .postgres(try StoreArgument.url(database, option: "--store")) }
+        if ignoresVariable { ignoredVariableWarning }
+        guard path == nil, let named = try StoreArgument.environmentURL() else { return .folder(url.relativePath) }
+        return .postgres(named)
+    }
+
+    /// Nil if nothing has been stored yet; no folder and no tables are created then.
+    package func existingStore() throws -> ProgressStore? {
+        let location = try location()
+        return try location.hasStore() ? withHistory(ProgressStore(existing: location)) : nil
+    }
+
+    /// For a command that changes nothing: an empty store where nothing has been stored yet.
+    package func storeToRead() throws -> ProgressStore { try existingStore() ?? ProgressStore() }
+
+    package func store() throws -> ProgressStore {
+        guard case .postgres(let database) = try location() else { return try ProgressStore(folder: url) }
+        return withHistory(try ProgressStore(postgres: database))
+    }
+
+    private var ignoresVariable: Bool { database == nil && path != nil && StoreArgument.isInEnvironment }
+
+    private func withHistory(_ store: ProgressStore) -> ProgressStore {
+        var store = store
+        if store.folder == nil { store.historyFolder = url }
+        return store
+    }
+}
+
+extension InstalledPacks {
+    /// The packs of `--data-dir`, and then the user's, so that a folder for each class needs no packs of its own.
+    package static func searched(dataPath: String?) -> [InstalledPacks] {
+        let user = InstalledPacks(dataFolder: .userDataFolder)
+        let named = dataPath.map { InstalledPacks(dataFolder: URL(filePath: $0, directoryHint: .isDirectory)) } ?? user
+        return named.path == user.path ? [user] : [named, user]
+    }
+}
+
+extension URL {
+    /// `shardlab` in the user's XDG data home.
+    fileprivate static var userDataFolder: URL {
+        func folder(_ path: String?) -> URL? {
+            path.flatMap { $0.hasPrefix("/") ? URL(filePath: $0, directoryHint: .isDirectory) : nil }
+        }
+        if let dataHome = folder(EnvironmentVariable.dataHome.value) { return dataHome.appending(path: "shardlab") }
+        let home = folder(EnvironmentVariable.value(named: "HOME")) ?? FileManager.default.homeDirectoryForCurrentUser
+        return home.appending(path: ".local/share/shardlab")
+    }
+}

@@ -1,0 +1,22 @@
+import Foundation
+import SystemIO
+
+extension LabSearchPath {
+    /// A command's search path: the user's own labs, the packs in `dataPath`, the user's packs, and the bundled labs.
+    package init(labs: String? = nil, dataPath: String? = nil) throws {
+        self.init(own: try Self.own(labs), packStores: InstalledPacks.searched(dataPath: dataPath), labsOption: labs)
+    }
+
+    private static func own(_ labs: String?) throws -> LabsFolder? {
+        if let labs { return try LabsFolder(argument: labs) }
+        guard let path = EnvironmentVariable.labs.value else {
+            let directory = FileManager.default.currentDirectoryPath
+            return LabsFolder(nearestTo: URL(filePath: directory, directoryHint: .isDirectory))
+        }
+        do throws(LibraryError) {
+            return try LabsFolder(argument: path)
+        } catch {
+            throw LibraryError("\(EnvironmentVariable.labs): \(error.message)")
+        }
+    }
+}
