@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// A command as `shardlab --experimental-dump-help` describes it.
 struct CommandInfo: Decodable {

@@ -1,4 +1,5 @@
 import SystemIO
+import TestSupport
 
 /// Builds Docs/reference/Commands.md from the program's help.
 struct CommandReference {
