@@ -122,7 +122,7 @@ let package = Package(
         labs.tests("LabFormatTests", ["LabFormat"], fixtures: ["Examples"]),
         labs.tests("LabEngineTests", ["LabEngine"]),
         labs.tests("LabLibraryTests", ["LabLibrary"]),
-        labs.tests("AuthoringTests", ["Authoring", "StaticPages"]),
+        labs.tests("AuthoringTests", ["Authoring"]),
 
         pictures.module("LabViews", ["LabSandbox"]),
         pictures.module("Scenes", ["LabViews"]),

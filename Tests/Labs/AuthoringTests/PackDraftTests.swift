@@ -2,6 +2,7 @@ import Authoring
 import Foundation
 import LabFormat
 import LabLibrary
+import TestSupport
 import Testing
 
 @Suite struct PackDraftTests {

@@ -4,7 +4,6 @@ import LabSandbox
 import Testing
 
 @testable import Authoring
-@testable import StaticPages
 
 @Suite("Paths and annotations in reports")
 struct ReportTests {
