@@ -39,19 +39,7 @@ struct Manifest: Decodable {
 
     /// Uses its own build folder, since the usual one may be locked while the tests run.
     private static func dump() throws -> Data {
-        let scratch = FileManager.default.temporaryDirectory.appending(path: "shardlab-\(UUID())")
-        defer { try? FileManager.default.removeItem(at: scratch) }
-        let process = Process()
-        process.executableURL = URL(filePath: "/usr/bin/env")
-        process.arguments = [
-            "swift", "package", "--package-path", Checkout.root.path, "--scratch-path", scratch.path, "dump-package",
-        ]
-        let output = Pipe()
-        process.standardOutput = output
-        process.standardError = FileHandle.nullDevice
-        try process.run()
-        let data = output.fileHandleForReading.readDataToEndOfFile()
-        process.waitUntilExit()
-        return data
+        let folders = ["--package-path", Checkout.root.path, "--scratch-path", try temporaryFolder().path]
+        return Data(try TestProcess.output(of: ["swift", "package"] + folders + ["dump-package"]).utf8)
     }
 }
