@@ -54,7 +54,8 @@ class Root:
 
     def dpkg(self, *arguments: object) -> None:
         """dpkg refuses a package whose dependencies the root does not have."""
-        output("dpkg", f"--root={self.path}", "--force-not-root", "--force-script-chrootless", *arguments)
+        # dpkg looks for ldconfig and start-stop-daemon, which are only on root's PATH. The package uses neither.
+        output("dpkg", f"--root={self.path}", "--force-not-root,bad-path,script-chrootless", *arguments)
 
     def run(self, *command: str, input: str = "") -> str:
         """What a program of the root prints. It runs in the root's folder /home, with the root's libraries."""
