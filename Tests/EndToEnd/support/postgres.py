@@ -1,6 +1,5 @@
 """A temporary PostgreSQL server on loopback, from Debian's package, either installed or unpacked in .build/tools."""
 
-import contextlib
 import itertools
 import os
 import shutil
@@ -11,7 +10,7 @@ from pathlib import Path
 from typing import Self
 
 from .paths import TOOLS
-from .processes import children
+from .processes import signal_with_children
 from .program import free_port
 from .tools import missing
 from .waiting import TIMEOUT, eventually
@@ -96,12 +95,7 @@ class Postgres:
             self.process = None
 
     def signal_all(self, number: signal.Signals) -> None:
-        """Signals all of its processes. The main process is paused first, so that it starts no others."""
-        self.process.send_signal(signal.SIGSTOP)
-        for child in children(self.process.pid):
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(child, number)
-        self.process.send_signal(number)
+        signal_with_children(self.process, number)
 
     def crash(self) -> None:
         self.signal_all(signal.SIGKILL)

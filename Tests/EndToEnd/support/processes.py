@@ -1,5 +1,9 @@
-"""Reads the state of processes from /proc."""
+"""Finds and signals processes."""
 
+import contextlib
+import os
+import signal
+import subprocess
 from pathlib import Path
 
 
@@ -19,3 +23,12 @@ def is_running(pid: int) -> bool:
 def children(pid: int) -> list[int]:
     candidates = (int(folder.name) for folder in Path("/proc").glob("[0-9]*"))
     return sorted(candidate for candidate in candidates if parent(candidate) == pid)
+
+
+def signal_with_children(process: subprocess.Popen, number: signal.Signals) -> None:
+    """The process is paused first, so that it starts no other children."""
+    process.send_signal(signal.SIGSTOP)
+    for child in children(process.pid):
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(child, number)
+    process.send_signal(number)

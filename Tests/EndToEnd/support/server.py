@@ -1,7 +1,5 @@
 """Runs `shardlab serve` or `shardlab preview` on loopback."""
 
-import contextlib
-import os
 import re
 import signal
 import subprocess
@@ -10,7 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Self
 
-from .processes import children
+from .processes import children, signal_with_children
 from .program import Program
 from .waiting import TIMEOUT, eventually
 
@@ -45,7 +43,7 @@ class Server:
     def start(self) -> Self:
         """Returns at once, without waiting until the server listens."""
         with self.output_file.open("w") as output, self.log_file.open("a") as log:
-            self.process = self.program.start(*self.arguments, env=self.env, stdout=output, stderr=log, process_group=0)
+            self.process = self.program.start(*self.arguments, env=self.env, stdout=output, stderr=log)
         return self
 
     def wait_until_ready(self) -> Self:
@@ -65,9 +63,7 @@ class Server:
     def kill(self) -> None:
         """Ends the server and its workers with SIGKILL. It does nothing if the server is not running."""
         if self.is_running:
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(self.process.pid, signal.SIGKILL)
-            self.process.kill()
+            signal_with_children(self.process, signal.SIGKILL)
             self.process.wait(TIMEOUT)
 
     @property
