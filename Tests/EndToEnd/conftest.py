@@ -7,10 +7,10 @@ import signal
 from pathlib import Path
 
 import pytest
-from support.paths import BUILD
 
-pytest.register_assert_rewrite("support.program")
+pytest.register_assert_rewrite("support")
 from support.browser import Browser, launch_chromium  # noqa: E402
+from support.paths import BUILD  # noqa: E402
 from support.postgres import Postgres  # noqa: E402
 from support.program import Program  # noqa: E402
 
