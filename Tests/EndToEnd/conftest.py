@@ -4,6 +4,7 @@ import os
 import random
 import re
 import signal
+import socket
 from pathlib import Path
 
 import pytest
@@ -50,6 +51,14 @@ def program_path(pytestconfig):
 @pytest.fixture
 def program(program_path, tmp_path):
     return Program(program_path, tmp_path)
+
+
+@pytest.fixture
+def closed_port():
+    """It is bound but does not listen, so connections are refused and no other process can take it."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield reserved.getsockname()[1]
 
 
 @pytest.fixture(scope="session")

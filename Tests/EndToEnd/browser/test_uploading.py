@@ -1,36 +1,10 @@
 """A pack that an instructor uploads, with the processes that check it and grade its labs."""
 
-import zipfile
-
 from support.accessibility import findings
+from support.learners import LAB_TEXT, SOLUTION, zipped
 
 from .samples import SHARED, serve
 from .terminal import verified_points
-
-LAB = """---
-title: One item
-difficulty: beginner
-minutes: 5
-modes: [lab]
-sandbox: { shards: 1 }
-database: shop
----
-
-## Add it
-
-```step
-minutes: 5
-points: 4
-```
-
-```check points=4 "An item"
-db.items.countDocuments() == COUNT   // There is no item.
-```
-
-```shell solution
-db.items.insertOne({ _id: 1 })
-```
-"""
 
 
 def test_uploaded_lab(browser, program, tmp_path):
@@ -41,8 +15,7 @@ def test_uploaded_lab(browser, program, tmp_path):
         page = instructor.page
         instructor.open("/classes/1/labs")
         for count, result in (("2", "Not accepted"), ("1", "Available")):
-            with zipfile.ZipFile(tmp_path / "mine.zip", "w") as pack:
-                pack.writestr("labs/mine/item.md", LAB.replace("COUNT", count))
+            (tmp_path / "mine.zip").write_bytes(zipped("mine/item", LAB_TEXT.replace("== 1", f"== {count}")))
             page.get_by_label("Pack or zip file").set_input_files(tmp_path / "mine.zip")
             instructor.press("Upload")
             page.get_by_text(result, exact=True).wait_for()
@@ -51,7 +24,7 @@ def test_uploaded_lab(browser, program, tmp_path):
 
         learner = browser.person(site.address, "Learner 07")
         learner.open("/labs/mine/item")
-        learner.type("db.items.insertOne({ _id: 1 })")
+        learner.type(SOLUTION)
         learner.press("Check")
         instructor.press("Remove")
         instructor.press("Remove")

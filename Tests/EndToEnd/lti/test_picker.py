@@ -1,8 +1,7 @@
 """The page for choosing labs, in Chromium and in the platform's frame."""
 
-import zipfile
-
 from support.accessibility import assert_accessible
+from support.learners import zipped
 
 from .lms import Canvas, Client, Listener, Moodle
 from .lms.listener import Response
@@ -78,8 +77,7 @@ def test_uploaded(world, browser, tmp_path, screenshot):
     platform, instructor, title = lesson.platform, lesson.instructor, "Mine & <i>yours</i>"
     person.open(platform.launch(lesson.link, instructor.user).url)
     person.page.wait_for_url(f"**/labs/{LAB}")
-    with zipfile.ZipFile(tmp_path / "mine.zip", "w") as pack:
-        pack.writestr("labs/mine/items.md", lab_text(title))
+    (tmp_path / "mine.zip").write_bytes(zipped("mine/items", lab_text(title)))
     person.open(f"{lesson.server.url}{instructor.path}/labs")
     person.page.get_by_label("Pack or zip file").set_input_files(tmp_path / "mine.zip")
     person.press("Upload")

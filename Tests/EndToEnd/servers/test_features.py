@@ -1,11 +1,9 @@
 """An operation that starts on one server can continue on the other."""
 
 import concurrent.futures
-import io
-import zipfile
 
 import pytest
-from support.learners import LAB_PATH, LAB_TEXT, RUNAWAY, write_lab
+from support.learners import LAB_PATH, RUNAWAY, write_lab, zipped
 from support.program import Program
 from support.waiting import eventually
 
@@ -108,9 +106,7 @@ def test_role_change(instructor, learner, learner_path):
 def test_pack_upload(instructor, learner):
     learner.path = "/labs/uploaded/shop"
     twice(learner, learner.path, status=404)
-    with zipfile.ZipFile(pack := io.BytesIO(), "w") as archive:
-        archive.writestr("labs/uploaded/shop.md", LAB_TEXT)
-    path = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", pack.getvalue()).headers["Location"]
+    path = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", zipped("uploaded/shop")).headers["Location"]
     eventually(lambda: instructor.get(f"{path}/progress") == "", "the check of the pack")
     assert all(">Available<" in page for page in twice(instructor, path))
     learner.insert()

@@ -1,13 +1,11 @@
 """Every command works on a store in PostgreSQL, and it is always clear which store is used."""
 
-import io
 import json
 import re
 import shlex
-import zipfile
 from pathlib import Path
 
-from support.learners import LAB, LAB_TEXT, SOLUTION, Learner
+from support.learners import LAB, SOLUTION, Learner, zipped
 from support.postgres import PASSWORD
 from support.visitor import Visitor
 from support.waiting import eventually
@@ -46,9 +44,8 @@ def test_server_checks_and_grades_an_uploaded_pack(program, url):
         assert f"Work is stored in {without_password(url)}\n" in server.greeting
         link = program.output("learners", "link", "--instructor", "--store", url)
         instructor = Visitor(server.port).sign_in(re.search(r"/me/\S+", link)[0])
-        with zipfile.ZipFile(pack := io.BytesIO(), "w") as archive:
-            archive.writestr("labs/uploaded/shop.md", LAB_TEXT)
-        page = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", pack.getvalue()).headers["Location"]
+        pack = zipped("uploaded/shop")
+        page = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", pack).headers["Location"]
         eventually(lambda: not instructor.get(page.partition("?")[0] + "/progress"), "the check of the pack")
 
         learner = Learner("Ada").enter(server)

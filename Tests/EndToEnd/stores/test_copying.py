@@ -13,13 +13,12 @@ import threading
 
 import pytest
 from support.learners import LAB, Learner
-from support.paths import ROOT
+from support.paths import RELEASED
 from support.visitor import Visitor
 from support.waiting import TIMEOUT, eventually
 
 from .commands import tables
 
-RELEASED = ROOT / "Tests/Support/Released"
 # A personal link in the data folder from version 0.2.0.
 LINK = "/me/4EJUH39k-VcJBo7gn93p4g"
 # A process inherits its parent's peak memory, so the parent must be smaller than pytest.

@@ -4,7 +4,6 @@ import json
 import os
 import pty
 import select
-import socket
 
 import pytest
 from support.learners import LAB, SOLUTION
@@ -29,14 +28,6 @@ UNREACHABLE = [
 ]
 
 
-@pytest.fixture
-def port():
-    """It is bound but does not listen, so connections to it are refused."""
-    with socket.socket() as reserved:
-        reserved.bind(("127.0.0.1", 0))
-        yield reserved.getsockname()[1]
-
-
 def refusal_without_password(program, *arguments, env=None):
     result = program.run(*arguments, env=env)
     assert result.returncode == 2, (arguments, result.stderr)
@@ -54,8 +45,8 @@ def commands(command, words=()):
         yield words, {name["name"] for argument in command["arguments"] for name in argument.get("names", [])}
 
 
-def test_usage_errors_of_all_commands(program, port):
-    urls = [template.format(port=port) for template in [*UNREACHABLE, MISTYPED]]
+def test_usage_errors_of_all_commands(program, closed_port):
+    urls = [template.format(port=closed_port) for template in [*UNREACHABLE, MISTYPED]]
     for words, options in commands(json.loads(program.output("--experimental-dump-help"))["command"]):
         if "data-dir" in options:
             assert "store" in options, words
@@ -64,23 +55,23 @@ def test_usage_errors_of_all_commands(program, port):
 
 
 @pytest.mark.parametrize("template", MALFORMED + UNREACHABLE)
-def test_unusable_url(program, port, template):
-    url = template.format(port=port)
+def test_unusable_url(program, closed_port, template):
+    url = template.format(port=closed_port)
     error = refusal_without_password(program, "progress", "--store", url)
     assert ("Cannot reach" in error) == (template in UNREACHABLE), error
     refusal_without_password(program, "progress", "--json", env={"SHARDLAB_STORE": url})
     refusal_without_password(program, "version", url)
 
 
-def test_url_in_the_wrong_place(program, port):
+def test_url_in_the_wrong_place(program, closed_port):
     program.solve("Ada", "--data-dir", "data")
-    for url in (UNREACHABLE[0].format(port=port), MISTYPED.format(port=port)):
+    for url in (UNREACHABLE[0].format(port=closed_port), MISTYPED.format(port=closed_port)):
         for arguments in (
             [url], ["run", url], ["add", url], ["verify", url], ["verify", "data", url], ["serve", "--port", url],
             ["run", LAB, "--data-dir", url], ["store", "copy", "data", url], ["store", "copy", url, "new"],
         ):
             refusal_without_password(program, *arguments)
-    refusal_without_password(program, "store", "copy", "data", f"me:alpha@127.0.0.1:{port}/db")
+    refusal_without_password(program, "store", "copy", "data", f"me:alpha@127.0.0.1:{closed_port}/db")
     assert set(os.listdir(program.folder)) <= {".local", "data", "labs"}
 
 

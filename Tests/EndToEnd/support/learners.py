@@ -2,8 +2,10 @@
 
 import concurrent.futures
 import contextlib
+import io
 import json
 import threading
+import zipfile
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Self
@@ -57,6 +59,13 @@ def write_lab(folder: Path) -> None:
     file = folder / f"labs/{LAB}.md"
     file.parent.mkdir(parents=True)
     file.write_text(LAB_TEXT)
+
+
+def zipped(lab: str, text: str = LAB_TEXT) -> bytes:
+    """A zip file with one lab, for an instructor to upload."""
+    with zipfile.ZipFile(content := io.BytesIO(), "w") as archive:
+        archive.writestr(f"labs/{lab}.md", text)
+    return content.getvalue()
 
 
 class Learner(Visitor):

@@ -1,7 +1,6 @@
 """Connection strings, passwords and the library."""
 
 import re
-import socket
 import subprocess
 from pathlib import Path
 
@@ -23,14 +22,6 @@ def assert_refused(shell, uri, message, *arguments, **environment):
     assert done.returncode == 2, done.stdout
     assert message in done.stderr
     assert "secret" not in done.stdout + done.stderr
-
-
-@pytest.fixture
-def closed_port():
-    """It is reserved, so that no other process can listen on it."""
-    with socket.socket() as closed:
-        closed.bind(("127.0.0.1", 0))
-        yield closed.getsockname()[1]
 
 
 @pytest.fixture
