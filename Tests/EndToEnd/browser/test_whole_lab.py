@@ -30,19 +30,22 @@ class KeyboardPlayer(Player):
 class TouchPlayer(Player):
     last_tap = 0.0
 
-    def press(self, button):
+    def tap(self, target):
         # The page ignores the second tap of a double tap, so taps need a minimum interval. A longer one does no harm.
         time.sleep(max(0, self.last_tap + DOUBLE_TAP_SECONDS - time.monotonic()))
-        button.tap()
+        target.tap()
         self.last_tap = time.monotonic()
+
+    def press(self, button):
+        self.tap(button)
         self.person.wait()
 
     def fill(self, field, text):
-        field.tap()
+        self.tap(field)
         self.person.page.keyboard.type(text)
 
     def tick(self, option):
-        option.tap()
+        self.tap(option)
 
 
 def test_with_keyboard(browser, site, program):
