@@ -4,8 +4,8 @@ from support.accessibility import assert_accessible, findings
 from support.browser import LEARNER
 from support.first_lab import PATH
 
-# A rule of the guidelines that a text in this colour breaks.
-FAINT = "document.querySelector('#tasks-head').style.color = '#888888'; document.querySelector('#tasks-head').style.background = '#999999'"
+# Gives a heading too little contrast, which axe must report.
+FAINT = "document.querySelector('#tasks-head').style.cssText += 'color: #888888; background: #999999'"
 
 
 def test_every_page(browser, site):
@@ -16,7 +16,7 @@ def test_every_page(browser, site):
     person.join(LEARNER)
     assert_accessible(person, "The catalogue")
     person.open(PATH)
-    assert_accessible(person, "A lab that begins")
+    assert_accessible(person, "The start of a lab")
     person.page.locator("#menu > summary").click()
     person.page.get_by_text("Start this lab over").click()
     assert_accessible(person, "The menu")
@@ -44,4 +44,4 @@ def test_every_page(browser, site):
     assert_accessible(person, "A finished lab")
 
     person.page.evaluate(FAINT)
-    assert findings(person), "axe does not find a text that is too faint, so it finds nothing."
+    assert findings(person), "axe does not report low contrast, so the checks above prove nothing."

@@ -1,4 +1,4 @@
-"""Clicks that a learner did not mean."""
+"""Accidental clicks."""
 
 from support.browser import LEARNER, Person
 from support.first_lab import PATH
@@ -43,7 +43,7 @@ def restart_and_resume(person: Person):
     assert "Step 2 of" in person.text and "Start a new attempt?" in person.text, "The lab restarts without asking."
     person.press("Yes, start over")
     assert "Step 1 of" in person.text and "0 of 25 points" in person.text, (
-        "The new attempt does not start from nothing."
+        "The new attempt keeps earlier progress."
     )
 
     person.type("1 + 1")
@@ -66,7 +66,7 @@ def restart_and_resume(person: Person):
 
 
 def test_restart(browser, site):
-    """A learner can restart a lab after a question, and resume the earlier attempt."""
+    """A learner can restart a lab after confirming, and resume the earlier attempt."""
     restart_and_resume(browser.person(site.address, LEARNER))
 
 

@@ -5,7 +5,7 @@ from support.first_lab import PATH
 
 
 def test_typing(browser, site):
-    """A learner can complete a name, call a command back, and see where an error is."""
+    """A learner can complete a name, recall a command, and see where an error is."""
     person = browser.person(site.address, LEARNER)
     person.open(PATH)
     keyboard, field = person.page.keyboard, person.field("Command")

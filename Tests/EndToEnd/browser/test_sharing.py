@@ -38,6 +38,6 @@ def test_two_learners(browser, shared_site):
     assert "Learner 1" not in elsewhere.text, "The next user of a browser still works as the one before."
 
     late = browser.person(shared_site.address, "Learner 1")
-    assert "Learner 1 is already taken" in late.text, "Nobody says that the name is taken."
+    assert "Learner 1 is already taken" in late.text, "The page does not say that the name is taken."
     late.join("Learner 3")
     assert "Labs" in late.page.title(), "There is no way back from a name that is taken."

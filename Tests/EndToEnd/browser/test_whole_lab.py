@@ -66,7 +66,7 @@ def test_with_keyboard(browser, site, program):
     assert points == [25], f"The course's submissions have {points} points."
 
 
-def test_with_fingers(browser, site):
+def test_with_touch(browser, site):
     """A learner can finish a lab by touch alone, on a phone."""
     person = browser.person(site.address, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)
     person.page.locator(f"li a[href^='{PATH}']").tap()
@@ -74,4 +74,4 @@ def test_with_fingers(browser, site):
 
     TouchPlayer(person).play()
     width = person.page.evaluate("document.documentElement.scrollWidth")
-    assert width <= 320, f"The page is {width} pixels wide and has to be pushed sideways."
+    assert width <= 320, f"The page is {width} pixels wide and scrolls horizontally."

@@ -43,7 +43,7 @@ def test_two_windows(browser, site):
     second.type("db.items.insertOne({ _id: 'second' })")
     assert "another window" in second.status, f"The older window does not say why nothing ran: {second.status}"
     assert "'first'" in second.answers[-1], "The older window does not show what was done in the other one."
-    assert "'second'" in second.field("Command").input_value(), "The command that was not taken is lost."
+    assert "'second'" in second.field("Command").input_value(), "The command that was rejected is lost."
     second.press("Run")
     second.type("db.items.distinct('_id')")
     assert "[ 'first', 'second' ]" in second.answers[-1], f"An input was lost or repeated: {second.answers[-1]}"

@@ -83,7 +83,8 @@ def replace_address(store: str, old: str, new: str) -> None:
     with closing(sqlite3.connect(store)) as db, db:
         query = "SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table'"
         for table, column in db.execute(query).fetchall():
-            db.execute(f'UPDATE "{table}" SET "{column}" = replace("{column}", ?1, ?2) WHERE instr("{column}", ?1)', (old, new))
+            update = f'UPDATE "{table}" SET "{column}" = replace("{column}", ?1, ?2) WHERE instr("{column}", ?1)'
+            db.execute(update, (old, new))
 
 
 if __name__ == "__main__":

@@ -72,7 +72,7 @@ def test_roles(world):
         world, Client().open(platform.launch(lesson.link, course.enrol("Outsider", names.INSTITUTION)).url), "role"
     )
     assert lesson.instructor.send(f"{lesson.server.url}/classes", {"do": "create", "name": "X"}).status == 403, (
-        "An instructor administers."
+        "An instructor can create classes."
     )
 
 

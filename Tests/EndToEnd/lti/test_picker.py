@@ -30,7 +30,7 @@ def test_several(world, browser, screenshot):
     person.open(lesson.platform.launch(lesson.course, lesson.instructor.user).frame_url)
     frame = person.page.frame_locator("iframe")
     frame.get_by_label("Filter labs").wait_for()
-    assert frame.locator("#add").is_disabled(), "Nothing is chosen, but can be added."
+    assert frame.locator("#add").is_disabled(), "Add is enabled although no lab is selected."
     frame.get_by_role("checkbox", name="Four items").check()
     frame.get_by_role("navigation").get_by_role("link").nth(2).click()
     course = frame.locator("section").nth(2)
@@ -47,7 +47,7 @@ def test_several(world, browser, screenshot):
 
 
 def test_plain(world, browser, screenshot):
-    """Without scripts; and on any screen."""
+    """The picker is accessible, and works without JavaScript."""
     lesson, person = Class(world, Canvas()), browser.person(**FRAME)
     person.open(lesson.platform.launch(lesson.course, lesson.instructor.user).url)
     person.page.get_by_role("radio", name="Four items").check()

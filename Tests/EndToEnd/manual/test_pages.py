@@ -1,4 +1,4 @@
-"""The manual's links and paths lead somewhere, and its list of labs is the program's."""
+"""The manual's links and paths exist, and its list of labs matches the program's."""
 
 import re
 from collections import Counter
@@ -37,7 +37,8 @@ def anchors(page):
 @every_page
 def test_links(page):
     broken = [
-        f"{file}#{anchor}" for file, anchor in links(page) if not file.exists() or anchor and anchor not in anchors(file)]
+        f"{file}#{anchor}" for file, anchor in links(page)
+        if not file.exists() or anchor and anchor not in anchors(file)]
     assert broken == []
 
 

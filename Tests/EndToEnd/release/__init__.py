@@ -1,0 +1,1 @@
+"""Data that earlier releases stored, and the script that records it."""

@@ -1,4 +1,4 @@
-"""The classes that release 0.3.0 stored open whole, in SQLite and in PostgreSQL."""
+"""The classes that release 0.3.0 stored open unchanged, in SQLite and in PostgreSQL."""
 
 import json
 import lzma

@@ -41,7 +41,7 @@ class Player:
         assert "25 of 25 points" in self.person.text, "The lab does not end with all points."
         self.press(self.person.page.get_by_role("link", name="Finish", exact=True))
         self.person.page.wait_for_url("**/finish*")
-        assert not self.person.faults, f"The page has faults: {self.person.faults}"
+        assert not self.person.faults, f"The browser reports errors: {self.person.faults}"
 
     def divide(self) -> None:
         self.run_lines(3)
