@@ -6,16 +6,23 @@ from .lms import Canvas, names
 from .people import Class, Visitor
 
 
+def idle_class(world, platform) -> Class:
+    """The instructor's launch starts a fetch, and the platform's members must not change while it runs."""
+    lesson = Class(world, platform)
+    lesson.instructor.wait_until_idle()
+    return lesson
+
+
 def update(lesson: Class, members: int):
     lesson.instructor.press("roster")
-    # The count alone could be that of an earlier fetch, and the platform's members must not change during a fetch.
+    # The count alone could be that of an earlier fetch.
     lesson.instructor.wait_until_idle()
     assert lesson.instructor.queue["roster"] == {"members": members}
 
 
 def test_pages(world, kind):
     """All pages arrive, with roles, and people can leave."""
-    lesson = Class(world, kind())
+    lesson = idle_class(world, kind())
     users = [lesson.course.enrol(f"Learner {number:03}") for number in range(120)]
     lesson.course.enrol("Teaching assistant", names.ASSISTANT)
     update(lesson, 122)
@@ -33,7 +40,7 @@ def test_pages(world, kind):
 
 def test_foreign_page(world):
     """A next page on another origin is not fetched, and removes nobody."""
-    lesson = Class(world, Canvas())
+    lesson = idle_class(world, Canvas())
     for number in range(60):
         lesson.course.enrol(f"Learner {number:03}")
     update(lesson, 61)
