@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 PROGRAM = ".build/release/shardlab"
+SWIFT_TESTS = ".build/release/ShardLabPackageTests.xctest"
 
 
 @dataclass(frozen=True)
@@ -48,7 +49,7 @@ def lint() -> list[Suite]:
 
 def swift_and_labs(**environment: str) -> list[Suite]:
     return [
-        Suite("swift", [".build/release/ShardLabPackageTests.xctest", "--testing-library", "swift-testing"], environment),
+        Suite("swift", [SWIFT_TESTS, "--testing-library", "swift-testing"], environment),
         Suite("labs", [PROGRAM, "test", "labs", "--strict"]),
         Suite("labs-lint", [PROGRAM, "lint", "labs"]),
     ]
@@ -71,12 +72,12 @@ def quick() -> list[Suite]:
 
 
 def integration() -> list[Suite]:
-    folders = ["browser", "conformance", "stores", "lti", "wire", "servers", "package", "durability", "editors", "release"]
+    folders = "browser conformance stores lti wire servers package durability editors release".split()
     return [*(pytest(name, f"/{name}", "-m", "not quick") for name in folders), *simulation(2, 300, 40, 400)]
 
 
 def everything() -> list[Suite]:
-    folders = ["browser", "stores", "lti", "wire", "servers", "package", "durability", "editors", "release", "manual"]
+    folders = "browser stores lti wire servers package durability editors release manual".split()
     return [
         *swift_and_labs(SHARDLAB_TEST_ALL="1"),
         *(pytest(name, f"/{name}", "--all") for name in folders),
