@@ -4,8 +4,13 @@ from support.accessibility import assert_accessible, findings
 from support.browser import LEARNER
 from support.first_lab import PATH
 
-# Gives a heading too little contrast, which axe must report.
-FAINT = "document.querySelector('#tasks-head').style.cssText += 'color: #888888; background: #999999'"
+# The text gets a box of its own on top of the page: axe does not judge the contrast of a text that it considers
+# partly covered, and for the page's own texts that depends on the font.
+ADD_FAINT_TEXT = """() => {
+    const text = document.body.appendChild(document.createElement('p'))
+    text.id = text.textContent = 'faint'
+    text.style.cssText = 'position: fixed; inset: 0; z-index: 1000; padding: 40px; color: #888; background: #999'
+}"""
 
 
 def test_every_page(browser, site):
@@ -43,5 +48,5 @@ def test_every_page(browser, site):
     person.page.get_by_text("More on this").click()
     assert_accessible(person, "A finished lab")
 
-    person.page.evaluate(FAINT)
-    assert findings(person), "axe does not report low contrast, so the checks above prove nothing."
+    person.page.evaluate(ADD_FAINT_TEXT)
+    assert any('id="faint"' in finding for finding in findings(person)), "axe does not report a faint text."

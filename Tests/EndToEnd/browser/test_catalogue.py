@@ -29,6 +29,7 @@ def download(person: Person, name: str, folder: Path) -> Path:
 def test_catalogue(browser, site):
     """A learner can see in the catalogue each lab's picture and description."""
     person = browser.person(site.address, LEARNER, width=1366, height=768)
+    person.open("/")
     person.page.wait_for_function(f"() => {IMAGES_LOADED}")
     card = person.page.locator(".lab-cards li").first
     assert card.locator("img").evaluate("image => image.naturalWidth"), "The first lab has no picture."
@@ -70,6 +71,7 @@ def test_closing_views(browser, site, program, tmp_path):
 def test_free_sandbox(browser, site):
     """A learner can experiment in the free sandbox."""
     person = browser.person(site.address, LEARNER)
+    person.open("/")
     link(person, "Free sandbox").click()
     link(person, "Hash ring").click()
     person.type('nodes.add("extra")')

@@ -6,7 +6,8 @@ MARKUP = "<script>alert(1)</script><img src=x onerror=alert(2)>\"'&amp;\u202egnp
 
 def test_markup(browser, shared_site):
     """A learner can type markup, quotes and bidirectional control characters, and see them as text."""
-    person = browser.person(shared_site.address, MARKUP[:60])
+    person = browser.person(shared_site.address)
+    person.join(MARKUP[:60])
     assert "<script>alert(1)</script>" in person.text, "A name with markup is not escaped."
     person.open("/labs/scale-out/overview")
     person.type(f"db.items.insertOne({{ _id: {MARKUP!a} }})")

@@ -69,6 +69,7 @@ def test_with_keyboard(browser, site, program):
 def test_with_touch(browser, site):
     """A learner can finish a lab by touch alone, on a phone."""
     person = browser.person(site.address, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)
+    person.open("/")
     person.page.locator(f"li a[href^='{PATH}']").tap()
     person.page.wait_for_selector("#tasks")
 

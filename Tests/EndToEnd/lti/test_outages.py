@@ -35,6 +35,7 @@ def test_outage(world):
     lesson.assert_rising_scores()
 
 
+@pytest.mark.full
 def test_throttled(world):
     """Throttling and server errors only delay a grade."""
     lesson = Class(world, Canvas())
@@ -60,6 +61,7 @@ def test_lost_response(world, kind):
     assert [lesson.instructor.queue[state] for state in ("sent", "refused", "kept")] == [1, 0, 0]
 
 
+@pytest.mark.full
 def test_late_score(world, kind):
     """A score that arrives late does not replace a newer one."""
     lesson = Class(world, kind())

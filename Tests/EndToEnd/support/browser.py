@@ -23,6 +23,8 @@ OPTIONS = [
     f"--host-resolver-rules=MAP {PROXY_HOST} 127.0.0.1, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
     # A page in a learning platform's frame must work without third-party cookies.
     "--test-third-party-cookie-phaseout",
+    # Emulating a GPU costs more CPU time than drawing without one.
+    "--disable-gpu",
 ]
 DEJAVU = [
     Path(f"/usr/share/fonts/truetype/dejavu/DejaVu{family}{weight}.ttf")
@@ -78,7 +80,9 @@ class Browser:
         person = Person(context, context.new_page())
         self.people.append(person)
         if name:
-            person.join(name)
+            # The form would lead to the catalogue, whose thumbnails take seconds to compute.
+            response = context.request.post("/name", form={"name": name}, max_redirects=0)
+            assert response.status == 303, f"{name} cannot join: {response.text()}"
         return person
 
     def save_screenshots(self, folder: Path, name: str) -> None:
@@ -111,6 +115,7 @@ class Person:
         self.page.goto(path)
 
     def join(self, name: str) -> None:
+        """Fills in the form, which leads to the catalogue."""
         self.open("/")
         self.page.get_by_label("Name", exact=True).fill(name)
         self.page.locator("form button").click()

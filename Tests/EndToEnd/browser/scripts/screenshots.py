@@ -92,6 +92,7 @@ def scenes(program: Program, browser: Browser) -> None:
 def first_lab(program: Program, browser: Browser) -> None:
     with serve(program) as site:
         person = browser.person(site.address, LEARNER, **WINDOW)
+        person.open("/")
         save_page("first-lab-1", person, ".lab-cards li")
         person.open(PATH)
         save_page("first-lab-2", person)
