@@ -1,5 +1,6 @@
 """Accidental clicks."""
 
+import pytest
 from support.browser import LEARNER, Person
 from support.first_lab import PATH
 
@@ -70,6 +71,7 @@ def test_restart(browser, site):
     restart_and_resume(browser.person(site.address, LEARNER))
 
 
+@pytest.mark.full
 def test_restart_without_scripts(browser, site):
     """A learner can restart a lab and resume the earlier attempt without JavaScript."""
     restart_and_resume(browser.person(site.address, LEARNER, java_script_enabled=False))

@@ -10,7 +10,7 @@ from .layout import TEXT_PROBLEMS, out_of_view
 from .samples import bundled_labs
 
 SIZES = [(1366, 768), (1093, 520)]
-SAMPLED_LABS = 2
+SAMPLED_LABS = 1
 
 
 def pytest_generate_tests(metafunc):

@@ -4,7 +4,7 @@ from support.browser import LEARNER
 from support.first_lab import PATH
 
 from .layout import TEXT_PROBLEMS, out_of_view
-from .samples import LAB, write_lab
+from .samples import LAB, serve, write_lab
 
 PHONE = {"width": 360, "height": 740, "has_touch": True, "is_mobile": True}
 CHECK = """
@@ -22,20 +22,21 @@ atLeast: {0}
 """
 
 
-def test_many_tasks(browser, site, tmp_path):
+def test_many_tasks(browser, program, tmp_path):
     """A learner can see all of eight tasks with the main button, the scene and the command field in a small window."""
     tasks = "".join(CHECK.format(number) + (QUANTITY.format(number) if number < 6 else "") for number in range(2, 9))
     write_lab(tmp_path, LAB.replace("points: 4", "points: 8").replace("```hint", tasks + "\n```hint"))
-    person = browser.person(site.address, LEARNER, width=1093, height=520)
-    person.open("/labs/shop/first")
-    assert person.page.locator(".task").count() == 8, "The step does not have eight tasks."
-    assert not out_of_view(person), f"Out of view: {out_of_view(person)}"
-    person.press("Check")
-    assert not out_of_view(person), f"Out of view after a failed check: {out_of_view(person)}"
+    with serve(program) as site:
+        person = browser.person(site.address, LEARNER, width=1093, height=520)
+        person.open("/labs/shop/first")
+        assert person.page.locator(".task").count() == 8, "The step does not have eight tasks."
+        assert not out_of_view(person), f"Out of view: {out_of_view(person)}"
+        person.press("Check")
+        assert not out_of_view(person), f"Out of view after a failed check: {out_of_view(person)}"
 
-    scene = person.page.locator("#sandbox [data-scene]")
-    scene.evaluate("scene => { const text = scene.querySelector('text'); text.after(text.cloneNode(true)) }")
-    assert scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing."
+        scene = person.page.locator("#sandbox [data-scene]")
+        scene.evaluate("scene => { const text = scene.querySelector('text'); text.after(text.cloneNode(true)) }")
+        assert scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing."
 
 
 def test_low_windows(browser, site):

@@ -4,7 +4,7 @@ from support.accessibility import assert_accessible
 from support.browser import LEARNER
 from support.server import Server
 
-from .samples import LAB, write_lab
+from .samples import LAB, serve, write_lab
 
 
 def test_following(browser, program, tmp_path):
@@ -28,28 +28,32 @@ def test_following(browser, program, tmp_path):
         assert_accessible(person, "The preview")
 
 
-def test_blanks(browser, site, tmp_path):
+def test_blanks(browser, program, tmp_path):
     """A learner can fill a blank, learn at once that it can't be read, and have it filled in."""
     write_lab(tmp_path, LAB)
-    person = browser.person(site.address, LEARNER)
-    person.open("/labs/shop/first")
-    person.page.get_by_role("link", name="Edit line 1").click()
-    person.page.keyboard.type("7")
-    assert person.field("Command").input_value() == "db.items.insertOne({ _id: 7 })", "Edit does not select the blank."
-    person.field("Blank 1").fill("milk")
-    person.press("Run line 1")
-    assert 'Write a string as "milk"' in person.status, f"Nothing says how to write a text: {person.status}"
-    person.press("Show blank 1 (2 points)")
-    assert person.field("Blank 1").input_value() == '"tea"', "The revealed blank is not filled in."
-    person.press("Run line 1")
-    assert "1 of 1 done" in person.status, f"The line does not run with its blank: {person.status}"
+    with serve(program) as site:
+        person = browser.person(site.address, LEARNER)
+        person.open("/labs/shop/first")
+        person.page.get_by_role("link", name="Edit line 1").click()
+        person.page.keyboard.type("7")
+        assert person.field("Command").input_value() == "db.items.insertOne({ _id: 7 })", (
+            "Edit does not select the blank."
+        )
+        person.field("Blank 1").fill("milk")
+        person.press("Run line 1")
+        assert 'Write a string as "milk"' in person.status, f"Nothing says how to write a text: {person.status}"
+        person.press("Show blank 1 (2 points)")
+        assert person.field("Blank 1").input_value() == '"tea"', "The revealed blank is not filled in."
+        person.press("Run line 1")
+        assert "1 of 1 done" in person.status, f"The line does not run with its blank: {person.status}"
 
 
-def test_edited(browser, site, tmp_path):
+def test_edited(browser, program, tmp_path):
     """A learner can get a lab as it was last saved, without a restart of the server."""
     write_lab(tmp_path, LAB)
-    person = browser.person(site.address, LEARNER)
-    person.open("/labs/shop/first")
-    write_lab(tmp_path, LAB.replace("Insert one item.", "Stock the shelf."))
-    person.open("/labs/shop/first?mode=demo")
-    assert "Stock the shelf." in person.text, "A new attempt begins with the old text."
+    with serve(program) as site:
+        person = browser.person(site.address, LEARNER)
+        person.open("/labs/shop/first")
+        write_lab(tmp_path, LAB.replace("Insert one item.", "Stock the shelf."))
+        person.open("/labs/shop/first?mode=demo")
+        assert "Stock the shelf." in person.text, "A new attempt begins with the old text."

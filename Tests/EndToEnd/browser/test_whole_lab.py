@@ -2,6 +2,7 @@
 
 import time
 
+import pytest
 from support.browser import LEARNER
 from support.first_lab import PATH, Player
 
@@ -66,6 +67,7 @@ def test_with_keyboard(browser, site, program):
     assert points == [25], f"The course's submissions have {points} points."
 
 
+@pytest.mark.full
 def test_with_touch(browser, site):
     """A learner can finish a lab by touch alone, on a phone."""
     person = browser.person(site.address, LEARNER, width=320, height=640, has_touch=True, is_mobile=True)

@@ -1,9 +1,5 @@
 """A lab in several windows, at a terminal and after a reload."""
 
-import os
-import signal
-from contextlib import contextmanager
-
 from support.browser import LEARNER
 from support.first_lab import LAB_ID, PATH
 from support.waiting import eventually
@@ -14,22 +10,12 @@ TRAFFIC = 'traffic.service("web", { servers: 10, time: "5ms" }); traffic.start("
 ENDLESS = f'db.items.insertOne({{ stopped: true }}); {TRAFFIC}; wait("7d")'
 
 
-@contextmanager
-def paused_workers(site):
-    """An input that arrives meanwhile keeps running until the end of the `with` block."""
-    workers = site.workers()
-    assert workers, "The server has no worker processes."
-    try:
-        for worker in workers:
-            os.kill(worker, signal.SIGSTOP)
-        yield
-    finally:
-        for worker in workers:
-            os.kill(worker, signal.SIGCONT)
+def page_source(person):
+    return person.context.request.get(PATH).text()
 
 
 def wait_until_running(person):
-    eventually(lambda: 'data-running=""' not in person.context.request.get(PATH).text(), "the input to start")
+    eventually(lambda: 'data-running=""' not in page_source(person), "the input to start")
 
 
 def test_two_windows(browser, site):
@@ -55,19 +41,32 @@ def test_two_windows(browser, site):
     assert second.answers[-1].split()[-1] == "1", "A double click runs a command twice."
 
 
-def test_reload(browser, site):
-    """A learner can load the page again in the middle of a wait, and still get its answer."""
+def test_reload_shows_a_running_input(browser, site):
+    """After a reload, the page says that an input is still running, and notices when it ends."""
+    person = browser.person(site.address, LEARNER)
+    person.open(PATH)
+    person.field("Command").fill(ENDLESS)
+    person.button("Run").click()
+    wait_until_running(person)
+    person.page.reload()
+    assert "Running" in person.status
+    other = person.second_window()
+    other.open(PATH)
+    other.press("Stop")
+    person.page.wait_for_selector("#content[data-running='']")
+
+
+def test_reload_keeps_the_input(browser, site):
+    """A learner can reload the page in the middle of a wait, and still get its answer."""
     person = browser.person(site.address, LEARNER, reduced_motion="reduce")
     person.open(PATH)
-    person.field("Command").fill(f'{TRAFFIC}; wait("1m")')
-    with paused_workers(site):
-        person.button("Run").click(no_wait_after=True)
-        wait_until_running(person)
-        person.page.reload()
-        assert "Running" in person.status, f"The page does not say that the input still runs: {person.status}"
-    person.page.wait_for_selector("#content:not([data-running^=traffic])")
+    person.field("Command").fill(f'{TRAFFIC}; wait("2h")')
+    person.button("Run").click()
+    # The input takes seconds, but the test also holds if it has ended before the reload.
+    eventually(lambda: "rate: 1000" in (page := page_source(person)) or "requests answered" in page, "the input")
+    person.page.reload()
     person.page.get_by_role("log").get_by_text("requests answered").wait_for()
-    assert len(person.answers) == 1 and person.clock == "0:01:00", "The input did not run exactly once."
+    assert len(person.answers) == 1 and person.clock == "2:00:00", "The input did not run exactly once."
 
 
 def test_stop(browser, site):

@@ -1,5 +1,6 @@
 """The pages in a browser that runs no scripts."""
 
+import pytest
 from support.browser import LEARNER
 from support.first_lab import PATH, Player
 
@@ -23,6 +24,7 @@ def test_by_forms(browser, site):
     assert person.sees(person.page.get_by_text("Not passed yet", exact=True)), "The outcome of a check is out of sight."
 
 
+@pytest.mark.full
 def test_whole_lab(browser, site):
     """A learner can finish a lab without JavaScript."""
     person = browser.person(site.address, LEARNER, java_script_enabled=False)
