@@ -133,7 +133,7 @@ let package = Package(
         pictures.tests("LabScenesTests", ["LabScenes"]),
 
         classes.module("SQLDatabase", ["CPostgres"]),
-        classes.module("Storage", ["LabEngine", "SQLDatabase", "CSQLite", grdb, sqlite]),
+        classes.module("Storage", ["LabEngine", "SQLDatabase", "SystemIO", "CSQLite", grdb, sqlite]),
         classes.module("Classroom", ["LabLibrary", "LTI"]),
         classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"]),
         classes.module("Grading", ["Classroom", "LabViews"]),

@@ -31,12 +31,4 @@ package enum HostingError: Error, Sendable {
     init(_ error: AttemptError) {
         if case .progress(let error) = error { self = .progress(error) } else { self = .attempt(error) }
     }
-
-    package static func wrapping<T>(_ body: () throws(ProgressError) -> T) throws(HostingError) -> T {
-        do {
-            return try body()
-        } catch {
-            throw .progress(error)
-        }
-    }
 }

@@ -46,7 +46,7 @@ package final class LabHost: Sendable {
         computations = Computations(pool: inputs, cache: cache, memory: memory, whenStuck: whenStuck)
         lines = BatchWriter { lines in Result { () throws(ProgressError) in try store.append(lines) } }
         scratch = BatchWriter { changes in
-            Result { () throws(ProgressError) in try store.apply(changes, clock: PersistedSession.now()) }
+            Result { () throws(ProgressError) in try store.apply(changes, clock: WallTime.now()) }
         }
         signals = BatchWriter { signals in
             Result { () throws(ProgressError) in try store.send(signals) }.map { signals.map { _ in nil } }

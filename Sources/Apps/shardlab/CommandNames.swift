@@ -1,5 +1,6 @@
 import ArgumentParser
 import ShellSyntax
+import SystemIO
 
 /// Reports unknown commands, which the argument parser would call unexpected arguments.
 enum CommandNames {
@@ -9,7 +10,7 @@ enum CommandNames {
         "backup": "To back up a store, run: shardlab store copy <data folder or database> <new folder>",
     ]
 
-    static func check(_ arguments: [String]) throws(Problem) {
+    static func check(_ arguments: [String]) throws {
         var parent = ShardLab.configuration
         var call: [String] = []
         for word in arguments {
@@ -17,7 +18,7 @@ enum CommandNames {
             if call.isEmpty, word == "help" { continue }
             call.append(word)
             guard let child = parent.subcommands.first(where: { $0._commandName == word }) else {
-                throw Problem("Unknown command \"\(call.joined(separator: " "))\". \(advice(for: word, in: parent))")
+                throw PlainError("Unknown command \"\(call.joined(separator: " "))\". \(advice(for: word, in: parent))")
             }
             parent = child.configuration
         }

@@ -69,10 +69,8 @@ struct ShardLab: ParsableCommand {
             return status
         } catch let error as any UserError {
             return fail(with: error)
-        } catch let error as ProgressError {
-            return fail(with: Problem(error.description))
         } catch let error as LTIError {
-            return fail(with: Problem(error.description))
+            return fail(with: PlainError(error.description))
         } catch {
             return report(error)
         }

@@ -4,12 +4,14 @@ package import Storage
 /// A request is open until it has a reply. `is_closed` means that the learner has dismissed the reply.
 extension ClassStore {
     /// The requests that wait for a reply, oldest first.
-    package func openHelpRequests(in classID: Int64) throws(ProgressError) -> [HelpRequest] {
+    package func openHelpRequests(in classID: ClassID) throws(ProgressError) -> [HelpRequest] {
         try progress.read { db in try Self.helpRequests("class = ? AND reply IS NULL", [classID], db) }
     }
 
     /// The request that a learner's page shows: it is open, or its reply has not been dismissed.
-    package func helpRequest(of person: Int64, lab: String, in classID: Int64) throws(ProgressError) -> HelpRequest? {
+    package func helpRequest(of person: PersonID, lab: String, in classID: ClassID) throws(ProgressError)
+        -> HelpRequest?
+    {
         try progress.read { db in
             try Self.helpRequests(
                 "class = ? AND person = ? AND lab = ? AND is_closed = FALSE", [classID, person, lab], db
@@ -23,7 +25,7 @@ extension ClassStore {
     /// - Returns: the learner's open requests if there are too many for another one, and nothing was stored.
     @discardableResult
     package func askForHelp(
-        _ question: HelpQuestion, by person: Int64, in classID: Int64, clock: Int64
+        _ question: HelpQuestion, by person: PersonID, in classID: ClassID, clock: Int64
     ) throws(ProgressError) -> [HelpRequest]? {
         let inputs = question.inputs.joined(separator: "\n")
         return try progress.write { db -> [HelpRequest]? in
@@ -48,7 +50,7 @@ extension ClassStore {
     }
 
     /// Deletes a learner's request, unless a reply has arrived in the meantime.
-    package func withdrawHelpRequest(_ id: Int64, of person: Int64) throws(ProgressError) {
+    package func withdrawHelpRequest(_ id: Int64, of person: PersonID) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
                 sql: "DELETE FROM help_request WHERE id = ? AND person = ? AND reply IS NULL", arguments: [id, person])
@@ -56,7 +58,7 @@ extension ClassStore {
     }
 
     /// Removes a reply from the learner's page.
-    package func dismissReply(to id: Int64, of person: Int64) throws(ProgressError) {
+    package func dismissReply(to id: Int64, of person: PersonID) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
                 sql: "UPDATE help_request SET is_closed = TRUE WHERE id = ? AND person = ? AND reply IS NOT NULL",
@@ -69,7 +71,7 @@ extension ClassStore {
     /// - Returns: the request as it is now; nil if the class has no such request.
     @discardableResult
     package func reply(
-        _ text: String, to id: Int64, in classID: Int64, clock: Int64
+        _ text: String, to id: Int64, in classID: ClassID, clock: Int64
     ) throws(ProgressError) -> HelpRequest? {
         try progress.write { db in
             try db.execute(

@@ -39,14 +39,14 @@ extension ClassStore {
     private static let members = "SELECT * FROM member JOIN learner USING (person) WHERE class = ?"
 
     /// All members, or only the given people. Sorted by name.
-    package func members(of classID: Int64, people: [Int64]? = nil) throws(ProgressError) -> [Member] {
+    package func members(of classID: ClassID, people: [PersonID]? = nil) throws(ProgressError) -> [Member] {
         try progress.read { db in
             let query = "\(Self.members) AND \(db.dialect.isAmong("person", people)) ORDER BY lower(name), person"
             return try Row.fetchAll(db, sql: query, arguments: [classID]).map(Member.init)
         }
     }
 
-    package func member(_ person: Int64, of classID: Int64) throws(ProgressError) -> Member? {
+    package func member(_ person: PersonID, of classID: ClassID) throws(ProgressError) -> Member? {
         try progress.read { db in
             try Row.fetchOne(db, sql: Self.members + " AND person = ?", arguments: [classID, person]).map(Member.init)
         }
@@ -74,7 +74,7 @@ extension ClassStore {
 
     /// Adds a new person to a class; nil if somebody in the class has that name, or the name is reserved.
     package func addMember(
-        named name: String, role: Role = .learner, to classID: Int64, clock: Int64
+        named name: String, role: Role = .learner, to classID: ClassID, clock: Int64
     ) throws(ProgressError) -> Person? {
         guard !LearnerName.isReserved(name) else { return nil }
         return try progress.write { db in
@@ -87,7 +87,7 @@ extension ClassStore {
 
     /// Adds an existing person to a class as a learner, unless they are in it. False if somebody else has their name.
     package func admit(
-        _ person: Person, rosterKey: String?, to classID: Int64, clock: Int64
+        _ person: Person, rosterKey: String?, to classID: ClassID, clock: Int64
     ) throws(ProgressError) -> Bool {
         if try member(person.id, of: classID) != nil { return true }
         return try progress.write { db in
@@ -99,7 +99,7 @@ extension ClassStore {
         }
     }
 
-    static func hasMember(named name: String, in classID: Int64, _ db: Database) throws -> Bool {
+    static func hasMember(named name: String, in classID: ClassID, _ db: Database) throws -> Bool {
         let query = """
             SELECT name FROM name_key CROSS JOIN member CROSS JOIN learner
             WHERE digest = ? AND class = ? AND member.person = name_key.person AND learner.person = member.person
@@ -110,11 +110,11 @@ extension ClassStore {
     }
 
     /// Adds a person to a class, or changes their role in it.
-    package func set(_ role: Role, of person: Int64, in classID: Int64, clock: Int64) throws(ProgressError) {
+    package func set(_ role: Role, of person: PersonID, in classID: ClassID, clock: Int64) throws(ProgressError) {
         try progress.write { db in try Self.set(role, of: person, in: classID, clock: clock, db) }
     }
 
-    static func set(_ role: Role, of person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
+    static func set(_ role: Role, of person: PersonID, in classID: ClassID, clock: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
                 INSERT INTO member (class, person, role, joined) VALUES (?, ?, ?, ?)

@@ -10,26 +10,26 @@ package struct ClassSize: Sendable, Hashable {
 
 extension ClassStore {
     /// Keyed by class id.
-    package func sizes(of classIDs: [Int64]) throws(ProgressError) -> [Int64: ClassSize] {
+    package func sizes(of classIDs: [ClassID]) throws(ProgressError) -> [ClassID: ClassSize] {
         try progress.read { db in
             let members = "role = ? AND \(db.dialect.isOneOf("class", classIDs))"
             let counts = "SELECT class, COUNT(*) FROM member WHERE \(members) GROUP BY class"
             let names =
                 "SELECT class, name FROM member JOIN learner USING (person) WHERE \(members) ORDER BY lower(name)"
-            var sizes: [Int64: ClassSize] = [:]
+            var sizes: [ClassID: ClassSize] = [:]
             for id in classIDs { sizes[id] = ClassSize() }
             for row in try Row.fetchAll(db, sql: counts, arguments: [Role.learner.rawValue]) {
-                sizes[try row.decode(Int64.self, atIndex: 0)]?.learners = try row.decode(atIndex: 1)
+                sizes[try row.decode(ClassID.self, atIndex: 0)]?.learners = try row.decode(atIndex: 1)
             }
             for row in try Row.fetchAll(db, sql: names, arguments: [Role.instructor.rawValue]) {
-                sizes[try row.decode(Int64.self, atIndex: 0)]?.instructors.append(try row.decode(atIndex: 1))
+                sizes[try row.decode(ClassID.self, atIndex: 0)]?.instructors.append(try row.decode(atIndex: 1))
             }
             return sizes
         }
     }
 
     /// When each member last worked on one of the class's labs, in seconds since 1970.
-    package func lastActivity(in labClass: LabClass) throws(ProgressError) -> [Int64: Int64] {
+    package func lastActivity(in labClass: LabClass) throws(ProgressError) -> [PersonID: Int64] {
         try progress.read { db in
             let rows = try Row.fetchAll(
                 db,
@@ -40,9 +40,9 @@ extension ClassStore {
                     GROUP BY person
                     """,
                 arguments: ["class": labClass.id, "all": labClass.hasAllLabs])
-            var times: [Int64: Int64] = [:]
+            var times: [PersonID: Int64] = [:]
             for row in rows {
-                let person: Int64 = try row.decode(forColumn: "person")
+                let person: PersonID = try row.decode(forColumn: "person")
                 times[person] = try row.decode(Int64.self, forColumn: "last")
             }
             return times
@@ -50,7 +50,7 @@ extension ClassStore {
     }
 
     /// How many personal links a person has, and how many sessions that have not expired.
-    package func signIns(of person: Int64, clock: Int64) throws(ProgressError) -> (links: Int, sessions: Int) {
+    package func signIns(of person: PersonID, clock: Int64) throws(ProgressError) -> (links: Int, sessions: Int) {
         try progress.read { db in
             let links = try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM link WHERE person = ?", arguments: [person])
             let sessions = try Int.fetchOne(

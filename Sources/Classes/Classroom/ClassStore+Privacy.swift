@@ -5,7 +5,7 @@ package import Storage
 /// Export and deletion for the instructor of one class. They never reveal or delete what belongs to another class.
 extension ClassStore {
     /// A member's data as JSON. For somebody who is also in other classes, it has only the attempts on this class's labs.
-    package func export(person: Int64, in labClass: LabClass) throws(ProgressError) -> Data {
+    package func export(person: PersonID, in labClass: LabClass) throws(ProgressError) -> Data {
         guard try member(person, of: labClass.id) != nil else { throw Self.notAMember }
         let labs = try exportedLabs(of: person, in: labClass)
         return try Self.json(progress.export(person: person, classes: .only(labClass.id), labs: labs))
@@ -25,7 +25,7 @@ extension ClassStore {
     }
 
     /// Removes a member with their extensions, help requests and uploads. The person and their attempts stay.
-    package func removeMember(_ person: Int64, from classID: Int64) throws(ProgressError) {
+    package func removeMember(_ person: PersonID, from classID: ClassID) throws(ProgressError) {
         try progress.erase { db in
             try Self.removeMember(person, from: classID, db)
             return []
@@ -37,7 +37,7 @@ extension ClassStore {
     /// - Returns: Whether the person was deleted.
     /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
     @discardableResult
-    package func deleteMember(_ person: Int64, of classID: Int64) throws(ProgressError) -> Bool {
+    package func deleteMember(_ person: PersonID, of classID: ClassID) throws(ProgressError) -> Bool {
         let deleted = try progress.erase { db in
             let people = try Self.people(onlyIn: classID, db).filter { $0.id == person }
             try Self.removeMember(person, from: classID, db)
@@ -50,7 +50,7 @@ extension ClassStore {
     ///
     /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
     @discardableResult
-    package func deleteClass(_ classID: Int64) throws(ProgressError) -> [Person] {
+    package func deleteClass(_ classID: ClassID) throws(ProgressError) -> [Person] {
         try progress.erase { db in
             let people = try Self.people(onlyIn: classID, db)
             try db.execute(sql: "DELETE FROM class WHERE id = ?", arguments: [classID])
@@ -60,13 +60,13 @@ extension ClassStore {
     }
 
     /// The members who would be deleted with a class: those who are in no other class and are not administrators.
-    package func people(onlyIn classID: Int64) throws(ProgressError) -> [Person] {
+    package func people(onlyIn classID: ClassID) throws(ProgressError) -> [Person] {
         try progress.read { db in try Self.people(onlyIn: classID, db) }
     }
 
     private static let notAMember = ProgressError.rejected("This person is not in the class.")
 
-    private static func people(onlyIn classID: Int64, _ db: Database) throws -> [Person] {
+    private static func people(onlyIn classID: ClassID, _ db: Database) throws -> [Person] {
         try Row.fetchAll(
             db,
             sql: """
@@ -77,7 +77,7 @@ extension ClassStore {
         ).map(Person.init)
     }
 
-    private static func removeMember(_ person: Int64, from classID: Int64, _ db: Database) throws {
+    private static func removeMember(_ person: PersonID, from classID: ClassID, _ db: Database) throws {
         try db.execute(sql: "DELETE FROM member WHERE class = ? AND person = ?", arguments: [classID, person])
         guard db.changesCount == 1 else { throw notAMember }
         // These rows refer to the class and the attempt, both of which stay.
@@ -90,7 +90,7 @@ extension ClassStore {
     }
 
     /// Nil for all labs.
-    private func exportedLabs(of person: Int64, in labClass: LabClass) throws(ProgressError) -> Set<String>? {
+    private func exportedLabs(of person: PersonID, in labClass: LabClass) throws(ProgressError) -> Set<String>? {
         let (classes, played) = try progress.read { db -> (Int?, Set<String>) in
             let labs = "SELECT lab FROM attempt JOIN learner ON learner.id = attempt.learner WHERE person = ?"
             return (

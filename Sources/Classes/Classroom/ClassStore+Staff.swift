@@ -13,7 +13,7 @@ extension ClassStore {
     }
 
     /// The assistants and instructors of other classes who are not in this one. Sorted by name.
-    package func staff(outside classID: Int64) throws(ProgressError) -> [Person] {
+    package func staff(outside classID: ClassID) throws(ProgressError) -> [Person] {
         try people(
             where: """
                 person IN (SELECT person FROM member WHERE role IN (?, ?))
@@ -31,14 +31,14 @@ extension ClassStore {
     }
 
     /// - Throws: `ProgressError.rejected` for the last administrator.
-    package func removeAdministrator(_ person: Int64) throws(ProgressError) {
+    package func removeAdministrator(_ person: PersonID) throws(ProgressError) {
         try progress.write { db in try Self.setAdministrator(false, person, db) }
     }
 
     /// Gives a person a role in a class, and adds them to it if necessary. Any other role revokes administrator access.
     ///
     /// - Throws: `ProgressError.rejected` for the last administrator, or if somebody in the class has the same name.
-    package func appoint(_ person: Person, as role: Role, in classID: Int64, clock: Int64) throws(ProgressError) {
+    package func appoint(_ person: Person, as role: Role, in classID: ClassID, clock: Int64) throws(ProgressError) {
         try progress.write { db in
             let query = "SELECT 1 FROM member WHERE class = ? AND person = ?"
             let isMember: Bool = try Int.fetchOne(db, sql: query, arguments: [classID, person.id]) != nil
@@ -51,12 +51,12 @@ extension ClassStore {
     }
 
     /// The classes that a person was added to, also for an administrator.
-    package func roles(of person: Int64) throws(ProgressError) -> [Int64: Role] {
+    package func roles(of person: PersonID) throws(ProgressError) -> [ClassID: Role] {
         try progress.read { db in
-            var roles: [Int64: Role] = [:]
+            var roles: [ClassID: Role] = [:]
             for row in try Row.fetchAll(db, sql: "SELECT class, role FROM member WHERE person = ?", arguments: [person])
             {
-                let id: Int64 = try row.decode(forColumn: "class")
+                let id: ClassID = try row.decode(forColumn: "class")
                 roles[id] = Role(rawValue: try row.decode(forColumn: "role")) ?? .learner
             }
             return roles
@@ -75,7 +75,7 @@ extension ClassStore {
 
     /// Whether an instructor could have kept one of the person's links, and would gain access if the person got a role
     /// in this class. Nil stands for the role of administrator.
-    package func linksWouldEscalate(of person: Int64, in classID: Int64?) throws(ProgressError) -> Bool {
+    package func linksWouldEscalate(of person: PersonID, in classID: ClassID?) throws(ProgressError) -> Bool {
         let others = try people(
             where: """
                 NOT administrator AND person <> :person
@@ -86,8 +86,8 @@ extension ClassStore {
         return !others.isEmpty
     }
 
-    private static func setAdministrator(_ isAdministrator: Bool, _ person: Int64, _ db: Database) throws {
-        let all = try Int64.fetchAll(db, sql: "SELECT person FROM learner WHERE administrator")
+    private static func setAdministrator(_ isAdministrator: Bool, _ person: PersonID, _ db: Database) throws {
+        let all = try PersonID.fetchAll(db, sql: "SELECT person FROM learner WHERE administrator")
         guard isAdministrator || all != [person] else {
             throw ProgressError.rejected("The server needs an administrator. Appoint another one first.")
         }

@@ -23,7 +23,7 @@ package struct ClassStore: Sendable {
         }
     }
 
-    package func labClass(id: Int64) throws(ProgressError) -> LabClass? {
+    package func labClass(id: ClassID) throws(ProgressError) -> LabClass? {
         try progress.read { db in try Self.labClass(id: id, db) }
     }
 
@@ -44,7 +44,7 @@ package struct ClassStore: Sendable {
     }
 
     /// Changes some settings, and keeps the others as they are stored.
-    package func changeClass(_ id: Int64, _ change: (inout LabClass) -> Void) throws(ProgressError) {
+    package func changeClass(_ id: ClassID, _ change: (inout LabClass) -> Void) throws(ProgressError) {
         try progress.write { db in
             guard var labClass = try Self.labClass(id: id, db) else { return }
             change(&labClass)
@@ -52,11 +52,11 @@ package struct ClassStore: Sendable {
         }
     }
 
-    package func replaceCode(of id: Int64) throws(ProgressError) {
+    package func replaceCode(of id: ClassID) throws(ProgressError) {
         try progress.write { db in
             let holder = "SELECT id FROM class WHERE code = ?"
             var code = JoinCode.random()
-            while try Int64.fetchOne(db, sql: holder, arguments: [code.characters]) != nil { code = .random() }
+            while try ClassID.fetchOne(db, sql: holder, arguments: [code.characters]) != nil { code = .random() }
             try db.execute(sql: "UPDATE class SET code = ? WHERE id = ?", arguments: [code.characters, id])
         }
     }
@@ -74,7 +74,7 @@ package struct ClassStore: Sendable {
         try ProgressStore.recordGradeChange(in: labClass.id, db)
     }
 
-    static func labClass(id: Int64, _ db: Database) throws -> LabClass? {
+    static func labClass(id: ClassID, _ db: Database) throws -> LabClass? {
         try Row.fetchOne(db, sql: "SELECT * FROM class WHERE id = ?", arguments: [id])
             .map(LabClass.init)
     }

@@ -4,7 +4,7 @@ package import Storage
 
 /// A stored attempt of a member of a class.
 package struct MemberAttempt: Sendable, Hashable {
-    package let person: Int64
+    package let person: PersonID
     package let attempt: SavedAttempt
     package let status: AttemptStatus
 }
@@ -33,7 +33,7 @@ extension ClassStore {
     /// The attempts of the class's learners, oldest first, on one lab or on all. Practice is included.
     ///
     /// An attempt whose journal is damaged and that has no status is left out.
-    package func attempts(in classID: Int64, lab: String? = nil, people: [Int64]? = nil) throws(ProgressError)
+    package func attempts(in classID: ClassID, lab: String? = nil, people: [PersonID]? = nil) throws(ProgressError)
         -> [MemberAttempt]
     {
         let query =
@@ -56,7 +56,7 @@ extension ClassStore {
     }
 
     /// By lab.
-    package func activity(in classID: Int64, now: Int64) throws(ProgressError) -> [String: LabActivity] {
+    package func activity(in classID: ClassID, now: Int64) throws(ProgressError) -> [String: LabActivity] {
         try progress.read { db in
             let query = """
                 SELECT attempt.lab, COUNT(DISTINCT member.person) AS started,

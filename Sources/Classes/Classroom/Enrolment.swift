@@ -2,7 +2,7 @@ package import Storage
 
 /// The class for which a person works on a lab.
 package struct Enrolment: Sendable, Hashable, Codable {
-    package let classID: Int64
+    package let classID: ClassID
     package let className: String
     package let role: Role
     package let timeZone: String

@@ -1,4 +1,5 @@
 import SQLDatabase
+package import Storage
 
 /// A learner's question about a lab, and the reply to it. Times are seconds since 1970.
 package struct HelpRequest: Sendable, Hashable, Codable {
@@ -8,7 +9,7 @@ package struct HelpRequest: Sendable, Hashable, Codable {
     package static let maxOpen = 3
 
     package let id: Int64
-    package let person: Int64
+    package let person: PersonID
     package let lab: String
     package let step: Int
     package let text: String

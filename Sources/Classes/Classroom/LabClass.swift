@@ -1,6 +1,7 @@
 import Hashing
 import LabEngine
 import SQLDatabase
+package import Storage
 
 /// A class and its settings.
 package struct LabClass: Sendable, Hashable {
@@ -13,7 +14,7 @@ package struct LabClass: Sendable, Hashable {
         case closed
     }
 
-    package let id: Int64
+    package let id: ClassID
     package var name: String
     package var code: JoinCode
     package var admission: Admission

@@ -3,14 +3,14 @@ package import Storage
 
 /// What a live page needs to know of a learner.
 package struct ListedLearner: Sendable, Hashable {
-    package let id: Int64
+    package let id: PersonID
     package let name: String
     package let rosterKey: String?
 }
 
 extension ClassStore {
     /// In the order in which they joined.
-    package func learners(of classID: Int64) throws(ProgressError) -> [ListedLearner] {
+    package func learners(of classID: ClassID) throws(ProgressError) -> [ListedLearner] {
         try progress.read { db in
             let query = """
                 SELECT person, name, roster_key FROM member JOIN learner USING (person)

@@ -15,7 +15,7 @@ package struct RosterFile: Sendable, Hashable {
 }
 
 extension ClassStore {
-    package func roster(of classID: Int64) throws(ProgressError) -> RosterFile? {
+    package func roster(of classID: ClassID) throws(ProgressError) -> RosterFile? {
         try progress.read { db in
             try Row.fetchOne(db, sql: "SELECT * FROM roster WHERE class = ?", arguments: [classID]).map { row in
                 RosterFile(
@@ -27,7 +27,7 @@ extension ClassStore {
     }
 
     /// Nil removes the roster.
-    package func setRoster(_ file: RosterFile?, of classID: Int64) throws(ProgressError) {
+    package func setRoster(_ file: RosterFile?, of classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
             guard let file else { return }
@@ -38,7 +38,7 @@ extension ClassStore {
     }
 
     /// Also forgets the members' rows, whose keys are logins or e-mail addresses.
-    package func eraseRoster(of classID: Int64) throws(ProgressError) {
+    package func eraseRoster(of classID: ClassID) throws(ProgressError) {
         try progress.erase { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
             try db.execute(sql: "UPDATE member SET roster_key = NULL WHERE class = ?", arguments: [classID])
@@ -47,7 +47,7 @@ extension ClassStore {
     }
 
     /// Says which row of the roster a member is; nil leaves it to their name.
-    package func setRosterKey(_ key: String?, of person: Int64, in classID: Int64) throws(ProgressError) {
+    package func setRosterKey(_ key: String?, of person: PersonID, in classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
                 sql: "UPDATE member SET roster_key = ? WHERE class = ? AND person = ?",

@@ -11,7 +11,7 @@ package struct Schedule: Sendable, Hashable {
     /// By lab.
     package private(set) var deadlines: [String: Int64] = [:]
     /// By person and lab.
-    package private(set) var extensions: [Int64: [String: Int64]] = [:]
+    package private(set) var extensions: [PersonID: [String: Int64]] = [:]
     /// Nil if the class has never had a pack.
     package let packs: ClassPacks?
     /// The labs of its packs, including earlier versions.
@@ -22,7 +22,7 @@ package struct Schedule: Sendable, Hashable {
     package func contains(_ lab: String) -> Bool { (hasAllLabs || labs.contains(lab)) && !foreignLabs.contains(lab) }
 
     /// An extension never shortens the time.
-    package func deadline(of lab: String, for person: Int64) -> Int64? {
+    package func deadline(of lab: String, for person: PersonID) -> Int64? {
         deadlines[lab].map { max($0, extensions[person]?[lab] ?? $0) }
     }
 
@@ -37,7 +37,9 @@ package struct Schedule: Sendable, Hashable {
             deadlines[lab] = try row.decode(Int64?.self, forColumn: "due")
         }
         for row in try Row.fetchAll(db, sql: "SELECT * FROM extension WHERE class = ?", arguments: [labClass.id]) {
-            let (person, lab): (Int64, String) = (try row.decode(forColumn: "person"), try row.decode(forColumn: "lab"))
+            let (person, lab): (PersonID, String) = (
+                try row.decode(forColumn: "person"), try row.decode(forColumn: "lab")
+            )
             extensions[person, default: [:]][lab] = try row.decode(Int64.self, forColumn: "due")
         }
     }
@@ -49,7 +51,7 @@ extension ClassStore {
     }
 
     /// Replaces the class's labs and their deadlines.
-    package func setAssignments(_ deadlines: [String: Int64?], of classID: Int64, hasAllLabs: Bool? = nil)
+    package func setAssignments(_ deadlines: [String: Int64?], of classID: ClassID, hasAllLabs: Bool? = nil)
         throws(ProgressError)
     {
         try progress.write { db in
@@ -67,11 +69,11 @@ extension ClassStore {
     }
 
     /// Adds labs to those that the class has chosen, and keeps their deadlines.
-    package func assign(_ labs: [String], to classID: Int64) throws(ProgressError) {
+    package func assign(_ labs: [String], to classID: ClassID) throws(ProgressError) {
         try progress.write { db in try Self.assign(labs, to: classID, db) }
     }
 
-    static func assign(_ labs: [String], to classID: Int64, _ db: Database) throws {
+    static func assign(_ labs: [String], to classID: ClassID, _ db: Database) throws {
         for lab in labs {
             try db.execute(
                 sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
@@ -84,7 +86,7 @@ extension ClassStore {
 
     /// Nil removes the extension.
     package func setExtension(
-        _ due: Int64?, of lab: String, for person: Int64, in classID: Int64
+        _ due: Int64?, of lab: String, for person: PersonID, in classID: ClassID
     ) throws(ProgressError) {
         if let due { return try setExtensions([lab: due], for: [person], in: classID) }
         try progress.write { db in
@@ -98,7 +100,7 @@ extension ClassStore {
 
     /// Gives several people the same deadlines, by lab. These replace their extensions for the same labs.
     package func setExtensions(
-        _ deadlines: [String: Int64], for people: [Int64], in classID: Int64
+        _ deadlines: [String: Int64], for people: [PersonID], in classID: ClassID
     ) throws(ProgressError) {
         try progress.write { db in
             let insert = """

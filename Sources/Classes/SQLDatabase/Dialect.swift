@@ -28,13 +28,16 @@ package enum Dialect: Sendable, Hashable {
         }
     }
 
+    /// Only numbers may be written into a query.
+    package typealias ID = ExpressibleByIntegerLiteral & CustomStringConvertible
+
     /// A condition on a column of ids. PostgreSQL does not accept an empty list.
-    package func isOneOf(_ column: String, _ ids: [Int64]) -> String {
-        ids.isEmpty ? "FALSE" : "\(column) IN (\(ids.map(String.init).joined(separator: ", ")))"
+    package func isOneOf(_ column: String, _ ids: [some ID]) -> String {
+        ids.isEmpty ? "FALSE" : "\(column) IN (\(ids.map(\.description).joined(separator: ", ")))"
     }
 
     /// Like `isOneOf`; nil stands for all ids.
-    package func isAmong(_ column: String, _ ids: [Int64]?) -> String { ids.map { isOneOf(column, $0) } ?? "TRUE" }
+    package func isAmong(_ column: String, _ ids: [some ID]?) -> String { ids.map { isOneOf(column, $0) } ?? "TRUE" }
 
     func placeholder(_ number: Int) -> String { (self == .postgres ? "$" : "?") + String(number) }
 }

@@ -1,4 +1,3 @@
-import Foundation
 package import LabEngine
 package import LabFormat
 import LabShell
@@ -25,7 +24,7 @@ package struct PersistedSession {
     /// Handles an input. If it is interrupted or its line cannot be stored, the session is unchanged.
     package mutating func handle(_ input: Input) throws(ProgressError) -> [Effect] {
         var next = session
-        let effects = next.handle(input, clock: Self.now())
+        let effects = next.handle(input, clock: WallTime.now())
         let needsVerdicts = attempt != nil && !input.isExternal && !next.hasPassed(step: next.stepNumber)
         let found = needsVerdicts ? next.currentVerdicts(after: effects, from: session.state, known: verdicts) : []
         if StopRequest.current.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
@@ -39,7 +38,4 @@ package struct PersistedSession {
 
     /// Demonstrations are not stored, and neither is practice that starts at a chosen step.
     package static func isStored(mode: Mode, startsAtStep: Bool) -> Bool { mode != .demo && !startsAtStep }
-
-    /// Wall time in seconds since 1970.
-    package static func now() -> Int64 { Int64(Date().timeIntervalSince1970) }
 }

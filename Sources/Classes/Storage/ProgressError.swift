@@ -1,8 +1,9 @@
 import Foundation
 import SQLDatabase
+import SystemIO
 
 /// Why the store cannot be used. Each message says what to do, and stored work is never lost.
-package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
+package enum ProgressError: UserError, Hashable {
     case damaged(path: String, detail: String)
     case newer(path: String)
     /// There is no disk space for an input.
@@ -34,6 +35,8 @@ package enum ProgressError: Error, Sendable, Hashable, CustomStringConvertible {
     case unknownLearner(String)
     /// A request that cannot be carried out, such as a name that is taken. The message can be shown to any user.
     case rejected(String)
+
+    package var message: String { description }
 
     package var description: String {
         switch self {

@@ -7,7 +7,7 @@ package struct SavedLearner: Sendable, Hashable, Codable {
     /// The display name.
     package var name: String
     /// `Person.id`.
-    package var person: Int64
+    package var person: PersonID
     /// When the learner joined or began the first attempt, in seconds since 1970.
     package var since: Int64
     package var attempts: Int

@@ -1,4 +1,4 @@
-package import LabLibrary
+import LabLibrary
 package import SystemIO
 import Wording
 
@@ -14,7 +14,7 @@ package enum AuthoringError: UserError, Equatable {
     case invalidLabName(String)
     case fileExists(String)
     case cannotWrite(String)
-    case library(LibraryError)
+    case library(PlainError)
 
     package var message: String {
         switch self {
@@ -39,7 +39,7 @@ package enum AuthoringError: UserError, Equatable {
 }
 
 /// Runs `body`, and rethrows its error as one of this target.
-func fromLibrary<T>(_ body: @autoclosure () throws(LibraryError) -> T) throws(AuthoringError) -> T {
+func fromLibrary<T>(_ body: @autoclosure () throws(PlainError) -> T) throws(AuthoringError) -> T {
     do {
         return try body()
     } catch {

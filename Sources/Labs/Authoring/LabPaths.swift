@@ -1,12 +1,12 @@
 package import LabEngine
 import LabFormat
 package import LabLibrary
-import SystemIO
+package import SystemIO
 
 /// Resolves command arguments to labs: `topic/name`, a course, a file, a folder or a pack. Defaults to the user's labs.
 package enum LabPaths {
     /// A lab with its texts, or with the reason why they cannot be read.
-    package typealias Found = (path: String, texts: Result<LogicTexts, LibraryError>)
+    package typealias Found = (path: String, texts: Result<LogicTexts, PlainError>)
 
     /// Without duplicates, in the order of the arguments.
     ///
@@ -58,7 +58,7 @@ package enum LabPaths {
     }
 
     private static func lab(_ id: String, of folder: LabsFolder, in library: LabSearchPath) -> Found {
-        do throws(LibraryError) {
+        do throws(PlainError) {
             return (folder.path(id + ".md"), .success(try library.texts(ofLab: id, in: folder)))
         } catch {
             return (folder.path(id + ".md"), .failure(error))
@@ -66,7 +66,7 @@ package enum LabPaths {
     }
 
     private static func file(_ path: String, in library: LabSearchPath) -> Found {
-        do throws(LibraryError) {
+        do throws(PlainError) {
             return (path, .success(try library.texts(of: path)))
         } catch {
             return (path, .failure(error))

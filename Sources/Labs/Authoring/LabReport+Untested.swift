@@ -8,7 +8,7 @@ extension LabReport {
     package var isUntested: Bool { results.first?.kind == .lint }
 
     /// The report of a lab that cannot be read. Its failures are lint's errors if it is on disk, and else `error`.
-    init(unreadable path: String, error: LibraryError, in library: LabSearchPath?) {
+    init(unreadable path: String, error: PlainError, in library: LabSearchPath?) {
         var errors: [Diagnostic] = []
         if let library, FileFacts(path, isLink: true) != nil {
             errors = ((try? LintPaths.diagnostics(ofLab: path, in: library)) ?? []).filter { $0.severity == .error }

@@ -10,7 +10,7 @@ extension LabSearchPath {
         }
         guard folder.diskPath != nil else {
             let kind = folder.isBundled ? "a bundled lab" : "in a pack file"
-            throw LibraryError("\(lab) is \(kind) and cannot be edited. Pass the path of a lab file.")
+            throw PlainError("\(lab) is \(kind) and cannot be edited. Pass the path of a lab file.")
         }
         return DisplayPath.relative(folder.path(lab + ".md"))
     }
@@ -21,7 +21,7 @@ extension LabSearchPath {
             return try LabSearchPath(labs: nil).own?.diskPath ?? "labs"
         }
         guard FileFacts(named)?.kind != .file else {
-            throw LibraryError("\(named) is a file, so nothing can be created in it. Pass a folder to --labs.")
+            throw PlainError("\(named) is a file, so nothing can be created in it. Pass a folder to --labs.")
         }
         let root = String(named.dropLast(named.hasSuffix("/") ? 1 : 0))
         let isProject = FileFacts(root + "/labs")?.kind == .folder

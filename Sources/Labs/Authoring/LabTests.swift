@@ -3,6 +3,7 @@ package import LabEngine
 import LabFormat
 package import LabLibrary
 import Synchronization
+import SystemIO
 
 /// Tests several labs on all cores.
 package final class LabTests: Sendable {
@@ -20,7 +21,7 @@ package final class LabTests: Sendable {
         var untested: [LabReport?] = []
         for lab in labs {
             let edition: LabEdition
-            do throws(LibraryError) {
+            do throws(PlainError) {
                 edition = try PlayableLab.edition(lab.texts.get())
             } catch {
                 untested.append(LabReport(unreadable: lab.path, error: error, in: library))

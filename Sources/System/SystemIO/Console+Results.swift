@@ -1,7 +1,7 @@
 import Foundation
 
 extension Console {
-    package static func print(_ lines: [String]) throws(OutputError) {
+    package static func print(_ lines: [String]) throws(PlainError) {
         for line in lines { try print(line) }
     }
 

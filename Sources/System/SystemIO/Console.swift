@@ -15,13 +15,13 @@ package enum Console {
         }
     }
 
-    package static func write(_ text: String) throws(OutputError) {
+    package static func write(_ text: String) throws(PlainError) {
         guard put(text, STDOUT_FILENO) else {
-            throw OutputError(message: "Cannot write to standard output: \(String(cString: strerror(errno))).")
+            throw PlainError("Cannot write to standard output: \(String(cString: strerror(errno))).")
         }
     }
 
-    package static func print(_ line: String) throws(OutputError) {
+    package static func print(_ line: String) throws(PlainError) {
         try write(line + "\n")
     }
 

@@ -37,7 +37,7 @@ struct RecoveryTests {
         try await first.run("1", after: 0)
         try await second.run("2", after: 1)
         #expect(try await first.view().live.exchanges.map(\.text) == ["1", "2"])
-        try shop.store.deleteExpiredScratch(clock: PersistedSession.now() + Int64(Scratch.lifetimeHours) * 3_600 + 60)
+        try shop.store.deleteExpiredScratch(clock: WallTime.now() + Int64(Scratch.lifetimeHours) * 3_600 + 60)
         #expect(try await first.view().live.exchanges.isEmpty)
     }
 

@@ -43,7 +43,7 @@ struct AccountTests {
         #expect(try await !site.isSignedIn(site.session(of: kim, age: 30 * Self.day)))
         let used = try site.session(of: kim, age: 29 * Self.day)
         #expect(try await site.isSignedIn(used))
-        let (token, later) = (String(used["Cookie"]?.suffix(22) ?? ""), PersistedSession.now() + 29 * Self.day)
+        let (token, later) = (String(used["Cookie"]?.suffix(22) ?? ""), WallTime.now() + 29 * Self.day)
         #expect(try site.host.store.person(withCookie: token, clock: later) == kim)
     }
 

@@ -54,14 +54,14 @@ struct DashboardTests {
 
     @Test("Help in other attempts and modes is named, and late points do not count")
     func helpAndDeadline() async throws {
-        let group = try await SmallClass(deadlines: ["sample/shop": PersistedSession.now() - 500])
+        let group = try await SmallClass(deadlines: ["sample/shop": WallTime.now() - 500])
         let solved: [Input] = [.command(Self.insert), .check]
         try group.play([.solution(run: false)], by: group.second, mode: .challenge, endingSecondsAgo: 900)
         try group.play(solved, by: group.second, endingSecondsAgo: 100)
         #expect(try await group.dashboard().rows[0].hasSuffix("saw 1 solution, 4 points late|0"))
 
         try group.classes.setExtension(
-            PersistedSession.now(), of: "sample/shop", for: group.second.id, in: group.labClass.id)
+            WallTime.now(), of: "sample/shop", for: group.second.id, in: group.labClass.id)
         let page = try await group.dashboard()
         #expect(page.rows[0].hasSuffix("saw 1 solution|4") && page.body.contains("1 extension"))
     }
@@ -152,7 +152,7 @@ extension SmallClass {
         let requested = SessionIdentity(lab: lab, learner: try #require(try store.person(id: member.id)).learner)
         let identity = try store.identity(opening: requested, mode: mode, again: true)
         var session = try Session(#require(texts.edition).lab, identity: identity, mode: mode)
-        var clock = PersistedSession.now() - endingSecondsAgo - pause * Int64(inputs.count)
+        var clock = WallTime.now() - endingSecondsAgo - pause * Int64(inputs.count)
         let saved = try store.begin(session.journal.header, texts: texts, clock: clock)
         for input in inputs {
             let before = session

@@ -8,6 +8,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import NIOCore
+import Storage
 import TestSupport
 import Testing
 
@@ -20,7 +21,7 @@ struct GradedClass {
 
     var site: Site { room.site }
     var classes: ClassStore { room.classes }
-    var id: Int64 { room.labClass.id }
+    var id: ClassID { room.labClass.id }
 
     init(deadlines: [String: Int64?]? = nil) async throws {
         room = try await SmallClass(deadlines: deadlines)

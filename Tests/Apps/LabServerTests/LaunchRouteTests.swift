@@ -51,7 +51,7 @@ final class LaunchRouteTests {
         let login = try Login(state: fields["state"] ?? "", signer: signer, clock: 0)
         let extended = Login(
             platformID: login.platformID, nonce: login.nonce, browser: login.browser,
-            clock: PersistedSession.now() + Self.lifetimeSeconds)
+            clock: WallTime.now() + Self.lifetimeSeconds)
         return Started(
             state: extended.state(signer: signer), nonce: fields["nonce"] ?? "",
             cookie: String(try #require(answer.headers[.setCookie]).prefix { $0 != ";" }))
@@ -61,7 +61,7 @@ final class LaunchRouteTests {
         _ login: Started, as role: String = "Learner", custom: JSON = ["lab": "sample/shop"], subject: String = "u1",
         headers: [String: String] = [:], fields: [String: String] = [:]
     ) async throws -> Site.Answer {
-        let (core, now) = ("https://purl.imsglobal.org/spec/lti/claim/", Double(PersistedSession.now()))
+        let (core, now) = ("https://purl.imsglobal.org/spec/lti/claim/", Double(WallTime.now()))
         let token: String = try Self.key.get().sign([
             "iss": .string(Self.issuer), "aud": "42", "sub": .string(subject), "nonce": .string(login.nonce),
             "iat": .number(now), "exp": .number(now + Double(Self.lifetimeSeconds)), core + "version": "1.3.0",
@@ -156,8 +156,8 @@ final class LaunchRouteTests {
     @Test func anInstructorCannotMergeTwoPlatformAccounts() async throws {
         for subject in ["u1", "u2"] { _ = try await launch(start(), subject: subject) }
         let headers = try #require(try await session(in: launch(start(), as: "Instructor", subject: "u3")))
-        let classID: Int64 = try #require(try site.classStore.classes().last).id
-        let ids: [Int64] = try site.classStore.learners(of: classID).map(\.id)
+        let classID: ClassID = try #require(try site.classStore.classes().last).id
+        let ids: [PersonID] = try site.classStore.learners(of: classID).map(\.id)
         let form: [String: String] = ["do": "merge", "into": "\(ids[1])", "confirmed": "1"]
         #expect(try await site.post("/classes/\(classID)/people/\(ids[0])", form, headers: headers).status == 403)
     }

@@ -24,7 +24,7 @@ extension Site {
 
     /// The headers of a browser whose session started `age` seconds ago.
     func session(of person: Person, age: Int64 = 0) throws -> [String: String] {
-        ["Cookie": "shardlab-8137=\(try host.store.startSession(for: person.id, clock: PersistedSession.now() - age))"]
+        ["Cookie": "shardlab-8137=\(try host.store.startSession(for: person.id, clock: WallTime.now() - age))"]
     }
 
     func newMember(_ name: String, _ role: Role = .learner, of labClass: LabClass) throws -> Person {

@@ -9,7 +9,7 @@ import Testing
 /// A server whose class has an assistant and two learners, who are all signed in.
 struct SmallClass {
     struct Member {
-        let id: Int64
+        let id: PersonID
         let headers: [String: String]
     }
 

@@ -175,7 +175,7 @@ struct TwoSitesTests {
             site.host.store, ServerAddress(host: nil, names: [], publicURL: SiteURL("https://a.example"))
         )
         let tasks = (1...4).map { port in Task { address.greeting(port: port, store: store).joined(separator: "\n") } }
-        var people: Set<Int64?> = []
+        var people: Set<PersonID?> = []
         for task in tasks {
             let token = try #require(await task.value.firstMatch(of: /\/me\/(\S+)/)).1
             people.insert(try store.person(withLink: String(token))?.id)

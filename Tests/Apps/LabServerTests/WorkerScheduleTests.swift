@@ -1,4 +1,5 @@
 import LabHosting
+import Storage
 import Testing
 
 @testable import LabServer
@@ -10,7 +11,7 @@ struct WorkerScheduleTests {
     /// Shared worker 1 has crashed with request N of each person N. The latest is in worker 2, and so on.
     private func crashed(people: ClosedRange<Int>) -> WorkerSchedule {
         var schedule = WorkerSchedule(sharedWorkers: 1)
-        for person in people { schedule.add(request: person, of: Int64(person), now: now) }
+        for person in people { schedule.add(request: person, of: PersonID(number: Int64(person)), now: now) }
         _ = schedule.takeActions()
         schedule.ended(worker: 1, .crashed, now: now)
         return schedule

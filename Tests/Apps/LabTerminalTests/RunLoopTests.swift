@@ -4,6 +4,7 @@ import LabFormat
 import LabLibrary
 import LabViews
 import Storage
+import SystemIO
 import TestSupport
 import Testing
 
@@ -180,7 +181,7 @@ struct RunLoopTests {
 
     @Test("A script that cannot be read is reported by name")
     func missingScript() {
-        let error = TerminalError("Cannot read /no/such.js. Pass the path of a script, or - for standard input.")
+        let error = PlainError("Cannot read /no/such.js. Pass the path of a script, or - for standard input.")
         #expect(throws: error) { try ScriptLines(path: "/no/such.js") }
     }
 }

@@ -74,7 +74,8 @@ final class FilledStore {
     @discardableResult
     func begin(_ lab: String, by person: Person) throws -> SavedAttempt {
         let header = JournalHeader(
-            lab: lab, course: "", learner: person.learner, mode: "lab", seed: Hex64(UInt64(person.id)), practice: false,
+            lab: lab, course: "", learner: person.learner, mode: "lab", seed: Hex64(UInt64(person.id.number)),
+            practice: false,
             behaviour: Behaviour.current, logic: "\(person.id)", text: "")
         let texts = LogicTexts(path: "/home/\(person.learner)/lab.md", lab: "", enhancements: [])
         let attempt = try store.begin(header, texts: texts, clock: 1)
@@ -85,7 +86,7 @@ final class FilledStore {
     }
 
     /// Adds the rows that a member has in a class.
-    func fill(_ person: Int64, in labClass: LabClass, text: String) throws {
+    func fill(_ person: PersonID, in labClass: LabClass, text: String) throws {
         try classes.set(.learner, of: person, in: labClass.id, clock: 1)
         try classes.setExtension(9, of: "t/base", for: person, in: labClass.id)
         try execute(

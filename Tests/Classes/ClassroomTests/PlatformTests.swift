@@ -60,7 +60,7 @@ struct PlatformTests {
     }
 
     @Test func namesakesAreDifferentPeopleWithDifferentNames() throws {
-        let classID: Int64 = try launch("u0", name: "Teacher", as: "Instructor").labClass.id
+        let classID: ClassID = try launch("u0", name: "Teacher", as: "Instructor").labClass.id
         let local = try #require(try classes.addMember(named: "Ann Lee", to: classID, clock: 1))
         try launch("u1", in: "c2")
         let names: [String?] = ["Ann Lee", "ann  lee", nil, " ", "\u{200B}", String(repeating: "x", count: 500)]
@@ -92,7 +92,7 @@ struct PlatformTests {
 
     @Test("A link does not open a later class or role", arguments: [("Instructor", "c1"), ("Learner", "c2")])
     func links(role: String, context: String) throws {
-        let person: Int64 = try launch("u1").person.id
+        let person: PersonID = try launch("u1").person.id
         let (link, session) = (
             try filled.store.addLink(for: person, clock: 1), try filled.store.startSession(for: person, clock: 1)
         )
@@ -108,7 +108,7 @@ struct PlatformTests {
 
     @Test func mergeRemovalAndDeletion() throws {
         let accepted: AcceptedLaunch = try launch("u1")
-        let classID: Int64 = accepted.labClass.id
+        let classID: ClassID = accepted.labClass.id
         let local = try #require(try classes.addMember(named: "Annie", to: classID, clock: 1))
         try filled.store.merge(person: accepted.person.id, into: local.id)
         #expect(try launch("u1").person == local)

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct ScheduleTests {
     private let classes: ClassStore
-    private let id: Int64
+    private let id: ClassID
     private let ada: Person
 
     init() throws {
@@ -29,7 +29,7 @@ import Testing
         try classes.setAssignments(["t/a": 100, "t/b": 300, "t/c": nil], of: id)
         try classes.setExtensions(["t/a": 200, "t/b": 200, "t/c": 200], for: [ada.id], in: id)
         #expect(try ["t/a", "t/b", "t/c"].map { try schedule().deadline(of: $0, for: ada.id) } == [200, 300, nil])
-        #expect(try schedule().deadline(of: "t/a", for: ada.id + 1) == 100)
+        #expect(try schedule().deadline(of: "t/a", for: PersonID(number: ada.id.number + 1)) == 100)
         try classes.setExtension(nil, of: "t/a", for: ada.id, in: id)
         #expect(try schedule().deadline(of: "t/a", for: ada.id) == 100)
     }

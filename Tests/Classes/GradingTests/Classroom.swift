@@ -4,6 +4,7 @@ import LabEngine
 import LabFormat
 import LabLibrary
 import Storage
+import SystemIO
 import TestSupport
 import Testing
 
@@ -71,12 +72,12 @@ final class Classroom {
     }
 }
 
-/// The message of the `GradingError` that `body` throws; empty if it throws none.
+/// The message of the `UserError` that `body` throws; empty if it throws none.
 func failure(_ body: () throws -> some Any) -> String {
     do {
         _ = try body()
         return ""
     } catch {
-        return (error as? GradingError)?.message ?? "\(error) is not a GradingError"
+        return (error as? any UserError)?.message ?? "\(error) is not a UserError"
     }
 }

@@ -32,9 +32,9 @@ struct DataFolderTests {
         return try source.export(verify(source, due: due), roster: nil, options: GradebookOptions()).csv
     }
 
-    private func id(_ name: String) throws -> Int64 { try room.store.existingPerson(named: name).id }
+    private func id(_ name: String) throws -> PersonID { try room.store.existingPerson(named: name).id }
 
-    private func startClass() throws -> Int64 {
+    private func startClass() throws -> ClassID {
         try classes.setUp(clock: 0)
         return try #require(classes.classes().first).id
     }

@@ -49,7 +49,7 @@ struct OpenStepTests {
     @Test("In a data folder, a request for help is stuck, and somebody who left long ago is not")
     func dataFolder() throws {
         let room = try Classroom(isOnDisk: true)
-        let now = PersistedSession.now()
+        let now = WallTime.now()
         try room.play("ann", Self.mistakes, clock: now - 86_400)
         try room.play("bob", Self.mistakes, clock: now)
         try room.play("eve", [.check], clock: now)

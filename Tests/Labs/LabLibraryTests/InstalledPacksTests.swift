@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import SystemIO
 import TestSupport
 import Testing
 
@@ -39,7 +40,7 @@ import Testing
         #expect(store.replacedFolders().map { $0.ids() } == [["t/a", "t/b", "t/c"]])
         try store.remove("ops")
         #expect(store.entries().isEmpty && store.replacedFolders().isEmpty)
-        #expect(throws: LibraryError.self) { try self.store.remove("..") }
+        #expect(throws: PlainError.self) { try self.store.remove("..") }
     }
 
     @Test(arguments: [
@@ -48,7 +49,7 @@ import Testing
     func anIDOfAnotherPackIsRefused(file: String, id: String) throws {
         let more = Self.enhancements("Text.", "t.more")
         try install("ops", ["t/a.md": "", "courses/c.md": "", "t/enhancements.md": more])
-        let error = try #require(throws: LibraryError.self) { try self.install("other", ["u/z.md": "", file: more]) }
+        let error = try #require(throws: PlainError.self) { try self.install("other", ["u/z.md": "", file: more]) }
         #expect(error.message.contains("the installed pack ops also has \(id)."))
         #expect(store.entries().map(\.name) == ["ops"])
     }
@@ -56,7 +57,7 @@ import Testing
     @Test func aFailedInstallationKeepsTheOldPack() throws {
         try install("ops", ["t/a.md": "old"])
         try Data().write(to: URL(filePath: store.replacedPath))
-        #expect(throws: LibraryError.self) { try self.install("ops", ["t/a.md": "new"]) }
+        #expect(throws: PlainError.self) { try self.install("ops", ["t/a.md": "new"]) }
         #expect(store.pack(named: "ops")?.files == bytes(["t/a.md": "old"]))
         #expect(
             try FileManager.default.contentsOfDirectory(atPath: store.path).sorted() == [".lock", ".replaced", "ops"])

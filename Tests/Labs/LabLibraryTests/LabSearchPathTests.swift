@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import SystemIO
 import TestSupport
 import Testing
 
@@ -35,19 +36,19 @@ import Testing
         ("scale-out", "use --course scale-out"),
     ])
     func anUnknownLabGetsASuggestion(name: String, suggestion: String) throws {
-        let error = try #require(throws: LibraryError.self) { try LabSearchPath.bundled.texts(of: name) }
+        let error = try #require(throws: PlainError.self) { try LabSearchPath.bundled.texts(of: name) }
         #expect(error.message.contains(suggestion))
     }
 
     @Test func aMistypedCourseIsRefusedAndAnyOtherNameIsALabel() throws {
-        #expect(throws: LibraryError.self) { try LabSearchPath.bundled.course(played: "scale-otu") }
+        #expect(throws: PlainError.self) { try LabSearchPath.bundled.course(played: "scale-otu") }
         #expect(try LabSearchPath.bundled.course(played: "Group A") == nil)
     }
 
     @Test func aLabWithErrorsNamesTheFirst() throws {
         try root.write("No front matter.", to: "labs/t/bad.md")
         let texts = try LabSearchPath(from: root).texts(of: "t/bad")
-        let error = try #require(throws: LibraryError.self) { try PlayableLab.edition(texts) }
+        let error = try #require(throws: PlainError.self) { try PlayableLab.edition(texts) }
         #expect(error.message.contains("t/bad.md:1:"))
     }
 }

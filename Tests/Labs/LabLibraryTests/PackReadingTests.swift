@@ -1,5 +1,6 @@
 import Foundation
 import SimKernel
+import SystemIO
 import Testing
 
 @testable import LabLibrary

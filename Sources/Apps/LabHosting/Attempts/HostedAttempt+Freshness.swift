@@ -50,7 +50,7 @@ extension HostedAttempt {
     }
 
     func head(of saved: SavedAttempt?) throws(HostingError) -> WorkHead {
-        try HostingError.wrapping { () throws(ProgressError) in try host.store.head(of: key.scratch, attempt: saved) }
+        do { return try host.store.head(of: key.scratch, attempt: saved) } catch { throw .progress(error) }
     }
 
     private func matches(_ live: LiveAttempt, _ head: WorkHead) -> Bool {
@@ -81,8 +81,11 @@ extension HostedAttempt {
         guard let end = head.end, let saved = slot.state.withLock({ $0.saved }) else { return nil }
         var next: LiveAttempt = live
         if !end.matches(live.session.journal) {
-            let lines: [JournalLine]? = try HostingError.wrapping { () throws(ProgressError) in
-                try host.store.lines(of: saved, after: live.session.journal.lines.last)
+            let lines: [JournalLine]?
+            do {
+                lines = try host.store.lines(of: saved, after: live.session.journal.lines.last)
+            } catch {
+                throw .progress(error)
             }
             guard let lines, !lines.contains(where: \.switchesBehaviour), let own = try? replay(lines, on: live.own)
             else { return nil }

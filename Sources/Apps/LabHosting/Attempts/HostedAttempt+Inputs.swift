@@ -54,7 +54,7 @@ extension HostedAttempt {
     ) async throws(HostingError) -> LiveAttempt? {
         let saved = live.trial == nil ? slot.state.withLock { $0.saved } : nil
         var next = try await compute(.input(pending)) { () throws(HostingError) -> LiveAttempt in
-            guard let trial = live.trial else { return try live.handling(typed, clock: PersistedSession.now()) }
+            guard let trial = live.trial else { return try live.handling(typed, clock: WallTime.now()) }
             var next = live
             next.trial = try trial.handling(typed, clock: nil)
             return next

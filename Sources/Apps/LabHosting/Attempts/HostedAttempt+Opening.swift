@@ -106,19 +106,23 @@ extension HostedAttempt {
         guard key.isStored, let earlier = try attempts(like: identity()).first(where: { $0.attempt.id == id }) else {
             throw .notFound("You have no such attempt at this lab.")
         }
-        try HostingError.wrapping { () throws(ProgressError) in try host.store.resume(earlier.attempt) }
+        do { try host.store.resume(earlier.attempt) } catch { throw .progress(error) }
     }
 
     /// Its course and practice seed may differ from the key's.
     func identity(isStartingOver: Bool = false) throws(HostingError) -> SessionIdentity {
-        try HostingError.wrapping { () throws(ProgressError) in
-            try host.store.identity(opening: key.identity, mode: key.mode, again: isStartingOver)
+        do {
+            return try host.store.identity(opening: key.identity, mode: key.mode, again: isStartingOver)
+        } catch {
+            throw .progress(error)
         }
     }
 
     func attempts(like identity: SessionIdentity) throws(HostingError) -> [AttemptSummary] {
-        try HostingError.wrapping { () throws(ProgressError) in
-            try host.store.attempts(like: identity, mode: key.mode)
+        do {
+            return try host.store.attempts(like: identity, mode: key.mode)
+        } catch {
+            throw .progress(error)
         }
     }
 
@@ -130,7 +134,7 @@ extension HostedAttempt {
         do throws(AttemptError) {
             attempt = try Attempt(
                 lab.edition, texts: lab.texts, identity: identity, mode: key.mode, store: host.store,
-                clock: PersistedSession.now(), replaying: replaying, addsLearner: host.addsLearners,
+                clock: WallTime.now(), replaying: replaying, addsLearner: host.addsLearners,
                 opener: .server(replayingLast: [Exchange].maxCount)
             ) { session, event in exchanges.record(event, in: session) }
         } catch {

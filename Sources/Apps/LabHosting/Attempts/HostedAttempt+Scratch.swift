@@ -91,9 +91,12 @@ extension HostedAttempt {
     ) throws(HostingError) -> Workspace? {
         let journal: Journal = workspace.session.journal
         if stored.end.matches(journal, skipping: skipped) { return workspace }
-        let lines: [JournalLine]? = try HostingError.wrapping { () throws(ProgressError) in
-            try host.store.lines(
+        let lines: [JournalLine]?
+        do {
+            lines = try host.store.lines(
                 of: scratch, token: stored.token, after: journal.lines.count - skipped, known: journal.lines.last)
+        } catch {
+            throw .progress(error)
         }
         return lines.flatMap { try? replay($0, on: workspace) }
     }
@@ -106,8 +109,10 @@ extension HostedAttempt {
     /// Inputs that no longer replay, for example in a changed lab, are also discarded this way.
     private func discard(_ stored: WorkHead.ScratchWork?, of scratch: Scratch) throws(HostingError) {
         guard let stored, !StopRequest.current.isMade else { return }
-        _ = try HostingError.wrapping { () throws(ProgressError) in
-            try host.store.apply([(scratch, .remove(token: stored.token))], clock: PersistedSession.now())
+        do {
+            _ = try host.store.apply([(scratch, .remove(token: stored.token))], clock: WallTime.now())
+        } catch {
+            throw .progress(error)
         }
     }
 }

@@ -1,18 +1,21 @@
 package import LabFormat
 package import LabLibrary
 package import Storage
+import SystemIO
 
 extension LabProvider {
     /// All attempts of a learner, and the progress that they make in each of the courses.
     package func progress(
         of learner: String, in courses: [Course]
     ) throws(HostingError) -> (attempts: [AttemptSummary], courses: [CourseProgress]) {
-        try HostingError.wrapping { () throws(ProgressError) in
+        do throws(ProgressError) {
             let attempts = try store.summaries(learner: learner)
             let progress = try courses.map { course throws(ProgressError) in
                 try courseRules.progress(in: course, of: learner, attempts: attempts)
             }
             return (attempts, progress)
+        } catch {
+            throw .progress(error)
         }
     }
 

@@ -65,7 +65,7 @@ final class ParsedFolder: Sendable {
     }
 
     /// `id` must be one that the folder lists.
-    func lab(_ id: String) throws(LibraryError) -> ParsedLab {
+    func lab(_ id: String) throws(PlainError) -> ParsedLab {
         if let lab = parsed.withLock({ $0[id] }), folder.diskPath == nil || lab.isUnchangedOnDisk { return lab }
         let texts = store.restoringFiles(of: try library.texts(ofLab: id, in: folder))
         filePaths.withLock { $0[id] = texts.filePaths }

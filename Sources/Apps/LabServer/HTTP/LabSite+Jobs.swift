@@ -9,7 +9,7 @@ extension LabSite {
     package func startJobs() {
         let store = labs.store
         jobs.poll(for: "expired rows", after: 60, every: 600) {
-            [Job("scratch expiry") { _ in try store.deleteExpiredScratch(clock: PersistedSession.now()) }]
+            [Job("scratch expiry") { _ in try store.deleteExpiredScratch(clock: WallTime.now()) }]
         }
         if access != .owner { jobs.poll(for: "passback", every: 1, due: passback.dueJobs) }
     }

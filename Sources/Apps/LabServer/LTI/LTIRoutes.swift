@@ -21,7 +21,7 @@ struct LTIRoutes: Sendable {
         RegistrationRoutes(services: services).add(to: router)
         router.get(RouterPath(ToolURLs.jwksPath)) { request, context -> Response in
             let keys: [SigningKey] = try await services.query(for: context.anonymousOwner(of: request)) {
-                try $0.publishedKeys(clock: PersistedSession.now())
+                try $0.publishedKeys(clock: WallTime.now())
             }
             let set: JSON = ["keys": .array(keys.map(\.jwk))]
             return .text(String(decoding: set.data, as: UTF8.self), type: "application/json")

@@ -33,7 +33,7 @@ struct LaunchRoutes: Sendable {
             return try await DeepLinkRoutes(services: services, labs: labs).picker(for: launch)
         case .resourceLink:
             let token: String = try await services.query(for: launch.person.learner) {
-                try $0.progress.startSession(for: launch.person.id, clock: PersistedSession.now())
+                try $0.progress.startSession(for: launch.person.id, clock: WallTime.now())
             }
             var response: Response = launch.destination(context)
             response.setCookie(SessionCookie.holding(token, request, context))
@@ -68,7 +68,7 @@ struct LaunchRoutes: Sendable {
         }
         let verified: VerifiedLaunch = try await services.query(for: "\n\(launch.member.subject)") { classes in
             let accepted = try classes.accept(
-                launch, from: platform.id, expires: login.expires, clock: PersistedSession.now())
+                launch, from: platform.id, expires: login.expires, clock: WallTime.now())
             return try VerifiedLaunch(launch, from: platform, accepted, labs: labs)
         }
         var response: Response = try await respond(to: verified, request, context)
@@ -83,7 +83,7 @@ struct LaunchRoutes: Sendable {
             try Login.platformID(in: state).flatMap { try classes.platform(id: $0) }
         }
         guard let platform = found else { throw LTIError("The login was not started on this server.") }
-        let clock: Int64 = PersistedSession.now()
+        let clock: Int64 = WallTime.now()
         let login = try Login(state: state, signer: platform.tickets, clock: clock)
         try token.checkAlgorithm()
         let key: JSON? = try await keys.key(token.header["kid"].string, of: platform.platform, clock: clock)

@@ -40,7 +40,7 @@ struct LoginRoutes: Sendable {
         }
         let secret: String = Token.random()
         let login = Login(
-            platformID: platform.id, nonce: Token.random(), browser: Token.hash(secret), clock: PersistedSession.now())
+            platformID: platform.id, nonce: Token.random(), browser: Token.hash(secret), clock: WallTime.now())
         let query: [(String, String)] = [
             ("scope", "openid"), ("response_type", "id_token"), ("response_mode", "form_post"), ("prompt", "none"),
             ("client_id", platform.platform.clientID), ("redirect_uri", context.toolURLs.launch), ("login_hint", hint),

@@ -26,7 +26,7 @@ struct RegistrationRoutes: Sendable {
             configurationURL: address, token: query["registration_token"], urls: context.toolURLs)
         let code: String = query["code"] ?? ""
         let taken: Int64? = try await services.query(for: context.anonymousOwner(of: request)) {
-            try $0.takeRegistrationCode(code, clock: PersistedSession.now())
+            try $0.takeRegistrationCode(code, clock: WallTime.now())
         }
         guard let expires = taken else {
             throw LTIError("The registration link is not valid. It has expired, or has already been used.")
@@ -35,7 +35,7 @@ struct RegistrationRoutes: Sendable {
             return Self.finished(try await perform(registration))
         } catch {
             try await services.query {
-                try $0.restoreRegistrationCode(code, expires: expires, clock: PersistedSession.now())
+                try $0.restoreRegistrationCode(code, expires: expires, clock: WallTime.now())
             }
             throw error
         }
@@ -46,7 +46,7 @@ struct RegistrationRoutes: Sendable {
             try registration.perform()
         }
         do {
-            return try await services.query { try $0.register(platform, clock: PersistedSession.now()).platform }
+            return try await services.query { try $0.register(platform, clock: WallTime.now()).platform }
         } catch ProgressError.rejected(let reason) {
             throw LTIError(reason)
         }

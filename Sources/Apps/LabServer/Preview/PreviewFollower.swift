@@ -5,6 +5,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import Synchronization
+import SystemIO
 
 /// Reads a lab whenever it or a file that it names is saved, then lints and tests it.
 final class PreviewFollower: Sendable {
@@ -54,7 +55,7 @@ final class PreviewFollower: Sendable {
             return number
         }
         let texts: LogicTexts
-        do throws(LibraryError) {
+        do throws(PlainError) {
             texts = try library.texts(of: path)
         } catch {
             let mistake = Diagnostic(path: path, line: 1, column: 1, message: error.message, remedy: "", rule: "")

@@ -3,13 +3,14 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import NIOCore
+import Storage
 
 /// A request as a worker gets it, after the server has checked who may send it.
 struct WorkerRequest: Sendable {
     /// What the server's middleware has found out.
     struct Facts: Sendable, Codable {
         var visitor: Visitor?
-        var classID: Int64?
+        var classID: ClassID?
         var packs: [ClassPacks] = []
         var delivery = Delivery.first
         var requestID: String?

@@ -1,3 +1,5 @@
+import Storage
+
 /// Decides which worker gets which request, and what happens when a worker ends. It does no I/O.
 ///
 /// A person's requests go to the same shared worker. When that ends, everybody with a request in it is a suspect, and
@@ -12,7 +14,7 @@ struct WorkerSchedule {
     }
 
     private struct Job {
-        let person: Int64
+        let person: PersonID
         /// Nil while it waits.
         var worker: Int?
         var isRepeated = false
@@ -23,7 +25,7 @@ struct WorkerSchedule {
     private struct IsolatedWorker {
         let id: Int
         /// The person it is serving, or served last.
-        var person: Int64
+        var person: PersonID
         var isBusy = true
     }
 
@@ -36,11 +38,11 @@ struct WorkerSchedule {
     private var shared: [Int?]
     private var isolated: [IsolatedWorker] = []
     /// The open requests of the people who are isolated now, oldest first.
-    private var isolatedJobs: [Int64: [Int]] = [:]
+    private var isolatedJobs: [PersonID: [Int]] = [:]
     /// The isolated people who are waiting for a worker.
-    private var queue: [Int64] = []
+    private var queue: [PersonID] = []
     /// When each person's isolation ends.
-    private var culprits: [Int64: ContinuousClock.Instant] = [:]
+    private var culprits: [PersonID: ContinuousClock.Instant] = [:]
     private var lastWorker = 0
     private var actions: [Action] = []
 
@@ -56,14 +58,14 @@ struct WorkerSchedule {
     /// What has to be done since the last call, in order.
     mutating func takeActions() -> [Action] { exchange(&actions, with: []) }
 
-    mutating func add(request: Int, of person: Int64, now: ContinuousClock.Instant) {
+    mutating func add(request: Int, of person: PersonID, now: ContinuousClock.Instant) {
         jobs[request] = Job(person: person)
         if let until = culprits[person], until <= now { culprits[person] = nil }
         if culprits[person] != nil || isolatedJobs[person] != nil {
             isolate(request, of: person)
             return advance()
         }
-        let index = Int(person.magnitude % UInt64(shared.count))
+        let index = Int(person.number.magnitude % UInt64(shared.count))
         let worker = shared[index] ?? startWorker()
         shared[index] = worker
         send(request, to: worker)
@@ -93,7 +95,7 @@ struct WorkerSchedule {
     }
 
     private mutating func strike(
-        _ requests: [Int], of person: Int64, _ failure: WorkerFailure, now: ContinuousClock.Instant
+        _ requests: [Int], of person: PersonID, _ failure: WorkerFailure, now: ContinuousClock.Instant
     ) {
         let isAtFault = failure != .unavailable
         if isAtFault { culprits[person] = now + .seconds(Self.isolationHours * 3_600) }
@@ -107,7 +109,7 @@ struct WorkerSchedule {
         if isolatedJobs[person]?.isEmpty == true { isolatedJobs[person] = nil } else { queue.append(person) }
     }
 
-    private mutating func isolate(_ request: Int, of person: Int64) {
+    private mutating func isolate(_ request: Int, of person: PersonID) {
         if isolatedJobs[person] == nil { queue.append(person) }
         isolatedJobs[person, default: []].append(request)
         isolatedJobs[person]?.sort()
@@ -126,7 +128,7 @@ struct WorkerSchedule {
         actions += unneeded.map { .retire(worker: $0) }
     }
 
-    private mutating func assignWorker(to person: Int64) -> Bool {
+    private mutating func assignWorker(to person: PersonID) -> Bool {
         // A culprit's worker has their attempts in memory, so others get it last.
         let free = isolated.indices.filter { !isolated[$0].isBusy }
         let own = free.first { isolated[$0].person == person } ?? free.first { culprits[isolated[$0].person] == nil }

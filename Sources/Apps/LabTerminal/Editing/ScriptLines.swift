@@ -27,7 +27,7 @@ final class ScriptLines: LineSource {
     }
 
     /// `-` is standard input. A pipe, such as `<(...)`, is read as it arrives.
-    convenience init(path: String) throws(TerminalError) {
+    convenience init(path: String) throws(PlainError) {
         if path == "-" {
             self.init()
             return
@@ -35,7 +35,7 @@ final class ScriptLines: LineSource {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0, let facts = FileFacts(descriptor: file), facts.kind != .folder else {
             if file >= 0 { close(file) }
-            throw TerminalError("Cannot read \(path). Pass the path of a script, or - for standard input.")
+            throw PlainError("Cannot read \(path). Pass the path of a script, or - for standard input.")
         }
         let bytes = InputBuffer(file)
         guard facts.kind == .file else {
@@ -45,7 +45,7 @@ final class ScriptLines: LineSource {
         }
         defer { close(file) }
         guard let text = String(validating: bytes.rest(), as: UTF8.self) else {
-            throw TerminalError("\(path) is not valid UTF-8.")
+            throw PlainError("\(path) is not valid UTF-8.")
         }
         self.init(text: text)
     }
@@ -66,7 +66,7 @@ final class ScriptLines: LineSource {
             guard let line = try bytes.line() else { return nil }
             number += 1
             guard let text = String(validating: line, as: UTF8.self) else {
-                throw TerminalError("\(name) is not valid UTF-8 on line \(number). The lines before it were run.")
+                throw PlainError("\(name) is not valid UTF-8 on line \(number). The lines before it were run.")
             }
             return text
         }

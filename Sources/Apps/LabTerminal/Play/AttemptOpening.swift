@@ -33,7 +33,7 @@ package struct AttemptOpening {
         } catch {
             guard case .offersReplay(let offer) = error else { throw problem(error) }
             guard canAsk else {
-                throw TerminalError("\(error.description) Add --replay to continue.")
+                throw PlainError("\(error.description) Add --replay to continue.")
             }
             guard try accepts(offer) else {
                 try Console.print("Nothing was changed. Run the same command to be asked again.")
@@ -47,13 +47,13 @@ package struct AttemptOpening {
         }
     }
 
-    private func problem(_ error: AttemptError) -> TerminalError {
-        TerminalError(error.description, kind: error.isInternalError ? .bug : .invalidInput)
+    private func problem(_ error: AttemptError) -> PlainError {
+        PlainError(error.description, kind: error.isInternalError ? .bug : .invalidInput)
     }
 
     private func open(replaying: Bool) throws(AttemptError) -> Attempt {
         try Attempt(
-            edition, texts: texts, identity: identity, mode: mode, store: store, clock: PersistedSession.now(),
+            edition, texts: texts, identity: identity, mode: mode, store: store, clock: WallTime.now(),
             replaying: replaying)
     }
 

@@ -1,5 +1,6 @@
 package import LabEngine
 import LabFormat
+package import SystemIO
 
 /// A session without a lab: a cluster to try commands on.
 package enum ClusterShell {
@@ -12,7 +13,7 @@ package enum ClusterShell {
     ]
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.
-    package static func session(sandbox: String, seed: UInt64) throws(TerminalError) -> Session {
+    package static func session(sandbox: String, seed: UInt64) throws(PlainError) -> Session {
         let text = """
             ---
             title: A cluster
@@ -31,14 +32,14 @@ package enum ClusterShell {
             """
         let parsed = parseLab(text: text, path: path)
         guard let lab = parsed.lab, parsed.isPlayable else {
-            throw TerminalError(parsed.diagnostics.first?.sentences ?? "Cannot create this cluster.")
+            throw PlainError(parsed.diagnostics.first?.sentences ?? "Cannot create this cluster.")
         }
         do throws(SessionError) {
             return try Session(
                 lab, identity: SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed))
         } catch {
-            guard case .sandbox(_, let message) = error else { throw TerminalError(error.description) }
-            throw TerminalError(message)
+            guard case .sandbox(_, let message) = error else { throw PlainError(error.description) }
+            throw PlainError(message)
         }
     }
 

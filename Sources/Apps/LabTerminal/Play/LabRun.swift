@@ -119,7 +119,7 @@ package struct LabRun {
             let own = numbered.last { $0.attempt.header.learner == requested.learner }
             guard let chosen = named ?? own ?? numbered.last else {
                 let numbers = listed(attempts.map { "\($0.attempt.header.number)" })
-                throw TerminalError("There is no attempt \(attempt) on \(requested.lab). Your attempts: \(numbers).")
+                throw PlainError("There is no attempt \(attempt) on \(requested.lab). Your attempts: \(numbers).")
             }
             try store.resume(chosen.attempt)
         }
@@ -130,7 +130,7 @@ package struct LabRun {
     private func chosenLab(_ guide: CourseGuide?) throws -> String {
         if let lab { return lab }
         guard let guide else {
-            throw TerminalError(
+            throw PlainError(
                 course.isEmpty
                     ? "Specify a lab, or a course with --course. Run shardlab list to see both."
                     : "Unknown course \"\(course)\". Specify a lab, or run shardlab list to see the courses.")

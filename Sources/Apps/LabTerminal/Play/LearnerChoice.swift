@@ -15,7 +15,7 @@ package struct LearnerChoice {
         // Earlier versions stored some names that are not valid any more.
         if let stored = try store.person(named: name)?.learner { return stored }
         guard let normalized = LearnerName.normalized(name) else {
-            throw TerminalError("--learner needs a name of 1 to \(LearnerName.maxLength) visible characters.")
+            throw PlainError("--learner needs a name of 1 to \(LearnerName.maxLength) visible characters.")
         }
         return normalized
     }

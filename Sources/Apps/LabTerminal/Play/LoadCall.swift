@@ -1,4 +1,5 @@
 import ShellSyntax
+import SystemIO
 
 /// `load("setup.js")`: the lines of a script become inputs, as if they were typed.
 enum LoadCall {
@@ -6,9 +7,9 @@ enum LoadCall {
     private static let maxDepth = 10
 
     /// - Parameter depth: how many scripts are being loaded already.
-    static func reader(of path: String, depth: Int) throws(TerminalError) -> InputReader {
+    static func reader(of path: String, depth: Int) throws(PlainError) -> InputReader {
         guard depth < maxDepth else {
-            throw TerminalError("Scripts are nested more than \(maxDepth) levels deep. Does one load itself?")
+            throw PlainError("Scripts are nested more than \(maxDepth) levels deep. Does one load itself?")
         }
         return InputReader(try ScriptLines(path: path))
     }

@@ -138,7 +138,7 @@ struct RunLoop {
     /// Handles a script's inputs as if they were typed, up to the first that fails. False when one asks to leave.
     private mutating func play(script path: String, depth: Int) throws -> Bool {
         let reader: InputReader
-        do throws(TerminalError) {
+        do throws(PlainError) {
             reader = try LoadCall.reader(of: path, depth: depth)
         } catch {
             outcome.noteProblem()

@@ -1,6 +1,7 @@
 package import LabEngine
 package import LabFormat
 package import Storage
+package import SystemIO
 
 /// A session that is not stored: a demonstration, or practice that begins at a later step.
 package enum UnstoredSession {
@@ -20,7 +21,7 @@ package enum UnstoredSession {
 
     package static func opened(
         _ edition: LabEdition, _ identity: SessionIdentity, mode: Mode, step: Int?
-    ) throws(TerminalError) -> PersistedSession {
+    ) throws(PlainError) -> PersistedSession {
         do throws(SessionError) {
             var session = try Session(
                 edition.lab, enhancements: edition.enhancements, identity: identity, mode: mode)
@@ -32,7 +33,7 @@ package enum UnstoredSession {
             try session.solveSteps(before: step)
             return PersistedSession(session)
         } catch {
-            throw TerminalError(error.description)
+            throw PlainError(error.description)
         }
     }
 

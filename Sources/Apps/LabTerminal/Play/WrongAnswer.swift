@@ -6,19 +6,19 @@ import SystemIO
 /// `:wrong "title"`: an author plays a wrong answer of the lab.
 enum WrongAnswer {
     /// What it does. Graded work refuses it: a wrong answer shows much of the right one.
-    static func moves(_ argument: String, in session: Session) -> Result<[Move], TerminalError> {
+    static func moves(_ argument: String, in session: Session) -> Result<[Move], PlainError> {
         guard session.identity.isPractice else {
             return .failure(
-                TerminalError(
+                PlainError(
                     ":wrong is only available in practice. Start with: "
                         + RunCall(lab: session.plan.lab.id, step: session.stepNumber).text))
         }
         let title = argument.trimmingPrefix("\"").split(separator: "\"").first.map(String.init) ?? ""
         if let moves = session.moves(ofWrongAnswer: title) { return .success(moves) }
-        guard !session.wrongAnswers.isEmpty else { return .failure(TerminalError("This step has no wrong answers.")) }
+        guard !session.wrongAnswers.isEmpty else { return .failure(PlainError("This step has no wrong answers.")) }
         let known = session.wrongAnswers.map { "\"\($0)\"" }.joined(separator: ", ")
         return .failure(
-            TerminalError((title.isEmpty ? "" : "There is no wrong answer \"\(title)\". ") + "This step has: \(known).")
+            PlainError((title.isEmpty ? "" : "There is no wrong answer \"\(title)\". ") + "This step has: \(known).")
         )
     }
 }

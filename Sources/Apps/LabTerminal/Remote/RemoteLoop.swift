@@ -70,7 +70,7 @@ struct RemoteLoop {
     /// Runs a script's inputs up to the first that fails. Returns false if one exits the shell.
     private mutating func play(script path: String, depth: Int) throws -> Bool {
         let reader: InputReader
-        do throws(TerminalError) {
+        do throws(PlainError) {
             reader = try LoadCall.reader(of: path, depth: depth)
         } catch {
             try refuse(error.message)

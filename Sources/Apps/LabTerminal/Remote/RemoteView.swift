@@ -17,7 +17,7 @@ struct RemoteView {
 
     private var catalog: RemoteCatalog { RemoteCatalog(shell.cluster) }
 
-    func lines(_ word: String, _ argument: String) -> Result<[String], TerminalError> {
+    func lines(_ word: String, _ argument: String) -> Result<[String], PlainError> {
         do throws(ShellError) {
             switch word {
             case "topology":
@@ -28,10 +28,10 @@ struct RemoteView {
                 // :explain evaluates its argument, which is only safe on a copy.
                 let hints: [String: String] = ["explain": "Add .explain() to the query.", "scene": "Try :topology."]
                 let hint: String = hints[word] ?? "Type :help for a list."
-                return .failure(TerminalError(":\(word) is not available on a real cluster. \(hint)"))
+                return .failure(PlainError(":\(word) is not available on a real cluster. \(hint)"))
             }
         } catch {
-            return .failure(TerminalError(error.text))
+            return .failure(PlainError(error.text))
         }
     }
 
@@ -51,7 +51,7 @@ struct RemoteView {
         return (hasOnlyProblems ? [] : ReplicationText.lines(ReplicationPicture(sets: sets), on: surface)) + problems
     }
 
-    private func help(_ name: String) -> Result<[String], TerminalError> {
+    private func help(_ name: String) -> Result<[String], PlainError> {
         guard name.isEmpty else {
             return ShellHelp.lines(name) { shell.run($0) }.map { HelpLines.broken($0, on: surface) }
         }

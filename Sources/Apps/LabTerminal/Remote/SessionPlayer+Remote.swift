@@ -4,6 +4,7 @@ import LabEngine
 import LabLibrary
 package import LabShell
 import LabViews
+import SystemIO
 
 extension SessionPlayer {
     /// Connects, and runs what is typed or the script.
@@ -31,11 +32,11 @@ extension SessionPlayer {
         return String(cString: typed)
     }
 
-    private static func welcome(_ cluster: any RemoteCluster) throws(TerminalError) -> String {
+    private static func welcome(_ cluster: any RemoteCluster) throws(PlainError) -> String {
         let hello: BSONDocument = cluster.run(["hello": 1], database: "admin", on: nil, timeout: nil)
         guard hello["ok"]?.truthy == true else {
             let reason: String = hello["errmsg"]?.string ?? "no reply"
-            throw TerminalError(TerminalText.cleanLine("Cannot connect to \(cluster.address): \(reason)"))
+            throw PlainError(TerminalText.cleanLine("Cannot connect to \(cluster.address): \(reason)"))
         }
         let build: BSONDocument = cluster.run(["buildInfo": 1], database: "admin", on: nil, timeout: nil)
         let version: String = build["version"]?.string.map { "MongoDB \($0), " } ?? ""

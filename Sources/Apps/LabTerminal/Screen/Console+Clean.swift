@@ -3,7 +3,7 @@ package import SystemIO
 
 /// Output that can contain text from labs or learners, and so control characters.
 extension Console {
-    package static func printClean(_ lines: [String]) throws(OutputError) {
+    package static func printClean(_ lines: [String]) throws(PlainError) {
         try print(lines.map { TerminalText.cleanLine($0) })
     }
 

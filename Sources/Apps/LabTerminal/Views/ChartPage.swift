@@ -12,7 +12,7 @@ struct ChartPage {
     private var charts: SandboxCharts { SandboxCharts(session.state.sandbox) }
 
     /// Without a name, lists the charts of the lab so far; with `table` after the name, shows the values.
-    func lines(_ argument: String) -> Result<[String], TerminalError> {
+    func lines(_ argument: String) -> Result<[String], PlainError> {
         guard !argument.isEmpty else { return .success(listing()) }
         if argument == "all", data(named: argument) == nil { return .success(charts.metrics.map { "  \($0)" }) }
         let isTable = argument.hasSuffix(" table")
@@ -23,18 +23,18 @@ struct ChartPage {
             return .success([heading] + rows + (note.map { surface.sentence(TerminalText.cleanLine($0)) } ?? []))
         }
         guard let data = data(named: name) else {
-            return .failure(TerminalError("There is no chart \"\(name)\". Type :chart for a list."))
+            return .failure(PlainError("There is no chart \"\(name)\". Type :chart for a list."))
         }
         if data.isEmpty || !isTable { return .success(ChartText.lines(data, on: surface, height: 12)) }
         return .success([surface.paint(data.title, .bold)] + ChartText.table(data, on: surface))
     }
 
-    func drawing(_ name: String) -> Result<String, TerminalError> {
+    func drawing(_ name: String) -> Result<String, PlainError> {
         if case .rows? = picture(named: name) {
-            return .failure(TerminalError("\"\(name)\" is a table, which cannot be saved as an image."))
+            return .failure(PlainError("\"\(name)\" is a table, which cannot be saved as an image."))
         }
         guard let data = data(named: name) else {
-            return .failure(TerminalError("There is no chart \"\(name)\". Type :chart for a list."))
+            return .failure(PlainError("There is no chart \"\(name)\". Type :chart for a list."))
         }
         return .success(ChartSVG.document(data))
     }

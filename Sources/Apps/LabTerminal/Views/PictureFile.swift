@@ -10,12 +10,12 @@ struct PictureFile {
 
     static let views = ["scene", "topology", "replication", "timeline", "explain", "chart"]
 
-    func lines(_ argument: String) -> Result<[String], TerminalError> {
+    func lines(_ argument: String) -> Result<[String], PlainError> {
         let words = argument.split(separator: " ", maxSplits: 2).map(String.init)
-        guard let path = words.first else { return .failure(TerminalError("Usage: :svg FILE [VIEW]. \(Self.known)")) }
+        guard let path = words.first else { return .failure(PlainError("Usage: :svg FILE [VIEW]. \(Self.known)")) }
         guard path.hasSuffix(".svg") else {
             let corrected = (["\(path).svg"] + words.dropFirst()).joined(separator: " ")
-            return .failure(TerminalError("\"\(path)\" does not end in .svg. Try :svg \(corrected)."))
+            return .failure(PlainError("\"\(path)\" does not end in .svg. Try :svg \(corrected)."))
         }
         let view = words.count > 1 ? words[1] : "scene"
         return drawing(view, words.count > 2 ? words[2] : "").flatMap { write($0, to: path) }
@@ -23,7 +23,7 @@ struct PictureFile {
 
     private static var known: String { "Available views: \(views.joined(separator: ", "))." }
 
-    private func drawing(_ view: String, _ argument: String) -> Result<String, TerminalError> {
+    private func drawing(_ view: String, _ argument: String) -> Result<String, PlainError> {
         switch view {
         case "scene": ScenePage(session: session, surface: surface).drawing(argument)
         case "topology": ScenePage(session: session, surface: surface).drawing(ofAll: "shards")
@@ -31,15 +31,15 @@ struct PictureFile {
         case "timeline": TimelinePage(session: session, surface: surface).drawing(argument)
         case "explain": ExplainPage(session: session, surface: surface).drawing(argument)
         case "chart": ChartPage(session: session, surface: surface).drawing(argument)
-        default: .failure(TerminalError("Unknown view \"\(view)\". \(Self.known)"))
+        default: .failure(PlainError("Unknown view \"\(view)\". \(Self.known)"))
         }
     }
 
-    private func write(_ drawing: String, to path: String) -> Result<[String], TerminalError> {
+    private func write(_ drawing: String, to path: String) -> Result<[String], PlainError> {
         do {
             try OutputFile.write(drawing, to: path)
         } catch {
-            return .failure(TerminalError("Cannot write \(path). Check that the folder exists and is writable."))
+            return .failure(PlainError("Cannot write \(path). Check that the folder exists and is writable."))
         }
         return .success(["Wrote \(TerminalText.cleanLine(path))."])
     }

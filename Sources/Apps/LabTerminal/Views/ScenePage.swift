@@ -10,7 +10,7 @@ struct ScenePage {
     let session: Session
     let surface: Surface
 
-    func lines(_ name: String) -> Result<[String], TerminalError> {
+    func lines(_ name: String) -> Result<[String], PlainError> {
         stage(name).map { stage in
             let scene = stage.scene
             let goals = stage.goals.compactMap { goal in
@@ -29,18 +29,18 @@ struct ScenePage {
         }
     }
 
-    func drawing(_ name: String) -> Result<String, TerminalError> { stage(name).map { $0.rendered().file } }
+    func drawing(_ name: String) -> Result<String, PlainError> { stage(name).map { $0.rendered().file } }
 
     /// A scene without the step's parts and quantities.
-    func drawing(ofAll name: String) -> Result<String, TerminalError> {
+    func drawing(ofAll name: String) -> Result<String, PlainError> {
         stage(name).map { RenderedScene(type(of: $0.scene).init(session.state.sandbox, focus: .everything)).file }
     }
 
     /// An empty name stands for the step's own scene.
-    private func stage(_ name: String) -> Result<Stage, TerminalError> {
+    private func stage(_ name: String) -> Result<Stage, PlainError> {
         guard name.isEmpty || SceneRegistry.scene(named: name) != nil else {
             let known = SceneRegistry.all.map { $0.kind }.sorted().joined(separator: ", ")
-            return .failure(TerminalError("Unknown scene \"\(name)\". Available scenes: \(known)."))
+            return .failure(PlainError("Unknown scene \"\(name)\". Available scenes: \(known)."))
         }
         let quantities = session.quantities(in: session.state.sandbox)
         return .success(Stage(session, quantities: quantities, kind: name.isEmpty ? nil : name))

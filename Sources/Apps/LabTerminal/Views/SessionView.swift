@@ -4,7 +4,7 @@ package import LabLibrary
 package import LabViews
 import SimKernel
 import Storage
-import SystemIO
+package import SystemIO
 
 /// Answers words that only show something; they are not inputs and change nothing.
 package struct SessionView {
@@ -18,7 +18,7 @@ package struct SessionView {
         self.surface = surface
     }
 
-    package func lines(_ word: String, _ argument: String) -> Result<[String], TerminalError> {
+    package func lines(_ word: String, _ argument: String) -> Result<[String], PlainError> {
         switch word {
         case "text": more(argument)
         case "status": .success(StatusPage(session: session, surface: surface).lines())
@@ -31,7 +31,7 @@ package struct SessionView {
         case "svg": PictureFile(session: session, surface: surface).lines(argument)
         case "submit": .success(submitting)
         case "help": help(argument)
-        default: .failure(TerminalError("Unknown command \":\(word)\". Type :help for a list."))
+        default: .failure(PlainError("Unknown command \":\(word)\". Type :help for a list."))
         }
     }
 
@@ -44,7 +44,7 @@ package struct SessionView {
     }
 
     /// A term of the lab, a name of the shell, or both; else a term of another lab.
-    private func help(_ name: String) -> Result<[String], TerminalError> {
+    private func help(_ name: String) -> Result<[String], PlainError> {
         let terms = TermHelp(session: session, library: library, surface: surface)
         guard !name.isEmpty else { return .success(SessionHelp(session: session, surface: surface).lines()) }
         let own = terms.own(name)
@@ -55,25 +55,25 @@ package struct SessionView {
             if let found = own ?? terms.any(name) { return .success(found) }
             let all = TermHelp.terms(of: session)
             let known = all.isEmpty ? "" : " Terms in this lab: \(all.joined(separator: ", "))."
-            return .failure(TerminalError(problem.message + known))
+            return .failure(PlainError(problem.message + known))
         }
     }
 
     /// The source of the step's helpers, which its page may fold away.
-    private var given: Result<[String], TerminalError> {
+    private var given: Result<[String], PlainError> {
         let sources = session.step.nodes.compactMap { if case .given(let source, _) = $0 { source } else { nil } }
-        guard !sources.isEmpty else { return .failure(TerminalError("This step defines no helpers.")) }
+        guard !sources.isEmpty else { return .failure(PlainError("This step defines no helpers.")) }
         return .success(sources.flatMap { ProseView(surface: surface).code($0, language: "mongosh") })
     }
 
     /// An earlier step by its number, the introduction, or a text that a step names.
-    private func more(_ argument: String) -> Result<[String], TerminalError> {
+    private func more(_ argument: String) -> Result<[String], PlainError> {
         if argument == "intro" { return .success(IntroPage(session: session, surface: surface).lines()) }
         if argument == "given" { return given }
         if let number = Int(argument), let step = session.plan.steps.first(where: { $0.number == number }) {
             guard number <= session.stepNumber else {
                 return .failure(
-                    TerminalError("You have not reached step \(number) yet. This is step \(session.stepNumber)."))
+                    PlainError("You have not reached step \(number) yet. This is step \(session.stepNumber)."))
             }
             return .success(ReachedStep(session: session, step: step, surface: surface).lines())
         }
@@ -86,7 +86,7 @@ package struct SessionView {
         }
         let known = enhancements.map(\.id).joined(separator: ", ")
         return .failure(
-            TerminalError(
+            PlainError(
                 "There is no text \"\(argument)\". Type :text, :text intro, :text N for step N"
                     + (known.isEmpty ? "." : ", or :text followed by one of: \(known).")))
     }

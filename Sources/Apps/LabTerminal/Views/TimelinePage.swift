@@ -12,15 +12,15 @@ struct TimelinePage {
     let session: Session
     let surface: Surface
 
-    func lines(_ argument: String) -> Result<[String], TerminalError> {
+    func lines(_ argument: String) -> Result<[String], PlainError> {
         picture(argument).map { TimelineText.lines($0, on: surface) }
     }
 
-    func drawing(_ argument: String) -> Result<String, TerminalError> {
+    func drawing(_ argument: String) -> Result<String, PlainError> {
         picture(argument).map { TimelineSVG.document($0) }
     }
 
-    private func picture(_ argument: String) -> Result<TimelinePicture, TerminalError> {
+    private func picture(_ argument: String) -> Result<TimelinePicture, PlainError> {
         var last: Double?
         var namespace: String?
         for word in argument.split(separator: " ").map(String.init) {
@@ -30,7 +30,7 @@ struct TimelinePage {
                 namespace = word
             } else {
                 return .failure(
-                    TerminalError(
+                    PlainError(
                         "Unknown argument \"\(word)\". "
                             + "Usage: :timeline [SPAN] [DATABASE.COLLECTION], such as :timeline 10m."))
             }

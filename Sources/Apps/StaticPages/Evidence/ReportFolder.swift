@@ -15,18 +15,18 @@ package struct ReportFolder {
     private static let maxNameLength = 60
 
     /// Checks that a report may be written there; writes nothing yet.
-    package init(_ path: String) throws(EvidenceError) {
+    package init(_ path: String) throws {
         self.path = path
         guard let facts = FileFacts(path) else { return }
-        guard facts.kind == .folder else { throw EvidenceError("\(path) is not a folder. Choose a folder with -o.") }
+        guard facts.kind == .folder else { throw PlainError("\(path) is not a folder. Choose a folder with -o.") }
         if let existing = Self.names.first(where: { FileFacts("\(path)/\($0)") != nil }), !holdsReport {
-            throw EvidenceError(
+            throw PlainError(
                 "\(path)/\(existing) was not written by shardlab report. Choose another folder with -o.")
         }
     }
 
     /// A folder such as `ada-scale-out-overview-report` after `prefix`; numbered if another learner's report has that name.
-    package init(for evidence: WorkEvidence, prefix: String = "") throws(EvidenceError) {
+    package init(for evidence: WorkEvidence, prefix: String = "") throws {
         let name = OutputFile.name(of: [evidence.report.learner, evidence.session.plan.lab.id])
         let stem = "\(prefix)\(name.prefix(Self.maxNameLength))-report"
         let own = Owner(learner: evidence.session.journal.header.learner, lab: evidence.session.plan.lab.id)
@@ -63,24 +63,24 @@ package struct ReportFolder {
         return String(decoding: head, as: UTF8.self).contains(ReportPage.mark)
     }
 
-    package func write(_ evidence: WorkEvidence) throws(EvidenceError) -> WrittenReport {
+    package func write(_ evidence: WorkEvidence) throws -> WrittenReport {
         let json: String
         do {
             json = try evidence.series.json()
         } catch {
-            throw EvidenceError("Cannot encode the series as JSON: \(error).", kind: .bug)
+            throw PlainError("Cannot encode the series as JSON: \(error).", kind: .bug)
         }
         do {
             try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
         } catch {
-            throw EvidenceError("Cannot create the folder \(path). Choose another folder with -o.")
+            throw PlainError("Cannot create the folder \(path). Choose another folder with -o.")
         }
         for (name, text) in zip(Self.names, [evidence.page, evidence.series.csv, json]) {
             do {
                 try OutputFile.write(text, to: "\(path)/\(name)")
             } catch {
                 let reason = String(cString: strerror(error.code.rawValue))
-                throw EvidenceError("Cannot write \(path)/\(name): \(reason). Choose another folder with -o.")
+                throw PlainError("Cannot write \(path)/\(name): \(reason). Choose another folder with -o.")
             }
         }
         return WrittenReport(evidence, folder: path, files: Self.names)

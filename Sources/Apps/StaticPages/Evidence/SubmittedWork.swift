@@ -2,6 +2,7 @@ import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
+import SystemIO
 
 /// The work in a submission, replayed for its page, and the verdict of `verify`.
 struct SubmittedWork {
@@ -16,18 +17,18 @@ struct SubmittedWork {
 
     init(
         file: String, _ editions: GradingEditions, _ grader: Grader, beforeUntrustedReplay: () -> Void
-    ) throws(EvidenceError) {
+    ) throws {
         guard let bytes = SubmittedFileReader.contents(of: file) else {
-            throw EvidenceError("Cannot read \(file). Specify a file that shardlab submit wrote.")
+            throw PlainError("Cannot read \(file). Specify a file that shardlab submit wrote.")
         }
         do {
             submission = try Submission(bytes: bytes)
         } catch {
-            throw EvidenceError("\(file): \(error.description)")
+            throw PlainError("\(file): \(error.description)")
         }
         let graded = grader.grade([SubmittedFile(name: file, path: file)]).first
         guard let verified = graded, verified.verification.lab != nil else {
-            throw EvidenceError("\(file): \(graded?.verification.reason ?? "The replay failed.")")
+            throw PlainError("\(file): \(graded?.verification.reason ?? "The replay failed.")")
         }
         self.verified = verified
         let known = editions.editions(submission.header)
@@ -35,7 +36,7 @@ struct SubmittedWork {
         // Work that is refused is shown as it was played.
         let played: LabEdition? = submission.edition?.edition(withFilesOf: known.map(\.edition))
         guard let shown = accepted?.edition ?? played ?? known.first?.edition else {
-            throw EvidenceError("\(file): \(verified.verification.reason ?? "Its lab is unknown.")")
+            throw PlainError("\(file): \(verified.verification.reason ?? "Its lab is unknown.")")
         }
         if accepted == nil { beforeUntrustedReplay() }
         (session, evidence, stoppedAt) = try Self.replayed(submission, shown, file)
@@ -45,7 +46,7 @@ struct SubmittedWork {
     /// Replays all inputs, or those before the first that leads to another result.
     private static func replayed(
         _ submission: Submission, _ edition: LabEdition, _ file: String
-    ) throws(EvidenceError) -> (Session, EvidenceCollector, Int?) {
+    ) throws -> (Session, EvidenceCollector, Int?) {
         var count = submission.lines.count
         while true {
             var evidence = EvidenceCollector()
@@ -57,7 +58,7 @@ struct SubmittedWork {
                 return (session, evidence, count < submission.lines.count ? count + 1 : nil)
             } catch {
                 guard let valid = error.validLines, valid < count else {
-                    throw EvidenceError("\(file): \(error.description)")
+                    throw PlainError("\(file): \(error.description)")
                 }
                 count = valid
             }

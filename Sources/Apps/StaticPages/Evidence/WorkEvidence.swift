@@ -29,16 +29,10 @@ package struct WorkEvidence {
     }
 
     /// The learner's best attempt that counts, or else the best one of practice.
-    package init(lab: String, of work: LearnerWork, editions: GradingEditions) throws(EvidenceError) {
+    package init(lab: String, of work: LearnerWork, editions: GradingEditions) throws {
         var evidence = EvidenceCollector()
-        let attempts: RankedAttempts
-        let prepared: PreparedSubmission
-        do {
-            attempts = try work.attempts(on: lab, orPractice: true)
-            prepared = try PreparedSubmission(attempts, of: work, for: .storeOwner) { evidence.observe($0, $1) }
-        } catch {
-            throw EvidenceError(error)
-        }
+        let attempts = try work.attempts(on: lab, orPractice: true)
+        let prepared = try PreparedSubmission(attempts, of: work, for: .storeOwner) { evidence.observe($0, $1) }
         let played = LabEdition(lab: prepared.session.plan.lab, enhancements: [])
         // Work without a name is usually submitted under one, which changes the file.
         let digest = work.learner == SessionIdentity.unnamed ? nil : try? Submission(text: prepared.text).seal.digest
@@ -58,7 +52,7 @@ package struct WorkEvidence {
     /// run: `beforeUntrustedReplay` is called before that, and can limit the process.
     package init(
         file: String, editions: GradingEditions, grader: Grader, beforeUntrustedReplay: () -> Void
-    ) throws(EvidenceError) {
+    ) throws {
         let work = try SubmittedWork(file: file, editions, grader, beforeUntrustedReplay: beforeUntrustedReplay)
         let submission = work.submission
         self.init(

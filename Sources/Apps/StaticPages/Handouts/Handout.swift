@@ -23,7 +23,7 @@ package struct Handout {
     /// Plays the labs; there must be exactly one if there is no course.
     package init(
         course: HandoutCourse? = nil, labs: [HandoutLab], showsAnswers: Bool, learner: String? = nil
-    ) throws(HandoutError) {
+    ) throws {
         var played: [PlayedLab] = []
         for lab in labs { played.append(try PlayedLab(lab, showsAnswers: showsAnswers)) }
         var known: Set<String> = []
@@ -36,9 +36,9 @@ package struct Handout {
     /// Steps without a scene, because it would show how an earlier step is solved.
     package var omittedScenes: Int { labs.flatMap(\.steps).count { $0.start.scene == nil } }
 
-    package func pages() throws(HandoutError) -> [Page] { try pages(maxImageBytes: EmbeddedImages.maxBytes) }
+    package func pages() throws -> [Page] { try pages(maxImageBytes: EmbeddedImages.maxBytes) }
 
-    func pages(maxImageBytes: Int) throws(HandoutError) -> [Page] {
+    func pages(maxImageBytes: Int) throws -> [Page] {
         let site = Addresses(self, isOnePage: false, maxImageBytes: maxImageBytes)
         let separate = site.parts.map { PageFrame(site).page(of: $0, markup(of: $0, site)) }
         try site.images.checkLimit()

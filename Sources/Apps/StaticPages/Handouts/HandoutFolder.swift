@@ -6,7 +6,7 @@ package struct HandoutFolder {
     private let path: String
 
     /// Checks that an export may be written there; writes nothing yet.
-    package init(_ path: String) throws(HandoutError) {
+    package init(_ path: String) throws {
         self.path = path
         guard FileFacts(path, isLink: true) != nil else { return }
         guard FileFacts(path)?.kind == .folder else { throw Self.refusal("\(path) is not a folder") }
@@ -17,7 +17,7 @@ package struct HandoutFolder {
     }
 
     /// No page changes until all of them have been written to a temporary folder.
-    package func write(_ pages: [Handout.Page]) throws(HandoutError) {
+    package func write(_ pages: [Handout.Page]) throws {
         if let taken = pages.first(where: { FileFacts(file($0.name), isLink: true) != nil && !isExported($0.name) }) {
             throw Self.refusal("\(file(taken.name)) was not written by shardlab export")
         }
@@ -43,7 +43,7 @@ package struct HandoutFolder {
     }
 
     /// A page that is left over could contain answers, so failing to remove it is an error.
-    private func removePages(except current: Set<String>) throws(HandoutError) {
+    private func removePages(except current: Set<String>) throws {
         for name in try names() where !current.contains(name) && isExported(name) && unlink(file(name)) != 0 {
             throw Self.failure("remove the outdated page \(file(name))", errno)
         }
@@ -51,7 +51,7 @@ package struct HandoutFolder {
 
     private func file(_ name: String) -> String { path.hasSuffix("/") ? path + name : "\(path)/\(name)" }
 
-    private func names() throws(HandoutError) -> [String] {
+    private func names() throws -> [String] {
         guard let names = try? FileManager.default.contentsOfDirectory(atPath: path) else {
             throw Self.refusal("Cannot read the folder \(path)")
         }
@@ -79,11 +79,11 @@ package struct HandoutFolder {
         return missing
     }
 
-    private static func failure(_ action: String, _ code: Int32) -> HandoutError {
+    private static func failure(_ action: String, _ code: Int32) -> PlainError {
         refusal("Cannot \(action): \(String(cString: strerror(code)))")
     }
 
-    private static func refusal(_ cause: String) -> HandoutError {
-        HandoutError("\(cause). Choose another folder with -o.")
+    private static func refusal(_ cause: String) -> PlainError {
+        PlainError("\(cause). Choose another folder with -o.")
     }
 }

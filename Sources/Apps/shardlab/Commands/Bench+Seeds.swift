@@ -4,6 +4,7 @@ import CloudPlatform
 import LabLibrary
 import ShardCluster
 import Swarms
+import SystemIO
 
 struct SwarmCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -93,6 +94,6 @@ private func choices<Name: RawRepresentable<String>>(_ text: String?, among all:
     try (text ?? "").split(separator: ",").map { word in
         if let name = Name(rawValue: String(word)) { return name }
         let known = all.map(\.rawValue).joined(separator: ", ")
-        throw Problem("\"\(word)\" is not a valid value for \(option). Valid values: \(known).")
+        throw PlainError("\"\(word)\" is not a valid value for \(option). Valid values: \(known).")
     }
 }

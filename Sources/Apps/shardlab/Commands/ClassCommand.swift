@@ -37,7 +37,7 @@ struct ClassCommand: ParsableCommand {
         for remark in source.remarks { Console.printCleanError(remark) }
         if json { return try Console.printJSON(report) }
         guard !report.work.isEmpty || batch.refused.isEmpty && report.notStarted?.isEmpty == false else {
-            throw Problem(
+            throw PlainError(
                 "No accepted submissions found in \(work.paths). Run shardlab verify for details.")
         }
         let surface = TerminalFacts.now().tableSurface(isPlain: plain)

@@ -62,11 +62,11 @@ struct Export: ParsableCommand {
         // Only a name without a topic can be a misspelt course.
         let exported =
             try name.contains("/") || name.hasSuffix(".md") ? library.course(named: name) : library.course(played: name)
-        if exported != nil, !course.isEmpty { throw Problem("--course can only be used with a single lab.") }
+        if exported != nil, !course.isEmpty { throw PlainError("--course can only be used with a single lab.") }
         let context = try exported ?? library.course(played: course)
         if let mode, let context, !context.modes.contains(mode) {
             let offered = context.modes.map(\.rawValue).joined(separator: ", ")
-            throw Problem("The course \(context.id) has no \(mode.rawValue) mode. Choose one of: \(offered).")
+            throw PlainError("The course \(context.id) has no \(mode.rawValue) mode. Choose one of: \(offered).")
         }
         let store = learner == nil ? nil : try data.storeToRead()
         let chosen = try (exported?.labs.map(\.lab.name) ?? [name]).map { name in

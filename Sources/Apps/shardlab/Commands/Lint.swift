@@ -77,7 +77,7 @@ struct Lint: ParsableCommand {
             let data = try FileHandle.standardInput.read(upToCount: LabSource.maximumBytes + 1) ?? Data()
             return data.count > LabSource.maximumBytes ? nil : Array(data)
         } catch {
-            throw Problem("Cannot read standard input. Pipe the text of a lab into the command.")
+            throw PlainError("Cannot read standard input. Pipe the text of a lab into the command.")
         }
     }
 }

@@ -50,7 +50,7 @@ struct ProgressCommand: ParsableCommand {
         }
         let surface = TerminalFacts.now().tableSurface(isPlain: plain)
         let text = ProgressText(
-            attempts: report.attempts, courses: try report.courses(), notStarted: waiting, now: PersistedSession.now(),
+            attempts: report.attempts, courses: try report.courses(), notStarted: waiting, now: WallTime.now(),
             surface: surface)
         try Console.print(courses ? text.byCourse : text.byAttempt)
     }

@@ -52,7 +52,7 @@ struct Report: ParsableCommand {
 
     private func submitted() throws -> WorkEvidence {
         guard learner.name == nil, course.isEmpty else {
-            throw Problem("--learner and --course cannot be used with a submission file.")
+            throw PlainError("--learner and --course cannot be used with a submission file.")
         }
         let library = try LabSearchPath(labs: labs, dataPath: data.path)
         return try WorkEvidence(

@@ -2,6 +2,7 @@ import ArgumentParser
 import LabFormat
 import LabLibrary
 import LabTerminal
+import SystemIO
 
 /// Plays a lab, step by step.
 struct Run: ParsableCommand {
@@ -87,16 +88,16 @@ struct Run: ParsableCommand {
 
     /// Not part of `validate`, because the mode can come from the course.
     private func checkCombination(in mode: Mode, isStored: Bool) throws {
-        if mode == .demo, again { throw Problem("--again cannot be used with --mode demo, which saves nothing.") }
-        if step != nil, again { throw Problem("--again cannot be used with --step, which saves nothing.") }
+        if mode == .demo, again { throw PlainError("--again cannot be used with --mode demo, which saves nothing.") }
+        if step != nil, again { throw PlainError("--again cannot be used with --step, which saves nothing.") }
         if attempt != nil, again || !isStored {
-            throw Problem("--attempt cannot be used with --again, --step or --mode demo.")
+            throw PlainError("--attempt cannot be used with --again, --step or --mode demo.")
         }
         if mode == .demo, script != nil {
-            throw Problem("--script cannot be used with --mode demo, which takes no input.")
+            throw PlainError("--script cannot be used with --mode demo, which takes no input.")
         }
         if mode == .demo, driverPort.number != nil {
-            throw Problem("--driver-port cannot be used with --mode demo, which takes no input.")
+            throw PlainError("--driver-port cannot be used with --mode demo, which takes no input.")
         }
     }
 }

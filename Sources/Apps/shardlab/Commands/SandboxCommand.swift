@@ -56,7 +56,7 @@ struct SandboxCommand: ParsableCommand {
         stop.wait()
     }
 
-    private func servePage(of owner: SandboxOwner, _ listener: WireListener) throws(Problem) {
+    private func servePage(of owner: SandboxOwner, _ listener: WireListener) throws {
         let site = LiveSite(connectionString: listener.connectionString) { owner.snapshot() }
         let server = SiteServer(router: site.router(), address: ServerAddress.loopback)
         do throws(SiteServer.Failure) {
@@ -64,16 +64,17 @@ struct SandboxCommand: ParsableCommand {
                 try? Console.print(greeting(listener, page: "http://\(ServerAddress.loopback):\(port)/"))
             }
         } catch {
-            throw Problem(error.description(portOption: "--web-port"))
+            throw PlainError(error.description(portOption: "--web-port"))
         }
     }
 
-    private func listen(_ owner: SandboxOwner) throws(Problem) -> WireListener {
+    private func listen(_ owner: SandboxOwner) throws -> WireListener {
         _ = SiteServer.raiseFileLimit()
         do throws(ListenError) {
             return try owner.listen(host: access.address, port: port)
         } catch {
-            throw Problem(error.message + (error.isPortInUse ? " Choose another --port, or 0 for any free port." : ""))
+            throw PlainError(
+                error.message + (error.isPortInUse ? " Choose another --port, or 0 for any free port." : ""))
         }
     }
 

@@ -18,7 +18,7 @@ struct Schema: ParsableCommand {
         guard let kind else { return try Console.printJSON(LabSchema.all) }
         guard let schema = LabSchema.schema(of: kind) else {
             let near = nearest(kind, in: LabSchema.names).map { "Did you mean \($0)? " } ?? ""
-            throw Problem(
+            throw PlainError(
                 "Unknown kind \"\(kind)\". \(near)Available kinds: \(LabSchema.names.joined(separator: ", ")).")
         }
         try Console.printJSON(schema)

@@ -80,7 +80,7 @@ struct Serve: ParsableCommand {
         let address = ServerAddress(
             host: host, names: names.compactMap(HostName.init), publicURL: publicURL.flatMap(SiteURL.init))
         if address.access != .owner {
-            _ = try ClassStore(store).setUp(clock: PersistedSession.now())
+            _ = try ClassStore(store).setUp(clock: WallTime.now())
         }
         let drivers: DriverPort? = try driverPort.listen()
         defer { drivers?.close() }

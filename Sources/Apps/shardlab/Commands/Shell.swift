@@ -63,7 +63,7 @@ struct ShellCommand: ParsableCommand {
                 password: ProcessInfo.processInfo.environment[EnvironmentVariable.mongoDBPassword.rawValue],
                 readPassword: SessionPlayer.readPassword)
         } catch {
-            throw Problem(error.message)
+            throw PlainError(error.message)
         }
         defer { cluster.close() }
         let player = SessionPlayer(library: try labs.searchPath(), script: script, isJSON: json, isPlain: plain)

@@ -61,7 +61,7 @@ struct Submit: ParsableCommand {
         let name = try learner.choice.submitter(in: store)
         let work = try LearnerWork(
             of: name, store: store, library: labs.searchPath(data).withUploads(in: store), course: course, mode: mode,
-            unnamed: claim ? .claim(clock: PersistedSession.now()) : .ifAlone)
+            unnamed: claim ? .claim(clock: WallTime.now()) : .ifAlone)
         let target = SubmissionTarget(output: output, isForCourse: lab == nil)
         for lab in try lab.map({ [$0] }) ?? work.courseLabs() {
             let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .storeOwner)
@@ -75,7 +75,7 @@ struct Submit: ParsableCommand {
     /// Continues after a submission that cannot be written.
     private func submitAll(in store: ProgressStore) throws {
         let target = SubmissionTarget(output: output, isForCourse: true)
-        if case .file(let path) = target { throw Problem("\(path) is a file. With --all, pass a folder to -o.") }
+        if case .file(let path) = target { throw PlainError("\(path) is a file. With --all, pass a folder to -o.") }
         let everyone = try EveryonesWork.find(
             in: store, library: labs.searchPath(data), lab: lab, course: course, mode: mode)
         guard !everyone.isEmpty else {
@@ -83,12 +83,12 @@ struct Submit: ParsableCommand {
             let location: StoreLocation = try data.location()
             var advice = "Use --data-dir to choose another folder."
             if case .postgres = location { advice = "Use --store to choose another database." }
-            throw Problem("There is no graded work\(choice) in \(location). \(advice)")
+            throw PlainError("There is no graded work\(choice) in \(location). \(advice)")
         }
         var (count, failures) = (0, 0)
         for (work, labs) in everyone {
             for lab in labs {
-                do throws(GradingError) {
+                do {
                     let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .storeOwner)
                     let written = try target.write(submission, force: force)
                     count += 1
@@ -96,12 +96,12 @@ struct Submit: ParsableCommand {
                     try? print(written, of: submission)
                 } catch {
                     failures += 1
-                    Console.printCleanError("\(work.learner), \(lab): \(error.message)")
+                    Console.printCleanError("\(work.learner), \(lab): \(error)")
                 }
             }
         }
         guard failures == 0 else {
-            throw Problem("\(failures) of \(counted(count + failures, "submission")) could not be written.")
+            throw PlainError("\(failures) of \(counted(count + failures, "submission")) could not be written.")
         }
         try Console.print("Wrote \(counted(count, "submission")) for \(counted(everyone.count, "learner")).")
     }

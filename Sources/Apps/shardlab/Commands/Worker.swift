@@ -30,9 +30,6 @@ struct Worker: ParsableCommand {
         } catch let error as any UserError {
             ServerLog.error("A worker cannot start. \(error.message)")
             throw ExitStatus.usageError
-        } catch let error as ProgressError {
-            ServerLog.error("A worker cannot start. \(error)")
-            throw ExitStatus.usageError
         }
     }
 
@@ -43,11 +40,13 @@ struct Worker: ParsableCommand {
         }
         switch role {
         case .classes, .singleUser:
-            guard let store, let memoryBytes else { throw Problem("--store and --memory-bytes are required.") }
+            guard let store, let memoryBytes else { throw PlainError("--store and --memory-bytes are required.") }
             let labs = LabProvider(library, store: store)
             SiteWorker(labs: labs, addsLearners: role == .singleUser, memory: MemoryBudget(bytes: memoryBytes)).run()
         case .replay:
-            let all = try store.map { try ClassStore($0).library(library, withPacksOf: classID) } ?? library
+            let all =
+                try store.map { try ClassStore($0).library(library, withPacksOf: classID.map(ClassID.init(number:))) }
+                ?? library
             try ReplayWorker.run(editions: GradingEditions(folder: onlyLabs, library: all))
         case .packCheck:
             try PackCheckWorker.run(library: library)

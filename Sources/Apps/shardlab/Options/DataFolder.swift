@@ -27,7 +27,7 @@ struct DataFolder: ParsableArguments, DataOptions {
     fileprivate static func check(_ options: some DataOptions) throws {
         if options.path == "" { throw ValidationError("--data-dir must not be empty.") }
         try checkIsFolder(options.path)
-        do throws(LibraryError) {
+        do throws(PlainError) {
             if let database = options.database { try StoreArgument.check(database, option: "--store") }
         } catch {
             throw ValidationError(error.message)

@@ -1,5 +1,6 @@
 import ArgumentParser
 import LabDrivers
+import SystemIO
 import WireServer
 
 /// The option `--driver-port`.
@@ -18,12 +19,12 @@ struct DriverPortOption: ParsableArguments {
     }
 
     /// Nil without the option.
-    func listen() throws(Problem) -> DriverPort? {
+    func listen() throws -> DriverPort? {
         guard let number else { return nil }
         do throws(ListenError) {
             return try DriverPort(port: number)
         } catch {
-            throw Problem(error.message + (error.isPortInUse ? " Choose another --driver-port." : ""))
+            throw PlainError(error.message + (error.isPortInUse ? " Choose another --driver-port." : ""))
         }
     }
 }

@@ -41,17 +41,17 @@ struct OperationOptions: ParsableArguments {
 
     func drainSeconds(store: ProgressStore) -> Int { drain ?? (store.folder == nil ? Self.defaultDrainSeconds : 0) }
 
-    func startLog() throws(Problem) {
+    func startLog() throws {
         LogSettings(
             level: try Self.choice(level, or: .logLevel),
             format: try Self.choice(format, or: .logFormat)
         ).apply()
     }
 
-    func metricsToken() throws(Problem) -> MetricsToken? {
+    func metricsToken() throws -> MetricsToken? {
         guard let text = EnvironmentVariable.metricsToken.value else { return nil }
         guard let token = MetricsToken(text) else {
-            throw Problem(
+            throw PlainError(
                 "\(MetricsToken.variable) must be at least \(MetricsToken.minLength) ASCII characters without spaces. "
                     + "Create one with: openssl rand -hex 16")
         }
@@ -60,10 +60,10 @@ struct OperationOptions: ParsableArguments {
 
     private static func choice<Choice: ExpressibleByArgument>(
         _ option: Choice?, or variable: EnvironmentVariable
-    ) throws(Problem) -> Choice? {
+    ) throws -> Choice? {
         guard option == nil, let text = variable.value else { return option }
         guard let choice = Choice(argument: text) else {
-            throw Problem("\(variable) must be one of \(Choice.allValueStrings.joined(separator: ", ")).")
+            throw PlainError("\(variable) must be one of \(Choice.allValueStrings.joined(separator: ", ")).")
         }
         return choice
     }

@@ -17,13 +17,13 @@ struct PortOption: ParsableArguments {
     }
 
     /// Runs a server until the process is told to stop. `greeting` gets the port, and is printed once it is listening.
-    func run(_ server: SiteServer, greeting: @escaping @Sendable (Int) -> [String]) throws(Problem) {
+    func run(_ server: SiteServer, greeting: @escaping @Sendable (Int) -> [String]) throws {
         do throws(SiteServer.Failure) {
             try server.run(port: port ?? Self.defaultPort, orAnyFree: port == nil) { port in
                 for line in greeting(port) { try? Console.print(line) }
             }
         } catch {
-            throw Problem(error.description)
+            throw PlainError(error.description)
         }
     }
 }

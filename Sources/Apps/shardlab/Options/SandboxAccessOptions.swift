@@ -44,12 +44,12 @@ struct SandboxAccessOptions: ParsableArguments {
     }
 
     /// The first user can be created without a login.
-    func createUser(in sandbox: inout Sandbox) throws(Problem) {
+    func createUser(in sandbox: inout Sandbox) throws {
         guard let user else { return }
         let reply: BSONDocument = sandbox.run(
             ["createUser": .string(user), "pwd": .string(secret), "roles": ["root"]], database: "admin")
         guard reply["ok"]?.truthy == true else {
-            throw Problem("Cannot create the user: \(reply["errmsg"]?.string ?? "unknown error")")
+            throw PlainError("Cannot create the user: \(reply["errmsg"]?.string ?? "unknown error")")
         }
     }
 }

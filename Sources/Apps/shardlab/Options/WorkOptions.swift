@@ -104,7 +104,7 @@ struct WorkOptions: ParsableArguments {
         guard !files.isEmpty, let url = try namedDatabase() else { return command }
         let store = StoreLocation.postgres(url)
         // An unusable database is reported once, and not by every worker.
-        guard try store.hasStore() else { throw Problem(store.missingStoreMessage) }
+        guard try store.hasStore() else { throw PlainError(store.missingStoreMessage) }
         return command.includingPacks(of: nil, in: store)
     }
 }

@@ -15,18 +15,18 @@ package struct ColumnChoice: Sendable, Hashable {
 
 /// The instructor's permission to replace a grade in the platform. It lapses if a later export has another grade there.
 package struct ReplacedGrade: Sendable, Hashable {
-    package let person: Int64
+    package let person: PersonID
     package let lab: String
     package let oldGrade: String
 
-    package init(person: Int64, lab: String, oldGrade: String) {
+    package init(person: PersonID, lab: String, oldGrade: String) {
         (self.person, self.lab, self.oldGrade) = (person, lab, oldGrade)
     }
 }
 
 extension ClassStore {
     /// By lab.
-    package func columnChoices(of classID: Int64) throws(ProgressError) -> [String: ColumnChoice] {
+    package func columnChoices(of classID: ClassID) throws(ProgressError) -> [String: ColumnChoice] {
         try progress.read { db in
             var choices: [String: ColumnChoice] = [:]
             for row in try Row.fetchAll(db, sql: "SELECT * FROM grade_column WHERE class = ?", arguments: [classID]) {
@@ -38,7 +38,7 @@ extension ClassStore {
     }
 
     /// Leaves the choices for other labs as they are. Permissions to replace grades were given for the old columns.
-    package func setColumnChoices(_ choices: [String: ColumnChoice], of classID: Int64) throws(ProgressError) {
+    package func setColumnChoices(_ choices: [String: ColumnChoice], of classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             for (lab, choice) in choices {
                 for table in ["grade_column", "replaced_grade"] {
@@ -51,7 +51,7 @@ extension ClassStore {
         }
     }
 
-    package func replacedGrades(in classID: Int64) throws(ProgressError) -> Set<ReplacedGrade> {
+    package func replacedGrades(in classID: ClassID) throws(ProgressError) -> Set<ReplacedGrade> {
         try progress.read { db in
             let rows = try Row.fetchAll(db, sql: "SELECT * FROM replaced_grade WHERE class = ?", arguments: [classID])
             return Set(
@@ -63,7 +63,7 @@ extension ClassStore {
         }
     }
 
-    package func setReplaced(_ isReplaced: Bool, _ grades: [ReplacedGrade], in classID: Int64) throws(ProgressError) {
+    package func setReplaced(_ isReplaced: Bool, _ grades: [ReplacedGrade], in classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             for grade in grades {
                 try db.execute(

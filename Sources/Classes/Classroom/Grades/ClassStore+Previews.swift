@@ -12,7 +12,7 @@ extension ClassStore {
     /// Identifies a file.
     package static func previewDigest(of text: String) -> String { String(SHA256Text.of(text).prefix(32)) }
 
-    package func addPreview(_ text: String, of classID: Int64, clock: Int64) throws(ProgressError) {
+    package func addPreview(_ text: String, of classID: ClassID, clock: Int64) throws(ProgressError) {
         let arguments: StatementArguments = [
             "class": classID, "digest": Self.previewDigest(of: text), "content": Data(text.utf8),
             "expires": clock + Self.previewSeconds, "kept": Self.maxPreviewsPerClass - 1,
@@ -29,7 +29,7 @@ extension ClassStore {
     }
 
     /// Nil if it has expired, or somebody has been deleted since.
-    package func preview(_ digest: String, of classID: Int64, clock: Int64) throws(ProgressError) -> String? {
+    package func preview(_ digest: String, of classID: ClassID, clock: Int64) throws(ProgressError) -> String? {
         guard digest.utf8.allSatisfy({ $0 > 32 && $0 < 127 }) else { return nil }
         return try progress.read { db in
             try Data.fetchOne(

@@ -29,7 +29,7 @@ package struct ReplayProgress: Sendable, Hashable {
 /// The queue of replays is in the store, so that a run continues after a restart.
 extension ClassStore {
     /// By the attempt's id.
-    package func checks(in classID: Int64, attempts: [Int64]? = nil) throws(ProgressError) -> [Int64: AttemptCheck] {
+    package func checks(in classID: ClassID, attempts: [Int64]? = nil) throws(ProgressError) -> [Int64: AttemptCheck] {
         try progress.read { db in
             var checks: [Int64: AttemptCheck] = [:]
             let query =
@@ -45,7 +45,7 @@ extension ClassStore {
     }
 
     /// Queues these attempts and all uploads, unless the class is being verified already.
-    package func queueVerification(of attempts: [Int64], in classID: Int64, clock: Int64) throws(ProgressError) {
+    package func queueVerification(of attempts: [Int64], in classID: ClassID, clock: Int64) throws(ProgressError) {
         try progress.write { db in
             guard try Self.pendingAttempts(in: classID, db).isEmpty else { return }
             try Self.queueReplays(in: classID, db) {
@@ -61,7 +61,7 @@ extension ClassStore {
     }
 
     /// Nil takes the attempt off the queue without a result.
-    package func finishReplay(ofAttempt id: Int64, in classID: Int64, check: AttemptCheck?) throws(ProgressError) {
+    package func finishReplay(ofAttempt id: Int64, in classID: ClassID, check: AttemptCheck?) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
                 sql: """
@@ -73,13 +73,13 @@ extension ClassStore {
         }
     }
 
-    package func pendingAttempts(in classID: Int64) throws(ProgressError) -> Set<Int64> {
+    package func pendingAttempts(in classID: ClassID) throws(ProgressError) -> Set<Int64> {
         try progress.read { db in try Self.pendingAttempts(in: classID, db) }
     }
 
-    package func classesWithPendingReplays() throws(ProgressError) -> [Int64] {
+    package func classesWithPendingReplays() throws(ProgressError) -> [ClassID] {
         try progress.read { db in
-            try Int64.fetchAll(
+            try ClassID.fetchAll(
                 db,
                 sql: """
                     SELECT class FROM upload WHERE is_pending = TRUE
@@ -88,7 +88,7 @@ extension ClassStore {
         }
     }
 
-    package func replayProgress(in classID: Int64) throws(ProgressError) -> ReplayProgress {
+    package func replayProgress(in classID: ClassID) throws(ProgressError) -> ReplayProgress {
         try progress.read { db in
             let run = try Row.fetchOne(db, sql: "SELECT * FROM replay_run WHERE class = ?", arguments: [classID])
             let pending = try Self.pendingReplays(in: classID, db)
@@ -101,7 +101,7 @@ extension ClassStore {
 
     /// Adds the replays that `queue` marks as pending to the class's run, or starts a run. Returns their number.
     @discardableResult
-    static func queueReplays(in classID: Int64, _ db: Database, queue: () throws -> Void) throws -> Int {
+    static func queueReplays(in classID: ClassID, _ db: Database, queue: () throws -> Void) throws -> Int {
         let before = try pendingReplays(in: classID, db)
         try queue()
         let added = try pendingReplays(in: classID, db) - before
@@ -114,16 +114,16 @@ extension ClassStore {
         return added
     }
 
-    private static func pendingAttempts(in classID: Int64, _ db: Database) throws -> Set<Int64> {
+    private static func pendingAttempts(in classID: ClassID, _ db: Database) throws -> Set<Int64> {
         try Int64.fetchSet(
             db, sql: "SELECT attempt FROM attempt_check WHERE class = ? AND is_pending = TRUE", arguments: [classID])
     }
 
-    private static func pendingReplays(in classID: Int64, _ db: Database) throws -> Int {
+    private static func pendingReplays(in classID: ClassID, _ db: Database) throws -> Int {
         try pending("attempt_check", in: classID, db) + pending("upload", in: classID, db)
     }
 
-    private static func pending(_ table: String, in classID: Int64, _ db: Database) throws -> Int {
+    private static func pending(_ table: String, in classID: ClassID, _ db: Database) throws -> Int {
         try Int.fetchOne(
             db, sql: "SELECT COUNT(*) FROM \(table) WHERE class = ? AND is_pending = TRUE", arguments: [classID]) ?? 0
     }

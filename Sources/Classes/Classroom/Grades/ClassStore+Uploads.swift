@@ -20,7 +20,7 @@ package struct NewUpload: Sendable {
 
 extension ClassStore {
     /// Oldest first.
-    package func uploads(in classID: Int64, people: [Int64]? = nil) throws(ProgressError) -> [Upload] {
+    package func uploads(in classID: ClassID, people: [PersonID]? = nil) throws(ProgressError) -> [Upload] {
         let rows = try progress.read { db in
             let owners: String = db.dialect.isAmong("person", people)
             let query = "SELECT \(Upload.columns) FROM upload WHERE class = ? AND \(owners) ORDER BY id"
@@ -34,7 +34,7 @@ extension ClassStore {
         }
     }
 
-    package func upload(_ id: Int64, in classID: Int64) throws(ProgressError) -> Upload? {
+    package func upload(_ id: Int64, in classID: ClassID) throws(ProgressError) -> Upload? {
         try progress.read { db in
             try Row.fetchOne(
                 db, sql: "SELECT \(Upload.columns) FROM upload WHERE class = ? AND id = ?", arguments: [classID, id]
@@ -50,7 +50,7 @@ extension ClassStore {
     }
 
     /// Stores files and queues their replays. Returns how many of them the class did not have yet.
-    package func add(_ files: [NewUpload], to classID: Int64, clock: Int64) throws(ProgressError) -> Int {
+    package func add(_ files: [NewUpload], to classID: ClassID, clock: Int64) throws(ProgressError) -> Int {
         try progress.write { db in
             try Self.queueReplays(in: classID, db) {
                 for file in files {
@@ -66,7 +66,7 @@ extension ClassStore {
     }
 
     /// Stores the result of a replay. `person` is only used if the upload has none yet, and if they are still a member.
-    package func finishReplay(of upload: Upload, result: UploadResult, person: Int64?) throws(ProgressError) {
+    package func finishReplay(of upload: Upload, result: UploadResult, person: PersonID?) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
                 sql: """
@@ -80,7 +80,7 @@ extension ClassStore {
     }
 
     /// Assigns the uploads to a person. The person must be a member of their class.
-    package func assign(_ uploads: [Upload], to person: Int64) throws(ProgressError) {
+    package func assign(_ uploads: [Upload], to person: PersonID) throws(ProgressError) {
         try progress.write { db in
             for upload in uploads {
                 try db.execute(sql: "UPDATE upload SET person = ? WHERE id = ?", arguments: [person, upload.id])

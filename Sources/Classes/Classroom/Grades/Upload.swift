@@ -1,11 +1,12 @@
 package import LabEngine
 import SQLDatabase
+package import Storage
 
 /// A submission that was made elsewhere and uploaded to a class.
 package struct Upload: Sendable, Hashable {
     package let id: Int64
     /// Nil until it is matched to a member.
-    package let person: Int64?
+    package let person: PersonID?
     /// With the names of the archives that it was in.
     package let fileName: String
     /// In seconds since 1970.

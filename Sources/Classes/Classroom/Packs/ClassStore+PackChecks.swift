@@ -72,7 +72,7 @@ extension ClassStore {
             arguments: [item.kind.rawValue, item.id])
         var isAllowed = holders.isEmpty
         for row in holders {
-            let (classID, name): (Int64, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+            let (classID, name): (ClassID, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
             let (digest, state): (String, String) = (try row.decode(atIndex: 2), try row.decode(atIndex: 3))
             if classID == pack.classID, name != pack.name, state == UploadedPack.State.current.rawValue {
                 return item.finding(

@@ -17,7 +17,7 @@ extension ClassStore {
     /// A learner can hand in a data folder with any packs. Unless it is one of the search path's, its packs therefore add
     /// no editions to the labs that the search path has.
     package func library(
-        _ server: LabSearchPath, withPacksOf classID: Int64? = nil
+        _ server: LabSearchPath, withPacksOf classID: ClassID? = nil
     ) throws(ProgressError) -> LabSearchPath {
         var (all, folders) = ([ClassPacks](), [LabsFolder]())
         let hidden: Set<String> = isTrusted(by: server) ? [] : Set(server.ids())
@@ -50,7 +50,7 @@ extension ClassStore {
     /// - Parameter folders: The current versions of `packs`.
     package func library(_ server: LabSearchPath, with folders: [LabsFolder], of packs: [ClassPacks]) -> LabSearchPath {
         var library = LabSearchPath(folders: server.folders + folders)
-        let classIDs: [Int64] = packs.map(\.classID)
+        let classIDs: [ClassID] = packs.map(\.classID)
         library.earlierVersions = { lab in
             let versions: [Int64] = (try? retiredPacks(with: lab, in: classIDs)) ?? []
             return versions.compactMap { (try? pack(contentsOf: $0))?.folder }
@@ -59,7 +59,7 @@ extension ClassStore {
     }
 
     /// One version for each edition of a lab that no current version has, newest first.
-    private func retiredPacks(with lab: String, in classIDs: [Int64]) throws(ProgressError) -> [Int64] {
+    private func retiredPacks(with lab: String, in classIDs: [ClassID]) throws(ProgressError) -> [Int64] {
         try progress.read { db in
             try Int64.fetchAll(
                 db,

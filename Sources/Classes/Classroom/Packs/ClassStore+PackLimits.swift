@@ -22,7 +22,7 @@ extension ClassStore {
     }
 
     /// Deletes the oldest unused versions until the class is within its limit.
-    static func makeRoom(in classID: Int64, _ db: Database) throws {
+    static func makeRoom(in classID: ClassID, _ db: Database) throws {
         let all = try packs(where: "class = ? AND \(isAccepted)", [classID], db)
         var excess = all.reduce(-maxPackStorageBytes) { $0 + $1.sizeBytes }
         for pack in all where excess > 0 {
@@ -61,7 +61,7 @@ extension ClassStore {
         }
     }
 
-    private static func hasWork(on lab: String, in classID: Int64, _ db: Database) throws -> Bool {
+    private static func hasWork(on lab: String, in classID: ClassID, _ db: Database) throws -> Bool {
         let query = """
             SELECT 1 FROM attempt JOIN learner ON learner.id = attempt.learner JOIN member USING (person)
             WHERE class = :class AND role = :role AND lab = :lab

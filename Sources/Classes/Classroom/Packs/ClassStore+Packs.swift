@@ -15,18 +15,18 @@ extension ClassStore {
     static let isAccepted = "state IN ('current', 'retired')"
 
     /// All versions, oldest first.
-    package func packs(in classID: Int64) throws(ProgressError) -> [UploadedPack] {
+    package func packs(in classID: ClassID) throws(ProgressError) -> [UploadedPack] {
         try progress.read { db in try Self.packs(where: "class = ? AND state <> 'receiving'", [classID], db) }
     }
 
-    package func pack(_ id: Int64, in classID: Int64) throws(ProgressError) -> UploadedPack? {
+    package func pack(_ id: Int64, in classID: ClassID) throws(ProgressError) -> UploadedPack? {
         try progress.read { db in
             try Self.packs(where: "id = ? AND class = ? AND state <> 'receiving'", [id, classID], db).first
         }
     }
 
     /// Nil if the class has never had a pack.
-    package func classPacks(of classID: Int64) throws(ProgressError) -> ClassPacks? {
+    package func classPacks(of classID: ClassID) throws(ProgressError) -> ClassPacks? {
         try progress.read { db in try ClassPacks(of: classID, db) }
     }
 
@@ -48,9 +48,9 @@ extension ClassStore {
     ///
     /// - Parameter taught: The classes that the uploader is an instructor of.
     /// - Returns: Its id, or that of the current version if that has the same bytes.
-    /// - Throws: `LibraryError` if it is not a pack, and `ProgressError.rejected` at one of the class's limits.
+    /// - Throws: `PlainError` if it is not a pack, and `ProgressError.rejected` at one of the class's limits.
     package func addPack(
-        _ bytes: [UInt8], fileName: String, to classID: Int64, taught: [Int64], clock: Int64
+        _ bytes: [UInt8], fileName: String, to classID: ClassID, taught: [ClassID], clock: Int64
     ) throws -> Int64 {
         let pack = try Pack(bytes: bytes, fileName: fileName)
         // A server holds the files in memory.

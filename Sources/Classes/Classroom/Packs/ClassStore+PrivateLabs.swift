@@ -21,7 +21,7 @@ extension ClassStore {
         }
     }
 
-    static func uploadedLabs(in classID: Int64, _ db: Database) throws -> Set<String> {
+    static func uploadedLabs(in classID: ClassID, _ db: Database) throws -> Set<String> {
         try String.fetchSet(
             db, sql: "SELECT item FROM pack JOIN pack_item ON pack = id WHERE class = ? AND kind = 'lab'",
             arguments: [classID])

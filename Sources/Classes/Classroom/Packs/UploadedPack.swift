@@ -1,5 +1,6 @@
 import LabEngine
 import SQLDatabase
+package import Storage
 
 /// One version of a pack that an instructor has uploaded to a class.
 package struct UploadedPack: Sendable, Hashable {
@@ -17,7 +18,7 @@ package struct UploadedPack: Sendable, Hashable {
     }
 
     package let id: Int64
-    package let classID: Int64
+    package let classID: ClassID
     /// The same for all of its versions.
     package let name: String
     package let fileName: String
@@ -32,7 +33,7 @@ package struct UploadedPack: Sendable, Hashable {
     package let report: PackReport?
     let digest: String
     /// The classes that its uploader was an instructor of.
-    let uploaderClasses: Set<Int64>
+    let uploaderClasses: Set<ClassID>
 
     init(_ row: Row) throws {
         id = try row.decode(forColumn: "id")
@@ -44,7 +45,7 @@ package struct UploadedPack: Sendable, Hashable {
         uploaded = try row.decode(forColumn: "uploaded")
         digest = try row.decode(forColumn: "digest")
         let classes: String = try row.decode(forColumn: "uploader_classes")
-        uploaderClasses = Set(classes.split(separator: " ").compactMap { Int64($0) })
+        uploaderClasses = Set(classes.split(separator: " ").compactMap { ClassID($0) })
         let texts: [String?] = [try row.decode(forColumn: "progress"), try row.decode(forColumn: "report")]
         progress = texts[0].flatMap { try? JSONLine.decode(PackProgress.self, from: $0) }
         report = texts[1].flatMap { try? JSONLine.decode(PackReport.self, from: $0) }
@@ -59,14 +60,14 @@ package struct ClassPacks: Sendable, Hashable, Codable {
         package let digest: String
     }
 
-    package let classID: Int64
+    package let classID: ClassID
     /// In the order of their names.
     package let current: [Version]
     /// The id of the version that was accepted last, even if it has been removed.
     private let latest: Int64
 
     /// Nil if the class has never had a pack.
-    init?(of classID: Int64, _ db: Database) throws {
+    init?(of classID: ClassID, _ db: Database) throws {
         let rows = try Row.fetchAll(
             db, sql: "SELECT id, digest, state FROM pack WHERE class = ? AND \(ClassStore.isAccepted) ORDER BY name",
             arguments: [classID])

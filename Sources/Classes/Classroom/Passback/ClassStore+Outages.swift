@@ -78,7 +78,7 @@ extension ClassStore {
     }
 
     /// Allows an immediate retry.
-    static func endPause(for classID: Int64, _ db: Database) throws {
+    static func endPause(for classID: ClassID, _ db: Database) throws {
         try db.execute(
             sql: """
                 UPDATE platform_outage SET due = 0

@@ -7,13 +7,13 @@ extension ClassStore {
     private static let membersPerTransaction = 25
 
     /// Adds members that the platform lists as active, with its names and roles. Returns those who have a role here.
-    package func addToRoster(_ members: [PlatformMember], of classID: Int64, now: Int64) throws(ProgressError)
-        -> [Int64]
+    package func addToRoster(_ members: [PlatformMember], of classID: ClassID, now: Int64) throws(ProgressError)
+        -> [PersonID]
     {
-        var listed: [Int64] = []
+        var listed: [PersonID] = []
         for start in stride(from: 0, to: members.count, by: Self.membersPerTransaction) {
             let batch = [PlatformMember](members[start...].prefix(Self.membersPerTransaction))
-            let people: [Int64] = try enrol(batch, in: classID, clock: now).compactMap { $0?.id }
+            let people: [PersonID] = try enrol(batch, in: classID, clock: now).compactMap { $0?.id }
             try progress.write(.concurrent) { db in
                 for person in people {
                     try db.execute(
@@ -37,15 +37,15 @@ extension ClassStore {
     ///
     /// - Parameter inactive: The subjects of the inactive members.
     package func finishRoster(
-        of classID: Int64, active: Set<Int64>, inactive: Set<String>, started: Int64
+        of classID: ClassID, active: Set<PersonID>, inactive: Set<String>, started: Int64
     ) throws(ProgressError) {
-        let left: [Int64] = try progress.read { db in
+        let left: [PersonID] = try progress.read { db in
             let query = """
                 SELECT person, subject, has_left FROM platform_member LEFT JOIN roster_entry USING (class, person)
                 WHERE class = ? AND COALESCE(launched, 0) < ?
                 """
             return try Row.fetchAll(db, sql: query, arguments: [classID, started]).compactMap { row in
-                let (person, subject): (Int64, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+                let (person, subject): (PersonID, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
                 let hasLeft: Bool? = try row.decode(Bool?.self, atIndex: 2)
                 let wasActive: Bool = hasLeft.map { !$0 } ?? inactive.contains(subject)
                 return wasActive && !active.contains(person) ? person : nil
@@ -61,7 +61,7 @@ extension ClassStore {
         try progress.write(.concurrent) { db in try ProgressStore.recordGradeChange(in: classID, db) }
     }
 
-    private static func recordDeparture(of person: Int64, from classID: Int64, _ db: Database) throws {
+    private static func recordDeparture(of person: PersonID, from classID: ClassID, _ db: Database) throws {
         let member = "class = :class AND person = :person"
         let noAttempts = """
             NOT EXISTS (SELECT 1 FROM learner AS worker JOIN attempt ON attempt.learner = worker.id

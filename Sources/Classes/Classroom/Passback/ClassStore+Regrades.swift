@@ -3,9 +3,9 @@ package import Storage
 
 /// The learners of a class whose grades must be compared with their queued scores.
 package struct Regrade: Sendable {
-    package let classID: Int64
+    package let classID: ClassID
     /// Nil for all.
-    package let people: [Int64]?
+    package let people: [PersonID]?
     /// The rows of `grade_change` that it covers.
     fileprivate let notes: [Int64]
     fileprivate let changes: Int64
@@ -38,10 +38,10 @@ extension ClassStore {
             let classes = "SELECT class FROM grade_change UNION SELECT class FROM platform_service WHERE due <= ?"
             let query = "SELECT * FROM platform_service WHERE class IN (\(classes)) ORDER BY class"
             return try Row.fetchAll(db, sql: query, arguments: [now]).map { row in
-                let id: Int64 = try row.decode(forColumn: "class")
+                let id: ClassID = try row.decode(forColumn: "class")
                 let notes: [Row] = try Row.fetchAll(
                     db, sql: "SELECT id, person FROM grade_change WHERE class = ? LIMIT 5000", arguments: [id])
-                let people = Set<Int64>(try notes.map { try $0.decode(atIndex: 1) })
+                let people = Set<PersonID>(try notes.map { try $0.decode(atIndex: 1) })
                 let isFullRegrade: Bool =
                     try row.decode(Int64?.self, forColumn: "due") ?? .max <= now || people.count > 200
                 let idle: Int64 = now - (try row.decode(Int64.self, forColumn: "used"))
@@ -61,7 +61,7 @@ extension ClassStore {
     ///
     /// - Parameter grades: By person and lab.
     package func queue(
-        _ grades: [Int64: [String: GradeToSend]], for regrade: Regrade, schedule: Schedule, now: Int64
+        _ grades: [PersonID: [String: GradeToSend]], for regrade: Regrade, schedule: Schedule, now: Int64
     ) throws(ProgressError) {
         var updates: ArraySlice<ScoreUpdate> = try progress.read { db in
             try ScoreUpdate.all(for: grades, regrade: regrade, schedule: schedule, db)[...]

@@ -61,7 +61,7 @@ extension ClassStore {
         }
     }
 
-    package func trimScoreLog(of classID: Int64) throws(ProgressError) {
+    package func trimScoreLog(of classID: ClassID) throws(ProgressError) {
         try progress.write(.concurrent) { db in
             try db.execute(
                 sql: """
@@ -74,7 +74,7 @@ extension ClassStore {
 
     /// Compares all scores of a class with the platform again, without waiting for a retry. It replaces no grade that
     /// was given there.
-    package func sendAgain(in classID: Int64, now: Int64) throws(ProgressError) {
+    package func sendAgain(in classID: ClassID, now: Int64) throws(ProgressError) {
         try progress.write { db in
             try db.execute(
                 sql: """
@@ -93,7 +93,7 @@ extension ClassStore {
     ///
     /// - Parameter only: One learner's score in one column; nil for all.
     package func replaceKeptGrades(
-        in classID: Int64, only: (lineItem: Int64, person: Int64)?, now: Int64
+        in classID: ClassID, only: (lineItem: Int64, person: PersonID)?, now: Int64
     ) throws(ProgressError) {
         try progress.write { db in
             try db.execute(

@@ -12,7 +12,7 @@ extension ClassStore {
     ///
     /// - Parameter lab: The lab that the launched link opens.
     package func recordServices(
-        of launch: Launch, lab: String?, person: Int64, role: Role, in classID: Int64, clock: Int64
+        of launch: Launch, lab: String?, person: PersonID, role: Role, in classID: ClassID, clock: Int64
     ) throws(ProgressError) {
         let claims = ServiceClaims(launch)
         try progress.write { db in
@@ -36,7 +36,7 @@ extension ClassStore {
         }
     }
 
-    private static func setScopes(_ scopes: Set<ServiceScope>, of classID: Int64, _ db: Database) throws {
+    private static func setScopes(_ scopes: Set<ServiceScope>, of classID: ClassID, _ db: Database) throws {
         try db.execute(
             sql: "UPDATE platform_service SET scopes = ?1 WHERE class = ?2 AND scopes <> ?1",
             arguments: [scopes.map(\.rawValue).sorted().joined(separator: " "), classID])
@@ -46,7 +46,7 @@ extension ClassStore {
     }
 
     /// The link decides the lab, even if the column was created for another one.
-    private static func setLineItem(_ url: String, lab: String, in classID: Int64, _ db: Database) throws {
+    private static func setLineItem(_ url: String, lab: String, in classID: ClassID, _ db: Database) throws {
         try db.execute(
             sql: """
                 INSERT INTO line_item (class, url, lab) VALUES (?, ?, ?)

@@ -21,9 +21,9 @@ package struct PassbackReport: Sendable {
     package private(set) var lists: [PlatformList.Kind: PlatformList] = [:]
     package private(set) var outage: PlatformOutage?
     /// The people who have left the course.
-    package private(set) var left: Set<Int64> = []
+    package private(set) var left: Set<PersonID> = []
     /// The members whom the platform knows. Others have joined with a code.
-    package private(set) var linked: Set<Int64> = []
+    package private(set) var linked: Set<PersonID> = []
     /// Whether changed grades have yet to be queued.
     private var hasRegrade = false
 
@@ -31,7 +31,7 @@ package struct PassbackReport: Sendable {
 
     package var isIdle: Bool { !hasRegrade && count(.waiting) == 0 && !lists.values.contains(where: \.isPending) }
 
-    fileprivate init(of classID: Int64, _ db: Database) throws {
+    fileprivate init(of classID: ClassID, _ db: Database) throws {
         let rows: (String) throws -> [Row] = { try Row.fetchAll(db, sql: $0, arguments: [classID]) }
         let service = """
             SELECT scopes, COALESCE(due <= regraded + \(ProgressStore.regradePauseSeconds), FALSE)
@@ -63,8 +63,9 @@ package struct PassbackReport: Sendable {
             )
         }
         let entries = "SELECT person FROM roster_entry WHERE class = ? AND has_left"
-        left = try Int64.fetchSet(db, sql: entries, arguments: [classID])
-        linked = try Int64.fetchSet(db, sql: "SELECT person FROM platform_member WHERE class = ?", arguments: [classID])
+        left = try PersonID.fetchSet(db, sql: entries, arguments: [classID])
+        linked = try PersonID.fetchSet(
+            db, sql: "SELECT person FROM platform_member WHERE class = ?", arguments: [classID])
     }
 }
 
@@ -72,7 +73,7 @@ package struct PassbackReport: Sendable {
 package struct ScoreLogEntry: Sendable {
     package let id: Int64
     package let logged: Int64
-    package let person: Int64
+    package let person: PersonID
     package let lab: String
     package let points: Int
     package let maxPoints: Int
@@ -89,12 +90,12 @@ package struct ScoreLogEntry: Sendable {
 }
 
 extension ClassStore {
-    package func passbackReport(of classID: Int64) throws(ProgressError) -> PassbackReport {
+    package func passbackReport(of classID: ClassID) throws(ProgressError) -> PassbackReport {
         try progress.read { db in try PassbackReport(of: classID, db) }
     }
 
     /// Newest first. `before` is the id of an entry.
-    package func scoreLog(of classID: Int64, before: Int64?, limit: Int) throws(ProgressError) -> [ScoreLogEntry] {
+    package func scoreLog(of classID: ClassID, before: Int64?, limit: Int) throws(ProgressError) -> [ScoreLogEntry] {
         try progress.read { db in
             try Row.fetchAll(
                 db, sql: "SELECT * FROM score_log WHERE class = ? AND id < ? ORDER BY id DESC LIMIT ?",

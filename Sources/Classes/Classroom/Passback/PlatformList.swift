@@ -16,7 +16,7 @@ package struct PlatformList: Sendable {
     /// After that, its lists are fetched daily for this long.
     package static let dormantSeconds: Int64 = 30 * 86_400
 
-    package let classID: Int64
+    package let classID: ClassID
     package let kind: Kind
     package let url: String
     package let scopes: Set<ServiceScope>
@@ -47,21 +47,21 @@ extension ClassStore {
     private static let fetchSeconds: Int64 = 120
 
     /// Schedules an immediate fetch of the list.
-    package func request(_ kind: PlatformList.Kind, of classID: Int64) throws(ProgressError) {
+    package func request(_ kind: PlatformList.Kind, of classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             try Self.request(kind, of: classID, db)
             try Self.endPause(for: classID, db)
         }
     }
 
-    static func request(_ kind: PlatformList.Kind, of classID: Int64, _ db: Database) throws {
+    static func request(_ kind: PlatformList.Kind, of classID: ClassID, _ db: Database) throws {
         try db.execute(
             sql: "UPDATE platform_list SET due = 0, is_pending = TRUE WHERE class = ? AND kind = ?",
             arguments: [classID, kind.rawValue])
     }
 
     static func setList(
-        _ kind: PlatformList.Kind, url: String, of classID: Int64, isRequested: Bool, _ db: Database
+        _ kind: PlatformList.Kind, url: String, of classID: ClassID, isRequested: Bool, _ db: Database
     ) throws {
         try db.execute(
             sql: """
@@ -73,7 +73,7 @@ extension ClassStore {
     }
 
     /// Resumes the periodic work of a class.
-    static func recordUse(of classID: Int64, now: Int64, _ db: Database) throws {
+    static func recordUse(of classID: ClassID, now: Int64, _ db: Database) throws {
         try db.execute(
             sql: "UPDATE platform_service SET used = ?2, due = COALESCE(due, ?2) WHERE class = ?1",
             arguments: [classID, now])

@@ -1,5 +1,6 @@
 package import LTI
 import SQLDatabase
+package import Storage
 
 package enum ScoreState: String, Sendable, CaseIterable {
     case waiting
@@ -14,8 +15,8 @@ package enum ScoreState: String, Sendable, CaseIterable {
 
 /// The newest score of a learner for a column of the platform.
 package struct QueuedScore: Sendable {
-    package let classID: Int64
-    package let person: Int64
+    package let classID: ClassID
+    package let person: PersonID
     package let subject: String
     package let lineItem: Int64
     package let lineItemURL: String

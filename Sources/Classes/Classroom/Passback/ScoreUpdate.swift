@@ -1,4 +1,5 @@
 import SQLDatabase
+import Storage
 
 /// A difference between the gradebook and the queue.
 struct ScoreUpdate {
@@ -14,12 +15,12 @@ struct ScoreUpdate {
     }
 
     private let key: Key
-    private let person: Int64
+    private let person: PersonID
     /// Nil if the score must not be sent after all: its learner has left or is staff now, or its column is gone.
     private let grade: GradeToSend?
 
     static func all(
-        for grades: [Int64: [String: GradeToSend]], regrade: Regrade, schedule: Schedule, _ db: Database
+        for grades: [PersonID: [String: GradeToSend]], regrade: Regrade, schedule: Schedule, _ db: Database
     ) throws -> [ScoreUpdate] {
         let people: String = db.dialect.isAmong("person", regrade.people)
         let rows: (String) throws -> [Row] = { try Row.fetchAll(db, sql: $0, arguments: [regrade.classID]) }
@@ -41,7 +42,7 @@ struct ScoreUpdate {
             """
         var updates: [ScoreUpdate] = []
         for row in try rows(learners) {
-            let (person, subject): (Int64, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+            let (person, subject): (PersonID, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
             for item in items {
                 let key = Key(lineItem: item.id, subject: subject)
                 let old: Queued? = queued.removeValue(forKey: key)
@@ -58,7 +59,7 @@ struct ScoreUpdate {
     }
 
     /// The stamp increases by at least a second, regardless of the clock, because Moodle compares whole seconds.
-    func apply(in classID: Int64, now: Int64, _ db: Database) throws {
+    func apply(in classID: ClassID, now: Int64, _ db: Database) throws {
         guard let grade else {
             return try db.execute(
                 sql: """

@@ -70,7 +70,7 @@ extension ClassStore {
     }
 
     /// A person's launches stay in order, also within one second and across servers.
-    private static func recordLaunch(by person: Int64, in classID: Int64, clock: Int64, _ db: Database) throws {
+    private static func recordLaunch(by person: PersonID, in classID: ClassID, clock: Int64, _ db: Database) throws {
         let others = "SELECT COALESCE(MAX(launched), 0) FROM platform_member WHERE person = ? AND class <> ?"
         let latest: Int64 = try Int64.fetchOne(db, sql: others, arguments: [person, classID]) ?? 0
         try db.execute(

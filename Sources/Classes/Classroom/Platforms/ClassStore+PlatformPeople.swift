@@ -8,7 +8,8 @@ extension ClassStore {
     private static let placeholderName = "Participant"
 
     /// Makes each one a member with the platform's role. Nil for those without a role or a valid subject.
-    package func enrol(_ members: [PlatformMember], in classID: Int64, clock: Int64) throws(ProgressError) -> [Person?]
+    package func enrol(_ members: [PlatformMember], in classID: ClassID, clock: Int64) throws(ProgressError)
+        -> [Person?]
     {
         try progress.write { db in
             let query = "SELECT platform FROM platform_context WHERE class = ?"
@@ -29,7 +30,7 @@ extension ClassStore {
     }
 
     static func enrol(
-        _ member: PlatformMember, as role: Role, from platform: Int64, in classID: Int64, clock: Int64, _ db: Database
+        _ member: PlatformMember, as role: Role, from platform: Int64, in classID: ClassID, clock: Int64, _ db: Database
     ) throws -> Person {
         var person: Person = try self.person(for: member, of: platform, clock: clock, db)
         let key: StatementArguments = [classID, person.id]
@@ -88,9 +89,9 @@ extension ClassStore {
 
     /// Names are unique in each class, so a duplicate name gets a number.
     private static func giveFreeName(
-        like name: String, to person: inout Person, joining classID: Int64?, _ db: Database
+        like name: String, to person: inout Person, joining classID: ClassID?, _ db: Database
     ) throws {
-        var classes = try Int64.fetchAll(db, sql: "SELECT class FROM member WHERE person = ?", arguments: [person.id])
+        var classes = try ClassID.fetchAll(db, sql: "SELECT class FROM member WHERE person = ?", arguments: [person.id])
         if let classID { classes.append(classID) }
         var (candidate, tries): (String, Int) = (name, 0)
         while try classes.contains(where: { try hasMember(named: candidate, in: $0, db) }) {

@@ -33,7 +33,7 @@ extension ClassStore {
     }
 
     /// The platform whose course the class is; nil if it was created here.
-    package func platform(of classID: Int64) throws(ProgressError) -> RegisteredPlatform? {
+    package func platform(of classID: ClassID) throws(ProgressError) -> RegisteredPlatform? {
         try progress.read { db in
             let query = "SELECT platform.* FROM platform JOIN platform_context ON platform = id WHERE class = ?"
             return try Row.fetchOne(db, sql: query, arguments: [classID]).map(RegisteredPlatform.init)

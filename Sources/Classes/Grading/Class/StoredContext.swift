@@ -11,7 +11,7 @@ struct StoredContext: Sendable {
 
     private var attempts: [Key: [AttemptSummary]] = [:]
     private var asking: Set<Key> = []
-    private let now = PersistedSession.now()
+    private let now = WallTime.now()
 
     init(_ store: ProgressStore, requests: [HelpRequest] = []) throws {
         for summary in try store.summaries() {

@@ -56,7 +56,8 @@ package struct ClassGrades: Sendable {
     ///   - people: Limits the result to these learners.
     ///   - deadline: Gets a lab, a member and their deadline in the class, and returns the one to apply.
     package init(
-        of labClass: LabClass, in classes: ClassStore, rules: CourseRules, library: [Lab] = [], people: [Int64]? = nil,
+        of labClass: LabClass, in classes: ClassStore, rules: CourseRules, library: [Lab] = [],
+        people: [PersonID]? = nil,
         deadline: (String, Member, Int64?) -> Int64? = { $2 }
     ) throws(ProgressError) {
         let schedule = try classes.schedule(of: labClass)
@@ -105,12 +106,12 @@ package struct ClassGrades: Sendable {
 /// The stored attempts of a class on its labs.
 private struct StoredWork {
     /// By person and lab.
-    var candidates: [Int64: [String: GradeCandidates]] = [:]
+    var candidates: [PersonID: [String: GradeCandidates]] = [:]
     /// For each lab, an edition in which it was played.
     var labs: [String: Lab] = [:]
     var differingAttempts = 0
 
-    init(of labClass: LabClass, _ schedule: Schedule, in classes: ClassStore, rules: CourseRules, people: [Int64]?)
+    init(of labClass: LabClass, _ schedule: Schedule, in classes: ClassStore, rules: CourseRules, people: [PersonID]?)
         throws(ProgressError)
     {
         let attempts: [MemberAttempt] = try classes.attempts(in: labClass.id, people: people)

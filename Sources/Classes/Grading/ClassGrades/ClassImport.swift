@@ -25,7 +25,8 @@ package struct ClassImport: Sendable {
     /// All saved choices, as the plan applies them.
     package let importChoices: ImportChoices
 
-    package init(_ grades: ClassGrades, roster: Roster, of classID: Int64, in classes: ClassStore) throws(ProgressError)
+    package init(_ grades: ClassGrades, roster: Roster, of classID: ClassID, in classes: ClassStore)
+        throws(ProgressError)
     {
         let matches = RosterMatching(roster, members: grades.rows.map(\.member)).matches
         var gradebook = grades.gradebook
@@ -51,7 +52,7 @@ package struct ClassImport: Sendable {
 
     private static func conflicts(in plan: ImportPlan) -> [Conflict] {
         plan.conflicts.map { conflict in
-            let person = conflict.canChoose ? Int64(conflict.row) : nil
+            let person = conflict.canChoose ? PersonID(conflict.row) : nil
             return Conflict(
                 grade: conflict,
                 permission: person.map { ReplacedGrade(person: $0, lab: conflict.lab, oldGrade: conflict.old) })

@@ -14,7 +14,7 @@ package struct ClassReplayer: Sendable {
     package func dueJobs() throws -> [Job] { try classes.classesWithPendingReplays().map(job) }
 
     /// It reads the queue once, so restart it after queueing more.
-    package func job(for classID: Int64) -> Job {
+    package func job(for classID: ClassID) -> Job {
         Job("replays \(classID)") { lease in
             try QueuedReplays(of: classID, in: classes)?.run(with: grader) { lease.isCancelled }
         }

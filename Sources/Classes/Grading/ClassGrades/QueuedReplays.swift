@@ -11,7 +11,7 @@ struct QueuedReplays: Sendable {
     private let matching: UploadMatching
 
     /// Nil if the class has been deleted.
-    init?(of classID: Int64, in classes: ClassStore) throws {
+    init?(of classID: ClassID, in classes: ClassStore) throws {
         guard let labClass = try classes.labClass(id: classID) else { return nil }
         var pending = try classes.pendingAttempts(in: classID)
         var (uploads, attempts) = ([ReplayItem](), [ReplayItem]())

@@ -20,7 +20,7 @@ package enum ReplayItem: Sendable {
     }
 
     /// Nil for an upload that is not matched to anybody.
-    package var person: Int64? {
+    package var person: PersonID? {
         switch self {
         case .attempt(let stored, _): stored.person
         case .upload(let upload): upload.person

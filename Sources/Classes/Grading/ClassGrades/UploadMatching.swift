@@ -9,11 +9,11 @@ struct UploadMatching: Sendable {
     /// Nil if the class has none, or it cannot be read.
     private let roster: RosterMatcher?
     /// By the name in their journals.
-    private let recorded: [String: Int64]
+    private let recorded: [String: PersonID]
     /// By former names, and by the names in their earlier uploads.
-    private let aliases: [String: Set<Int64>]
+    private let aliases: [String: Set<PersonID>]
     /// By the key of their entry on the roster.
-    private let enrolled: [String: Set<Int64>]
+    private let enrolled: [String: Set<PersonID>]
 
     init(of labClass: LabClass, in classes: ClassStore) throws {
         let learners = try classes.members(of: labClass.id).filter { $0.role == .learner }
@@ -27,7 +27,7 @@ struct UploadMatching: Sendable {
         for upload in try classes.uploads(in: labClass.id) {
             if let person = upload.person, let name = upload.result?.learner { names[person, default: []].append(name) }
         }
-        var (aliases, enrolled) = ([String: Set<Int64>](), [String: Set<Int64>]())
+        var (aliases, enrolled) = ([String: Set<PersonID>](), [String: Set<PersonID>]())
         for person in learners.map(\.person.id) {
             for name in Set(names[person] ?? []) { aliases[LearnerName.key(name), default: []].insert(person) }
         }
@@ -38,16 +38,16 @@ struct UploadMatching: Sendable {
     }
 
     /// Nil unless exactly one learner fits. The name in the file wins over the uploader in the file's name.
-    func person(of work: Verification, fileName: String) -> Int64? {
+    func person(of work: Verification, fileName: String) -> PersonID? {
         if work.wasStarted(in: labClass), let person = recorded[work.recordedLearner] { return person }
         let name = work.learner.flatMap { LearnerName.isReserved($0) ? nil : LearnerName.normalized($0) } ?? ""
-        let unique = { (people: Set<Int64>?) -> Int64? in people?.count == 1 ? people?.first : nil }
+        let unique = { (people: Set<PersonID>?) -> PersonID? in people?.count == 1 ? people?.first : nil }
         let submitter = RosterMatching.Person(name: name, uploader: Uploader(path: fileName))
         let member = members.match(submitter)
-        if case .exact(let entry) = member { return Int64(entry.key) }
+        if case .exact(let entry) = member { return PersonID(entry.key) }
         if let person = unique(aliases[LearnerName.key(name)]) { return person }
         // The roster may have somebody with this name who has not joined.
         if let entry = roster?.match(submitter).entry { return unique(enrolled[entry.key]) }
-        return member.entry.flatMap { Int64($0.key) }
+        return member.entry.flatMap { PersonID($0.key) }
     }
 }

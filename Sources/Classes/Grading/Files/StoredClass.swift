@@ -10,7 +10,7 @@ struct StoredClass: WorkSource {
     private let location: StoreLocation
     private let rules: CourseRules
     private let schedule: Schedule
-    private let names: [Int64: String]
+    private let names: [PersonID: String]
     /// The attempts, and the uploads that count.
     private let items: [ReplayItem]
     private let rosterFile: RosterFile?
@@ -86,16 +86,14 @@ struct StoredClass: WorkSource {
     }
 
     /// `--due` replaces the class's deadline, and extensions still apply.
-    private func deadline(of lab: String, person: Int64, _ deadlines: Deadlines) -> Int64? {
+    private func deadline(of lab: String, person: PersonID, _ deadlines: Deadlines) -> Int64? {
         let due = deadlines.deadline(of: lab, for: names[person] ?? "", scheduled: schedule.deadlines[lab])
         return due.map { max($0, schedule.extensions[person]?[lab] ?? $0) }
     }
 
     private func grades(_ deadlines: Deadlines) throws -> ClassGrades {
-        try GradingError.wrapping {
-            try ClassGrades(of: labClass, in: store, rules: rules) { lab, member, _ in
-                deadline(of: lab, person: member.person.id, deadlines)
-            }
+        try ClassGrades(of: labClass, in: store, rules: rules) { lab, member, _ in
+            deadline(of: lab, person: member.person.id, deadlines)
         }
     }
 
@@ -109,9 +107,7 @@ struct StoredClass: WorkSource {
             // As in the browser, an import leaves the assignments of labs without work alone.
             let worked = Set(grades.labs.filter(\.hasWork).map(\.id))
             gradebook.labs.removeAll { !worked.contains($0.id) }
-            let saved = try GradingError.wrapping {
-                try ClassImport(grades, roster: roster, of: labClass.id, in: store)
-            }
+            let saved = try ClassImport(grades, roster: roster, of: labClass.id, in: store)
             options.saved = saved.importChoices
         }
         return try GradebookExport(

@@ -1,6 +1,6 @@
 import Foundation
 import LabEngine
-import SystemIO
+package import SystemIO
 
 /// A file to grade: on disk, in an archive, or from a data folder.
 package struct SubmittedFile: Codable, Sendable, Hashable {
@@ -35,7 +35,7 @@ extension SubmittedFile {
     static let maxFiles = 10_000
 
     /// The files with these paths, and everything in folders and archives, sorted, without hidden files.
-    package static func find(_ names: [String]) throws(GradingError) -> [SubmittedFile] {
+    package static func find(_ names: [String]) throws(PlainError) -> [SubmittedFile] {
         var files: [SubmittedFile] = []
         for name in names {
             var isFolder: ObjCBool = false
@@ -46,14 +46,14 @@ extension SubmittedFile {
                 files += entries(of: SubmittedFile(name: name, path: name))
             }
             guard files.count <= maxFiles else {
-                throw GradingError(
+                throw PlainError(
                     "\(name) contains more than \(maxFiles) files. Specify the folder that holds the submissions.")
             }
         }
         return files
     }
 
-    private static func found(in folder: String) throws(GradingError) -> [SubmittedFile] {
+    private static func found(in folder: String) throws(PlainError) -> [SubmittedFile] {
         let root = folder.hasSuffix("/") ? folder : folder + "/"
         var paths: [String] = []
         let walk = FileManager.default.enumerator(atPath: folder)

@@ -22,12 +22,12 @@ package struct UploadUnpacker {
         (remainingBytes, remainingEntries) = (maxBytes, maxFiles * Self.entriesPerFile)
     }
 
-    /// - Throws: `GradingError` if a limit is exceeded, or if `bytes` are a damaged archive.
+    /// - Throws: `PlainError` if a limit is exceeded, or if `bytes` are a damaged archive.
     package mutating func add(_ bytes: [UInt8], named name: String) throws {
         do {
             try add(bytes, named: name, depth: 0)
         } catch let error as Archive.ReadError {
-            throw GradingError("\(name) cannot be unpacked: \(error.reason).")
+            throw PlainError("\(name) cannot be unpacked: \(error.reason).")
         }
     }
 
@@ -72,11 +72,11 @@ package struct UploadUnpacker {
         return archive + "/" + String(String.UnicodeScalarView(visible.prefix(maxNameLength)))
     }
 
-    private var tooManyFiles: GradingError {
-        GradingError("The upload has more than \(limits.files) files. Upload them in several parts.")
+    private var tooManyFiles: PlainError {
+        PlainError("The upload has more than \(limits.files) files. Upload them in several parts.")
     }
 
-    private var tooLarge: GradingError {
-        GradingError("The upload unpacks to more than \(limits.bytes >> 20) MiB. Upload it in several parts.")
+    private var tooLarge: PlainError {
+        PlainError("The upload unpacks to more than \(limits.bytes >> 20) MiB. Upload it in several parts.")
     }
 }

@@ -53,7 +53,7 @@ package enum WorkSources {
         let folders = paths.compactMap(dataFolder)
         guard paths.count == 1, let folder = folders.first else {
             if className != nil {
-                throw GradingError("--class requires a data folder or a database as the only argument.")
+                throw PlainError("--class requires a data folder or a database as the only argument.")
             }
             return SubmittedFiles(inputs: try SubmittedFile.find(paths), skippedFolders: folders)
         }
@@ -65,10 +65,19 @@ package enum WorkSources {
         return try open(.folder(folder), className: className, library: library)
     }
 
-    package static func open(_ store: StoreLocation, className: String?, library: LabSearchPath) throws
+    package static func open(_ location: StoreLocation, className: String?, library: LabSearchPath) throws
         -> any WorkSource
     {
-        try GradingError.wrapping { try stored(in: store, className: className, library: library) }
+        guard try location.hasStore() else { throw PlainError(location.missingStoreMessage) }
+        let store = ClassStore(try ProgressStore(existing: location))
+        let all = try store.classes()
+        if all.isEmpty, className == nil { return try StoredAttempts(in: store.progress, at: location) }
+        var found = all.filter { labClass in
+            className.map { LearnerName.key($0) == LearnerName.key(labClass.name) } ?? true
+        }
+        if found.isEmpty { found = all.filter { $0.code == className.map(JoinCode.init) } }
+        guard found.count == 1 else { throw error(choosing: className, found: found, among: all, in: location) }
+        return try StoredClass(found[0], in: store, at: location, library: library)
     }
 
     private static func dataFolder(at path: String) -> String? {
@@ -88,31 +97,16 @@ package enum WorkSources {
         return ["", "-journal"].map { progressFile(in: folder) + $0 }.map { SubmittedFile(name: $0, path: $0) }
     }
 
-    private static func stored(in location: StoreLocation, className: String?, library: LabSearchPath) throws
-        -> any WorkSource
-    {
-        guard try location.hasStore() else { throw GradingError(location.missingStoreMessage) }
-        let store = ClassStore(try ProgressStore(existing: location))
-        let all = try store.classes()
-        if all.isEmpty, className == nil { return try StoredAttempts(in: store.progress, at: location) }
-        var found = all.filter { labClass in
-            className.map { LearnerName.key($0) == LearnerName.key(labClass.name) } ?? true
-        }
-        if found.isEmpty { found = all.filter { $0.code == className.map(JoinCode.init) } }
-        guard found.count == 1 else { throw error(choosing: className, found: found, among: all, in: location) }
-        return try StoredClass(found[0], in: store, at: location, library: library)
-    }
-
     private static func error(
         choosing name: String?, found: [LabClass], among all: [LabClass], in store: StoreLocation
-    ) -> GradingError {
+    ) -> PlainError {
         let names = listed(all.map { "\"\($0.name)\"" }, "or")
-        guard let name else { return GradingError("\(store) has several classes. Choose \(names) with --class.") }
+        guard let name else { return PlainError("\(store) has several classes. Choose \(names) with --class.") }
         guard found.isEmpty else {
             let codes = listed(found.map(\.code.description), "or")
-            return GradingError("Several classes are called \"\(name)\". Pass a join code to --class: \(codes).")
+            return PlainError("Several classes are called \"\(name)\". Pass a join code to --class: \(codes).")
         }
-        return GradingError(
+        return PlainError(
             "\(store) has no class \"\(name)\". " + (all.isEmpty ? "Omit --class." : "Choose \(names)."))
     }
 }

@@ -1,5 +1,6 @@
 import Classroom
 import LTI
+import Storage
 
 extension PassbackJobs {
     /// Fetches until nothing is due, or the platform is unavailable.
@@ -36,7 +37,7 @@ extension PassbackJobs {
     private func fetchRoster(
         _ list: PlatformList, with client: ServiceClient, started: Int64, until shouldStop: StopCondition
     ) throws -> Int {
-        var (active, inactive): (Set<Int64>, Set<String>) = ([], [])
+        var (active, inactive): (Set<PersonID>, Set<String>) = ([], [])
         try client.members(at: list.url) { page in
             guard !shouldStop() else { throw ServiceError(.failed, "The server was stopped during the update.") }
             active.formUnion(try classes.addToRoster(page.active, of: list.classID, now: now()))

@@ -23,11 +23,11 @@ package final class PassbackJobs: Sendable {
 
     /// The labs of a class, which include its uploaded packs.
     package struct Labs: Sendable {
-        let grades: @Sendable (LabClass, _ people: [Int64]?) throws -> ClassGrades
+        let grades: @Sendable (LabClass, _ people: [PersonID]?) throws -> ClassGrades
         let ids: @Sendable (LabClass) throws -> Set<String>
 
         package init(
-            grades: @escaping @Sendable (LabClass, _ people: [Int64]?) throws -> ClassGrades,
+            grades: @escaping @Sendable (LabClass, _ people: [PersonID]?) throws -> ClassGrades,
             ids: @escaping @Sendable (LabClass) throws -> Set<String>
         ) {
             (self.grades, self.ids) = (grades, ids)
@@ -118,8 +118,8 @@ package final class PassbackJobs: Sendable {
 
 extension ClassGrades {
     /// By person and lab.
-    fileprivate var toSend: [Int64: [String: GradeToSend]] {
-        var all: [Int64: [String: GradeToSend]] = [:]
+    fileprivate var toSend: [PersonID: [String: GradeToSend]] {
+        var all: [PersonID: [String: GradeToSend]] = [:]
         for row in rows {
             all[row.member.person.id] = row.grades.compactMapValues { grade in
                 if let work = grade.work {

@@ -38,14 +38,12 @@ package struct LearnerWork {
     package init(
         of owner: String, store: ProgressStore, library: LabSearchPath, course: String = "", mode: Mode? = nil,
         unnamed: UnnamedWork = .ifClaimed
-    ) throws(GradingError) {
+    ) throws {
         (self.owner, self.store, self.library, courseName, self.mode) = (owner, store, library, course, mode)
-        (learner, argument) = try GradingError.wrapping {
-            (try store.displayName(of: owner), try store.argument(for: owner))
-        }
-        self.course = try GradingError.wrapping { try library.course(named: course) }
+        (learner, argument) = (try store.displayName(of: owner), try store.argument(for: owner))
+        self.course = try library.course(named: course)
         rules = CourseRules(store: store, library: library)
-        includesUnnamed = try GradingError.wrapping { try Self.owns(unnamed, owner, store) }
+        includesUnnamed = try Self.owns(unnamed, owner, store)
     }
 
     private static func owns(_ unnamed: UnnamedWork, _ learner: String, _ store: ProgressStore) throws -> Bool {
@@ -56,7 +54,7 @@ package struct LearnerWork {
         case .claim(let clock):
             let claimant = try store.claimUnnamedWork(for: learner, clock: clock)
             guard claimant == learner else {
-                throw GradingError(
+                throw PlainError(
                     "The work without a name has already been claimed by \(try store.displayName(of: claimant)).")
             }
             return true
@@ -69,48 +67,44 @@ package struct LearnerWork {
     }
 
     /// Whether the learner has an attempt on the lab with this id that counts.
-    package func hasWork(on lab: String) throws(GradingError) -> Bool {
-        try GradingError.wrapping { try summaries(on: lab).contains(where: counts) }
+    package func hasWork(on lab: String) throws -> Bool {
+        try summaries(on: lab).contains(where: counts)
     }
 
     /// The labs of the course on which the learner has work that counts, in the course's order.
-    package func startedCourseLabs() throws(GradingError) -> [String] {
-        try GradingError.wrapping { try (course?.labs ?? []).map(\.lab.name).filter(hasWork) }
+    package func startedCourseLabs() throws -> [String] {
+        try (course?.labs ?? []).map(\.lab.name).filter(hasWork)
     }
 
     /// Like `startedCourseLabs`, but throws an error with advice if there are none.
-    package func courseLabs() throws(GradingError) -> [String] {
-        try GradingError.wrapping {
-            guard let course else {
-                if courseName.isEmpty { throw GradingError("Specify a lab, or a course with --course.") }
-                _ = try library.course(played: courseName)
-                throw GradingError("There is no course \"\(courseName)\". Specify a lab instead.")
-            }
-            let names = course.labs.map(\.lab.name)
-            let labs = try startedCourseLabs()
-            guard labs.isEmpty else { return labs }
-            let advice =
-                try claimAdvice(for: names)
-                ?? "Start with: \(RunCall(learner: argument, course: courseName, labsPath: library.labsOption).text)"
-            throw GradingError("\(learner) has no work that counts for the course \(course.id). \(advice)")
+    package func courseLabs() throws -> [String] {
+        guard let course else {
+            if courseName.isEmpty { throw PlainError("Specify a lab, or a course with --course.") }
+            _ = try library.course(played: courseName)
+            throw PlainError("There is no course \"\(courseName)\". Specify a lab instead.")
         }
+        let names = course.labs.map(\.lab.name)
+        let labs = try startedCourseLabs()
+        guard labs.isEmpty else { return labs }
+        let advice =
+            try claimAdvice(for: names)
+            ?? "Start with: \(RunCall(learner: argument, course: courseName, labsPath: library.labsOption).text)"
+        throw PlainError("\(learner) has no work that counts for the course \(course.id). \(advice)")
     }
 
     /// The attempts on a lab, which is given by its id or path.
     ///
     /// - Throws: an error if none counts; with `orPractice`, only if there is no practice either.
-    package func attempts(on lab: String, orPractice: Bool = false) throws(GradingError) -> RankedAttempts {
-        try GradingError.wrapping {
-            let id = LabPath.id(of: lab)
-            let stored = try summaries(on: id)
-            let all = try stored.map { RecordedAttempt($0.attempt, lines: try store.lines(of: $0.attempt)) }
-            var counting = try zip(stored, all).filter { try counts($0.0) }.map(\.1)
-            if counting.isEmpty, orPractice { counting = all.filter { !$0.header.isGraded } }
-            guard let ranked = RankedAttempts(counting, among: all) else {
-                throw GradingError(try reasonForNone(id, existing: all.map(\.header)))
-            }
-            return ranked
+    package func attempts(on lab: String, orPractice: Bool = false) throws -> RankedAttempts {
+        let id = LabPath.id(of: lab)
+        let stored = try summaries(on: id)
+        let all = try stored.map { RecordedAttempt($0.attempt, lines: try store.lines(of: $0.attempt)) }
+        var counting = try zip(stored, all).filter { try counts($0.0) }.map(\.1)
+        if counting.isEmpty, orPractice { counting = all.filter { !$0.header.isGraded } }
+        guard let ranked = RankedAttempts(counting, among: all) else {
+            throw PlainError(try reasonForNone(id, existing: all.map(\.header)))
         }
+        return ranked
     }
 
     /// Oldest first.

@@ -34,7 +34,7 @@ package struct PreparedSubmission {
     package init(
         _ attempts: RankedAttempts, of work: LearnerWork, for recipient: Recipient,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
-    ) throws(GradingError) {
+    ) throws {
         let editions = GradingEditions(library: work.library)
         let best = try ReplayedAttempt(attempts.best, work.store, editions, watch: watch)
         let recorded = attempts.best.header.learner
@@ -44,18 +44,20 @@ package struct PreparedSubmission {
         var others = eligible.compactMap { attempt in
             try? Submission.text(of: ReplayedAttempt(attempt, work.store, editions).session, name: name(attempt))
         }
-        text = try GradingError.wrapping {
-            // A lab that was uploaded to a class stays in the store, since its files may be handed back to learners.
-            let hasSource: Bool =
-                try recipient == .storeOwner && !ClassStore(work.store).isPrivate(lab: attempts.best.header.lab)
-            while true {
-                let text = try Submission.text(
+        // A lab that was uploaded to a class stays in the store, since its files may be handed back to learners.
+        let hasSource: Bool =
+            try recipient == .storeOwner && !ClassStore(work.store).isPrivate(lab: attempts.best.header.lab)
+        var text: String
+        do {
+            repeat {
+                text = try Submission.text(
                     of: best.session, edition: hasSource ? best.texts : nil, name: name(attempts.best),
-                    otherAttempts: others,
-                    otherHelp: attempts.otherHelp)
-                guard text.utf8.count > Submission.limitBytes, others.popLast() != nil else { return text }
-            }
+                    otherAttempts: others, otherHelp: attempts.otherHelp)
+            } while text.utf8.count > Submission.limitBytes && others.popLast() != nil
+        } catch {
+            throw PlainError("\(error). This is a bug in shardlab. Please report it.", kind: .bug)
         }
+        self.text = text
         (self.learner, displayName, session, isOtherEdition) = (
             learner, work.learner, best.session, best.isOtherEdition
         )
@@ -122,20 +124,20 @@ private struct ReplayedAttempt {
     init(
         _ attempt: RecordedAttempt, _ store: ProgressStore, _ editions: GradingEditions,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
-    ) throws(GradingError) {
+    ) throws {
         let (header, lines) = (attempt.header, attempt.lines)
-        texts = try GradingError.wrapping { try store.texts(logic: header.logic) }
+        texts = try store.texts(logic: header.logic)
         let known = editions.editions(header).first { $0.logic == header.logic || $0.edition.replays(header, lines) }
         isOtherEdition = known == nil
         guard let edition = known?.edition ?? texts?.edition else {
-            throw GradingError(AttemptError.logicLost(lab: header.lab).description)
+            throw PlainError(AttemptError.logicLost(lab: header.lab).description)
         }
         do {
             session = try Replay.session(
                 edition.lab, enhancements: edition.enhancements, header: header, lines: lines, watch: watch)
         } catch {
             let failure = AttemptError.replay(error)
-            throw GradingError(failure.description, kind: failure.isInternalError ? .bug : .invalidInput)
+            throw PlainError(failure.description, kind: failure.isInternalError ? .bug : .invalidInput)
         }
     }
 }

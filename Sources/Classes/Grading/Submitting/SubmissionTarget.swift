@@ -26,7 +26,7 @@ package enum SubmissionTarget {
     }
 
     /// With `force`, a file is replaced whatever it holds. In a folder, other learners' submissions are kept even then.
-    package func write(_ submission: PreparedSubmission, force: Bool = false) throws(GradingError) -> Written {
+    package func write(_ submission: PreparedSubmission, force: Bool = false) throws -> Written {
         let written = try destination(for: submission, force: force)
         if case .folder(let folder) = self, !folder.isEmpty {
             try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -35,12 +35,12 @@ package enum SubmissionTarget {
             try OutputFile.write(submission.text, to: written.path)
         } catch {
             let reason = String(cString: strerror(error.code.rawValue))
-            throw GradingError("Cannot write \(written.path): \(reason). Choose another file with -o.")
+            throw PlainError("Cannot write \(written.path): \(reason). Choose another file with -o.")
         }
         return written
     }
 
-    private func destination(for submission: PreparedSubmission, force: Bool) throws(GradingError) -> Written {
+    private func destination(for submission: PreparedSubmission, force: Bool) throws -> Written {
         switch self {
         case .file(let path):
             if !force, let conflict = Conflict(at: path, with: submission) { throw conflict.error(path) }
@@ -105,7 +105,7 @@ private enum Conflict {
         }
     }
 
-    func error(_ path: String) -> GradingError {
-        GradingError("\(path) already exists and \(text). Choose another file with -o, or overwrite it with --force.")
+    func error(_ path: String) -> PlainError {
+        PlainError("\(path) already exists and \(text). Choose another file with -o, or overwrite it with --force.")
     }
 }

@@ -1,6 +1,7 @@
 package import Foundation
 import LabEngine
 import Storage
+package import SystemIO
 
 /// The deadlines of `--due`, and the extensions of `--extension`.
 package struct Deadlines: Sendable {
@@ -20,12 +21,12 @@ package struct Deadlines: Sendable {
     /// - Parameters:
     ///   - due: Each is `LAB=DATE`, or `DATE` for all other labs.
     ///   - extensions: Each is `NAME=LAB=DATE`, or `NAME=DATE` for all labs.
-    package init(due: [String], extensions: [String] = [], local: TimeZone = .current) throws(GradingError) {
-        let date = { (text: String, option: String) throws(GradingError) -> DueDate in
-            do throws(GradingError) {
+    package init(due: [String], extensions: [String] = [], local: TimeZone = .current) throws(PlainError) {
+        let date = { (text: String, option: String) throws(PlainError) -> DueDate in
+            do throws(PlainError) {
                 return try DueDate(text, local: local)
             } catch {
-                throw GradingError("\(option) \(error.message)")
+                throw PlainError("\(option) \(error.message)")
             }
         }
         for text in due {
@@ -34,7 +35,7 @@ package struct Deadlines: Sendable {
         }
         for text in extensions {
             guard case (let learner?, let rest) = splitAssignment(text) else {
-                throw GradingError("--extension \"\(text)\" is not valid. Use NAME=DATE or NAME=LAB=DATE.")
+                throw PlainError("--extension \"\(text)\" is not valid. Use NAME=DATE or NAME=LAB=DATE.")
             }
             let (lab, value) = splitAssignment(rest)
             self.extensions.append(

@@ -1,4 +1,5 @@
 package import Foundation
+package import SystemIO
 
 /// The time until which points count.
 package struct DueDate: Sendable {
@@ -9,9 +10,9 @@ package struct DueDate: Sendable {
 
     /// Reads `2026-10-01 18:00`, `2026-10-01 11:59 PM` and ISO 8601, each with an optional time zone. A date alone is the
     /// end of that day.
-    package init(_ text: String, local: TimeZone = .current) throws(GradingError) {
+    package init(_ text: String, local: TimeZone = .current) throws(PlainError) {
         let invalid = { (cause: String) in
-            GradingError("\"\(text)\" \(cause). Use \"2026-10-01 18:00\" or \"2026-10-01 18:00 +02:00\".")
+            PlainError("\"\(text)\" \(cause). Use \"2026-10-01 18:00\" or \"2026-10-01 18:00 +02:00\".")
         }
         // Platforms put a narrow no-break space before PM.
         let spaced = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")

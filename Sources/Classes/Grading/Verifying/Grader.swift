@@ -17,7 +17,7 @@ package enum Grader: Sendable {
     }
 
     /// Workers then know the class's uploaded labs. In this process, the editions are the caller's choice.
-    func includingPacks(of classID: Int64, in classes: ClassStore) -> Grader {
+    func includingPacks(of classID: ClassID, in classes: ClassStore) -> Grader {
         guard case .workers(let command) = self, let store = classes.progress.location else { return self }
         return .workers(command.includingPacks(of: classID, in: store))
     }

@@ -43,7 +43,7 @@ package struct WorkerCommand: Sendable {
     }
 
     /// The worker opens this store, and knows the packs that were uploaded to one of its classes, or to any.
-    package func includingPacks(of classID: Int64?, in store: StoreLocation) -> WorkerCommand {
+    package func includingPacks(of classID: ClassID?, in store: StoreLocation) -> WorkerCommand {
         var command = self
         command.arguments += ["--store=\(store.childArgument)"] + (classID.map { ["--class=\($0)"] } ?? [])
         command.environment = store.childEnvironment

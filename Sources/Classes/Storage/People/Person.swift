@@ -3,7 +3,7 @@ package import SQLDatabase
 /// A learner or a member of staff.
 package struct Person: Sendable, Hashable, Codable {
     /// Never changes, and is not reused.
-    package let id: Int64
+    package let id: PersonID
     /// The name under which the person's new journals are recorded. It never changes, because seeds depend on it.
     package let learner: String
     /// The name that pages and grades show.

@@ -6,7 +6,7 @@ extension ProgressStore {
     /// `target`.
     ///
     /// - Throws: `ProgressError.rejected` if their highest roles differ, because a merge would then promote one of them.
-    package func merge(person source: Int64, into target: Int64) throws(ProgressError) {
+    package func merge(person source: PersonID, into target: PersonID) throws(ProgressError) {
         let (old, new) = try write { db -> (Person, Person) in
             let (old, new) = (try Self.existingPerson(id: source, db), try Self.existingPerson(id: target, db))
             guard source != target else { throw ProgressError.rejected("Choose two different people to merge.") }
@@ -65,7 +65,7 @@ extension ProgressStore {
     }
 
     /// Moves the rows of all tables that refer to a person. Of two rows with the same key, the target's stays.
-    private static func moveRows(from source: Int64, to target: Int64, _ db: Database) throws {
+    private static func moveRows(from source: PersonID, to target: PersonID, _ db: Database) throws {
         let people: StatementArguments = ["source": source, "target": target]
         try db.execute(
             sql: """

@@ -50,18 +50,18 @@ extension ProgressStore {
         }
     }
 
-    package static func argument(id: Int64) -> String { "\(idPrefix)\(id)" }
+    package static func argument(id: PersonID) -> String { "\(idPrefix)\(id)" }
 
     /// The names that the members of a class had before a rename or merge, by `Person.id`. Their journals and
     /// submissions carry these.
-    package func formerNames(inClass classID: Int64) throws(ProgressError) -> [Int64: [String]] {
+    package func formerNames(inClass classID: ClassID) throws(ProgressError) -> [PersonID: [String]] {
         try read { db in try Self.formerNames(of: "SELECT person FROM member WHERE class = ?1", classID, db) }
     }
 
     /// - Parameter people: SQL for a list of `Person.id`, with `argument` as `?1`.
     static func formerNames(
         of people: String, _ argument: some SQLConvertible, _ db: Database
-    ) throws -> [Int64: [String]] {
+    ) throws -> [PersonID: [String]] {
         let rows = try Row.fetchAll(
             db,
             sql: """
@@ -72,9 +72,9 @@ extension ProgressStore {
                 ORDER BY 1, 2
                 """,
             arguments: [argument])
-        var names: [Int64: [String]] = [:]
+        var names: [PersonID: [String]] = [:]
         for row in rows {
-            let (person, name): (Int64, String) = (
+            let (person, name): (PersonID, String) = (
                 try row.decode(forColumn: "person"), try row.decode(forColumn: "name")
             )
             if name != SessionIdentity.unnamed { names[person, default: []].append(name) }
@@ -82,8 +82,8 @@ extension ProgressStore {
         return names
     }
 
-    private static func id(in name: String) -> Int64? {
-        name.hasPrefix(idPrefix) ? Int64(name.dropFirst(idPrefix.count)) : nil
+    private static func id(in name: String) -> PersonID? {
+        name.hasPrefix(idPrefix) ? PersonID(name.dropFirst(idPrefix.count)) : nil
     }
 
     private static func people(named name: String, _ db: Database) throws -> [Person] {

@@ -1,7 +1,7 @@
 package import SQLDatabase
 
 extension ProgressStore {
-    package func person(id: Int64) throws(ProgressError) -> Person? {
+    package func person(id: PersonID) throws(ProgressError) -> Person? {
         try read { db in try Self.person(id: id, db) }
     }
 
@@ -15,12 +15,12 @@ extension ProgressStore {
         try write { db in try Self.addedPerson(learner: learner, clock: clock, db) }
     }
 
-    package static func person(id: Int64, _ db: Database) throws -> Person? {
+    package static func person(id: PersonID, _ db: Database) throws -> Person? {
         try Row.fetchOne(db, sql: "SELECT * FROM learner WHERE person = ?", arguments: [id])
             .map(Person.init)
     }
 
-    static func existingPerson(id: Int64, _ db: Database) throws -> Person {
+    static func existingPerson(id: PersonID, _ db: Database) throws -> Person {
         guard let person = try person(id: id, db) else { throw ProgressError.unknownLearner(argument(id: id)) }
         return person
     }

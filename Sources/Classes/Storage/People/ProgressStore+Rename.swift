@@ -6,7 +6,7 @@ extension ProgressStore {
     /// Changes a person's display name. Journals and seeds stay as they are.
     ///
     /// - Throws: `ProgressError.rejected` if the name is not valid, or a classmate has it.
-    package func rename(person id: Int64, to text: String) throws(ProgressError) {
+    package func rename(person id: PersonID, to text: String) throws(ProgressError) {
         guard let name = LearnerName.normalized(text) else {
             throw .rejected("A name needs 1 to \(LearnerName.maxLength) visible characters.")
         }
@@ -32,15 +32,15 @@ extension ProgressStore {
     }
 
     /// Learners who are in no class count as classmates of each other.
-    private static func isClassmate(_ other: Person, of person: Int64, _ db: Database) throws -> Bool {
+    private static func isClassmate(_ other: Person, of person: PersonID, _ db: Database) throws -> Bool {
         guard other.id != person else { return false }
         let query = "SELECT class FROM member WHERE person = ?"
-        let own: Set<Int64> = try Int64.fetchSet(db, sql: query, arguments: [person])
-        let theirs: Set<Int64> = try Int64.fetchSet(db, sql: query, arguments: [other.id])
+        let own: Set<ClassID> = try ClassID.fetchSet(db, sql: query, arguments: [person])
+        let theirs: Set<ClassID> = try ClassID.fetchSet(db, sql: query, arguments: [other.id])
         return !own.isDisjoint(with: theirs) || (own.isEmpty && theirs.isEmpty && !other.isAdministrator)
     }
 
-    static func addFormerName(_ name: String, of person: Int64, _ db: Database) throws {
+    static func addFormerName(_ name: String, of person: PersonID, _ db: Database) throws {
         try db.execute(
             sql: """
                 DELETE FROM former_name WHERE person = :person AND name = :name;

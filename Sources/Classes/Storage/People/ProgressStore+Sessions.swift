@@ -42,7 +42,7 @@ extension ProgressStore {
     package func addLink(toSession token: String, clock: Int64) throws(ProgressError) {
         let key = Token.random()
         try write { db in
-            let person = try Int64.fetchOne(
+            let person = try PersonID.fetchOne(
                 db, sql: "UPDATE session SET link_key = ? WHERE hash = ? AND link_key IS NULL RETURNING person",
                 arguments: [key, Token.hash(token)])
             guard let person else { return }
@@ -51,7 +51,7 @@ extension ProgressStore {
     }
 
     /// Signs a person out of all browsers. Their links still work.
-    package func endSessions(of person: Int64) throws(ProgressError) {
+    package func endSessions(of person: PersonID) throws(ProgressError) {
         try write { db in
             try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
             try db.execute(sql: "UPDATE link SET is_cookie = FALSE WHERE person = ?", arguments: [person])

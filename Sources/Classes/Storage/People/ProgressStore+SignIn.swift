@@ -9,26 +9,26 @@ extension ProgressStore {
     package static let maxSessions = 100
 
     /// Returns the token of an additional link. Beyond `maxLinks` it replaces the oldest, preferably one never opened.
-    package func addLink(for person: Int64, clock: Int64) throws(ProgressError) -> String {
+    package func addLink(for person: PersonID, clock: Int64) throws(ProgressError) -> String {
         try write { db in try Self.addLink(for: person, clock: clock, db) }
     }
 
     /// Revokes all of a person's links, ends all of their sessions, and returns the token of a new link.
-    package func replaceLinks(of person: Int64, clock: Int64) throws(ProgressError) -> String {
+    package func replaceLinks(of person: PersonID, clock: Int64) throws(ProgressError) -> String {
         try write { db in
             try Self.revokeAccess(of: person, db)
             return try Self.addLink(for: person, clock: clock, db)
         }
     }
 
-    private static func addLink(for person: Int64, clock: Int64, _ db: Database) throws -> String {
+    private static func addLink(for person: PersonID, clock: Int64, _ db: Database) throws -> String {
         _ = try existingPerson(id: person, db)
         let token = Token.random()
         try insertLink(token, for: person, clock: clock, db)
         return token
     }
 
-    static func insertLink(_ token: String, for person: Int64, clock: Int64, _ db: Database) throws {
+    static func insertLink(_ token: String, for person: PersonID, clock: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
                 DELETE FROM link WHERE person = :person AND NOT is_legacy AND hash NOT IN (
@@ -55,7 +55,7 @@ extension ProgressStore {
     }
 
     /// Returns the token for the cookie.
-    package func startSession(for person: Int64, clock: Int64) throws(ProgressError) -> String {
+    package func startSession(for person: PersonID, clock: Int64) throws(ProgressError) -> String {
         let token = Token.random()
         try write { db in
             _ = try Self.existingPerson(id: person, db)
@@ -86,11 +86,11 @@ extension ProgressStore {
     }
 
     /// Revokes all of a person's links and ends all of their sessions.
-    package func revokeAccess(of person: Int64) throws(ProgressError) {
+    package func revokeAccess(of person: PersonID) throws(ProgressError) {
         try write { db in try Self.revokeAccess(of: person, db) }
     }
 
-    private static func revokeAccess(of person: Int64, _ db: Database) throws {
+    private static func revokeAccess(of person: PersonID, _ db: Database) throws {
         try db.execute(sql: "DELETE FROM link WHERE person = ?", arguments: [person])
         try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
     }

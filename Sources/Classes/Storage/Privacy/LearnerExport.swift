@@ -13,7 +13,7 @@ package struct LearnerExport: Sendable, Hashable, Encodable {
     /// The classes whose rows are included.
     package enum Classes: Sendable {
         case all
-        case only(Int64)
+        case only(ClassID)
         case excluded
     }
 
@@ -34,7 +34,7 @@ extension ProgressStore {
     /// - Parameter labs: The labs whose attempts are included; nil for all. Otherwise, history and scratch work are
     ///   left out.
     package func export(
-        person id: Int64, classes: LearnerExport.Classes = .all, labs: Set<String>? = nil
+        person id: PersonID, classes: LearnerExport.Classes = .all, labs: Set<String>? = nil
     ) throws(ProgressError) -> LearnerExport {
         let (learner, saved, records) = try read { db -> (SavedLearner, [SavedAttempt], StoredRows) in
             guard let row = try Row.fetchOne(db, sql: "\(SavedLearner.query) WHERE person = ?", arguments: [id]) else {

@@ -5,7 +5,7 @@ extension ProgressStore {
     /// Deletes a person with everything that is stored about them.
     ///
     /// - Throws: `ProgressError.learnerBusy` if one of their attempts is in use; nothing is deleted then.
-    package func delete(person id: Int64) throws(ProgressError) {
+    package func delete(person id: PersonID) throws(ProgressError) {
         try erase { db in [try Self.existingPerson(id: id, db)] }
     }
 

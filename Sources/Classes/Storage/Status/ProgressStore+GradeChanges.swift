@@ -7,12 +7,12 @@ extension ProgressStore {
     package static let regradePauseSeconds = 3
 
     /// Any grade of the class may have changed.
-    package static func recordGradeChange(in classID: Int64, _ db: Database) throws {
+    package static func recordGradeChange(in classID: ClassID, _ db: Database) throws {
         try recordGradeChange(inClasses: "?", of: classID, db)
     }
 
     /// - Parameter query: SQL for the ids of classes, with `id` as its argument.
-    package static func recordGradeChange(inClasses query: String, of id: Int64, _ db: Database) throws {
+    package static func recordGradeChange(inClasses query: String, of id: some SQLConvertible, _ db: Database) throws {
         try db.execute(
             sql: """
                 UPDATE platform_service SET changes = changes + 1, due = regraded + \(regradePauseSeconds)
@@ -21,7 +21,7 @@ extension ProgressStore {
             arguments: [id])
     }
 
-    package static func recordGradeChange(of person: Int64, in classID: Int64, _ db: Database) throws {
+    package static func recordGradeChange(of person: PersonID, in classID: ClassID, _ db: Database) throws {
         try db.execute(
             sql: """
                 INSERT INTO grade_change (class, person)

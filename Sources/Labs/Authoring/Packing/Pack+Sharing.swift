@@ -13,7 +13,7 @@ extension Pack {
         guard missing.isEmpty else {
             let names = "\(inflected("pack", for: missing.count)) \(InstalledPacks.abridged(missing))"
             let pronoun = inflected("it", for: missing.count, plural: "them")
-            throw LibraryError("The pack \(name) needs the \(names). Add \(pronoun) first.")
+            throw PlainError("The pack \(name) needs the \(names). Add \(pronoun) first.")
         }
         return try LintPaths.diagnostics(of: folder, in: library.forChecking(self)).filter { $0.severity == .error }
     }
@@ -38,7 +38,7 @@ extension Pack {
         if kind == .file, let head = try? FileHandle(forReadingFrom: file).read(upToCount: Archive.headBytes),
             !Archive.isArchive(Array(head))
         {
-            throw LibraryError("\(path) already exists and is not a pack. Choose another file with -o.")
+            throw PlainError("\(path) already exists and is not a pack. Choose another file with -o.")
         }
         do {
             if kind == .other { return try FileHandle(forWritingTo: URL(filePath: path)).write(contentsOf: bytes) }

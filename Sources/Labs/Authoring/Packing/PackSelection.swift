@@ -1,5 +1,6 @@
 import LabFormat
 import LabLibrary
+import SystemIO
 
 /// Collects the files of a labs folder that some labs and courses use, directly or through each other.
 ///
@@ -61,7 +62,7 @@ struct PackSelection {
         case .failure(.tooLarge):
             let limit = PackLimits.maxUnpackedBytes >> 20
             throw .library(
-                LibraryError("With \(key), the files exceed \(limit) MiB. Split them into several packs."))
+                PlainError("With \(key), the files exceed \(limit) MiB. Split them into several packs."))
         case .failure: break
         }
     }

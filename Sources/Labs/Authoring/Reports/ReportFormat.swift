@@ -53,7 +53,7 @@ package enum ReportFormat: String, CaseIterable, Sendable {
         do {
             try body()
         } catch let error as any UserError {
-            throw LibraryError(cleaned(error.message), kind: error.kind)
+            throw PlainError(cleaned(error.message), kind: error.kind)
         }
     }
 

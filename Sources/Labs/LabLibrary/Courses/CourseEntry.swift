@@ -1,4 +1,5 @@
 import LabFormat
+import SystemIO
 
 /// A course for `shardlab list`.
 package struct CourseEntry: Encodable {
@@ -19,7 +20,7 @@ package struct CourseEntry: Encodable {
         self.id = id
         guard let folder = library.folder(ofCourse: id) else { return }
         (source, pack) = (folder.origin.kind, folder.origin.pack)
-        do throws(LibraryError) {
+        do throws(PlainError) {
             guard let course = try folder.course(id) else { return }
             let found = library.labs(of: course)
             title = course.title

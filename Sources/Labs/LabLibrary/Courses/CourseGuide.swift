@@ -1,6 +1,7 @@
 package import LabEngine
 package import LabFormat
 package import Storage
+import SystemIO
 import Wording
 
 /// Guides a learner through a course on the command line: which lab is next, and why a lab cannot be opened yet.
@@ -15,18 +16,17 @@ package struct CourseGuide {
 
     package init(
         _ course: Course, learner: String, library: LabSearchPath, store: ProgressStore?, dataOptions: [String]
-    ) throws(LibraryError) {
+    ) throws {
         self.library = library
         self.dataOptions = dataOptions
-        learnerArgument =
-            try LibraryError.wrapping { () throws(ProgressError) in try store?.argument(for: learner) } ?? learner
+        learnerArgument = try store?.argument(for: learner) ?? learner
         progress = try CourseProgress(course, learner: learner, store: store, library: library)
     }
 
     /// The lab to continue with.
-    package func next() throws(LibraryError) -> String {
+    package func next() throws -> String {
         guard let next = progress.next else {
-            throw LibraryError(
+            throw PlainError(
                 "The course \(course.id) is complete: \(progress.done) of \(counted(course.labs.count, "lab")). Specify a lab to open it again."
             )
         }
@@ -34,31 +34,31 @@ package struct CourseGuide {
     }
 
     /// - Throws: an error for a lab or mode that the course does not have, or a lab whose prerequisites are not done.
-    package func checkMayPlay(_ lab: String, mode: Mode, counts: Bool) throws(LibraryError) {
+    package func checkMayPlay(_ lab: String, mode: Mode, counts: Bool) throws {
         switch progress.refusal(toOpen: lab, mode: mode, isGraded: counts) {
         case nil: return
         case .labNotInCourse:
-            throw LibraryError(
+            throw PlainError(
                 "\(lab) is not part of the course \(course.id), which has \(listed(course.labs.map(\.lab.name))). Omit --course to run it."
             )
         case .modeNotOffered:
-            throw LibraryError(
+            throw PlainError(
                 "The course \(course.id) does not allow \(mode.rawValue) mode. Use --mode \(listed(course.modes.map(\.rawValue), "or"))."
             )
         case .prerequisiteNotDone(let missing):
             let state = missing.steps.map { "\(missing.passed) of \(counted($0, "step")) passed" } ?? "not started"
-            throw LibraryError(
+            throw PlainError(
                 "In the course \(course.id), \(lab) requires \(missing.lab) (\(state)). Finish it first: \(command(missing.lab))"
             )
         }
     }
 
     /// - Throws: an error for a copy of a lab whose checks, commands or answers differ from those in the library.
-    package func checkEdition(_ edition: LabEdition, path: String) throws(LibraryError) {
+    package func checkEdition(_ edition: LabEdition, path: String) throws {
         guard let texts = try? library.texts(of: edition.lab.id),
             let own = try? PlayableLab.edition(texts), own.logic != edition.logic
         else { return }
-        throw LibraryError(
+        throw PlainError(
             "\(path) differs from the edition of \(edition.lab.id) that the course \(course.id) uses. Omit --course to run it, or continue with: \(command(edition.lab.id))"
         )
     }

@@ -63,14 +63,12 @@ extension CourseProgress {
     /// `store` is nil if nothing has been stored yet.
     package init(
         _ course: Course, learner: String, store: ProgressStore?, library: LabSearchPath
-    ) throws(LibraryError) {
-        self = try LibraryError.wrapping { () throws(ProgressError) -> CourseProgress in
-            guard let store else {
-                return CourseProgress(
-                    course: course, learner: learner, labs: course.labs.map { .init(lab: $0.lab.name) })
-            }
-            return try CourseRules(store: store, library: library)
-                .progress(in: course, of: learner, attempts: store.summaries(learner: learner))
+    ) throws {
+        guard let store else {
+            self = CourseProgress(course: course, learner: learner, labs: course.labs.map { .init(lab: $0.lab.name) })
+            return
         }
+        self = try CourseRules(store: store, library: library)
+            .progress(in: course, of: learner, attempts: store.summaries(learner: learner))
     }
 }

@@ -1,5 +1,6 @@
 import LabEngine
 package import LabFormat
+package import SystemIO
 
 extension LabsFolder {
     /// The names of all courses, sorted.
@@ -14,14 +15,14 @@ extension LabsFolder {
     /// The course with this name, or with the id `courses/name`; nil if there is none.
     ///
     /// - Throws: a problem for a course with errors, naming the first.
-    package func course(_ name: String) throws(LibraryError) -> Course? {
+    package func course(_ name: String) throws(PlainError) -> Course? {
         let name = name.hasPrefix("courses/") ? String(name.dropFirst("courses/".count)) : name
         let file = "\(Self.courses)/\(name).md"
         guard courseNames().contains(name), let bytes = bytes(file) else { return nil }
         let parsed = parseCourse(bytes: bytes, path: path(file))
         guard let course = parsed.course, !parsed.diagnostics.contains(where: { $0.severity == .error }) else {
             let first = parsed.diagnostics.first { $0.severity == .error }.map { "\($0.rendered) " } ?? ""
-            throw LibraryError("\(first)Run shardlab lint \(path(file)).")
+            throw PlainError("\(first)Run shardlab lint \(path(file)).")
         }
         return course
     }

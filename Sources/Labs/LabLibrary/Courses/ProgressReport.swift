@@ -12,13 +12,12 @@ package struct ProgressReport {
     private let library: LabSearchPath
 
     /// - Throws: an error if `learner` is not stored.
-    package init(store: ProgressStore, learner: String? = nil, library: LabSearchPath) throws(LibraryError) {
+    package init(store: ProgressStore, learner: String? = nil, library: LabSearchPath) throws {
         let rules = CourseRules(store: store, library: library)
         self.rules = rules
         self.library = library
-        let (stored, learners) = try LibraryError.wrapping { () throws(ProgressError) in
-            (try store.summaries(learner: learner.map(store.existing)), try store.learners())
-        }
+        let stored = try store.summaries(learner: learner.map(store.existing))
+        let learners = try store.learners()
         let byOwner = Dictionary(grouping: stored, by: \.attempt.owner)
         let summaries = learners.flatMap { byOwner[$0.id] ?? [] }
         let names = Dictionary(learners.map { ($0.id, $0.name) }) { first, _ in first }
@@ -39,17 +38,14 @@ package struct ProgressReport {
     }
 
     /// Sorted by course and learner, without courses that the learner has not started.
-    package func courses() throws(LibraryError) -> [CourseProgress] {
+    package func courses() throws -> [CourseProgress] {
         let byLearner = Dictionary(grouping: summaries, by: \.attempt.owner)
             .sorted { (names[$0.key] ?? "", $0.key) < (names[$1.key] ?? "", $1.key) }
         var found: [CourseProgress] = []
         for name in library.courseNames().sorted() {
             guard let course = try? library.course(named: name) else { continue }
             for (learner, own) in byLearner {
-                found.append(
-                    try LibraryError.wrapping { () throws(ProgressError) in
-                        try rules.progress(in: course, of: names[learner] ?? "", attempts: own)
-                    })
+                found.append(try rules.progress(in: course, of: names[learner] ?? "", attempts: own))
             }
         }
         return found.filter(\.isStarted)

@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import SystemIO
 
 /// A lab for `shardlab list`.
 package struct LabEntry: Encodable {
@@ -23,7 +24,7 @@ package struct LabEntry: Encodable {
         self.id = id
         guard let folder = library.folder(ofLab: id) else { return }
         (source, pack) = (folder.origin.kind, folder.origin.pack)
-        do throws(LibraryError) {
+        do throws(PlainError) {
             let found = try PlayableLab.edition(library.texts(ofLab: id, in: folder))
             let lab = found.lab
             edition = found.name

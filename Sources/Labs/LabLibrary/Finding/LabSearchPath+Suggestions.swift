@@ -1,16 +1,17 @@
 import LabFormat
 import ShellSyntax
+package import SystemIO
 import Wording
 
 extension LabSearchPath {
     /// For a name that is no lab's: the labs that may be meant, or the course that has this name.
-    package func unknownLab(_ name: String) -> LibraryError {
+    package func unknownLab(_ name: String) -> PlainError {
         let meant = Self.meant(by: name, ids())
         let hint =
             courseNames().contains(name)
             ? "It is a course: use --course \(name). "
             : meant.isEmpty ? "" : "Did you mean \(listed(meant, "or"))? "
-        return LibraryError("There is no lab \"\(name)\". \(hint)Run shardlab list to see the available labs.")
+        return PlainError("There is no lab \"\(name)\". \(hint)Run shardlab list to see the available labs.")
     }
 
     /// Labs of this name in any topic, else the nearest name, else the labs of the topic.

@@ -1,10 +1,11 @@
 import Foundation
 package import LabEngine
 import LabFormat
+package import SystemIO
 
 extension LabSearchPath {
     /// The texts of a lab given as `topic/name` or as a path, with the enhancement files that it needs.
-    package func texts(of name: String) throws(LibraryError) -> LogicTexts {
+    package func texts(of name: String) throws(PlainError) -> LogicTexts {
         if name.hasSuffix(".md") || name.hasPrefix("/") || name.hasPrefix(".") { return try texts(ofFile: name) }
         guard let folder = folder(ofLab: name) else {
             try LabFileName.check(name)
@@ -14,7 +15,7 @@ extension LabSearchPath {
     }
 
     /// The texts of a lab in one of the folders.
-    package func texts(ofLab id: String, in folder: LabsFolder) throws(LibraryError) -> LogicTexts {
+    package func texts(ofLab id: String, in folder: LabsFolder) throws(PlainError) -> LogicTexts {
         let position = position(of: folder)
         let before = Array(folders.prefix(position ?? 0))
         let after = position.map { Array(folders.dropFirst($0)) } ?? [folder] + folders
@@ -22,7 +23,7 @@ extension LabSearchPath {
     }
 
     /// A file's own folder is searched first, and then the other topics if it is in a folder named `labs`.
-    private func texts(ofFile path: String) throws(LibraryError) -> LogicTexts {
+    private func texts(ofFile path: String) throws(PlainError) -> LogicTexts {
         try LabFileName.check(path)
         let file = URL(filePath: path)
         let topic = file.deletingLastPathComponent()
@@ -37,14 +38,14 @@ extension LabSearchPath {
 
 extension LabsFolder {
     /// The texts of a lab of this folder, with the enhancements of this folder and the bundled ones.
-    package func texts(ofLab id: String) throws(LibraryError) -> LogicTexts {
+    package func texts(ofLab id: String) throws(PlainError) -> LogicTexts {
         try LabSearchPath.bundled.texts(ofLab: id, in: self)
     }
 
     /// Enhancements are looked up in `before`, then in the folder `topic`, which holds the lab, and then in `after`.
     fileprivate func texts(
         _ file: String, topic: String, before: [LabsFolder], after: [LabsFolder]
-    ) throws(LibraryError) -> LogicTexts {
+    ) throws(PlainError) -> LogicTexts {
         let lab = try text(file)
         let parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab
         var choice = EnhancementChoice(Set(parsed?.steps.compactMap(\.enhancement?.name) ?? []))
@@ -60,12 +61,12 @@ extension LabsFolder {
         return LogicTexts(path: path(file), lab: lab, enhancements: choice.files, files: parsed?.attachedFiles ?? [])
     }
 
-    func text(_ file: String) throws(LibraryError) -> String {
+    func text(_ file: String) throws(PlainError) -> String {
         guard let bytes = bytes(file) else {
-            throw LibraryError("Cannot read \(path(file)). Specify a lab as topic/name or as a file path.")
+            throw PlainError("Cannot read \(path(file)). Specify a lab as topic/name or as a file path.")
         }
         guard let text = String(validating: bytes, as: UTF8.self) else {
-            throw LibraryError("\(path(file)) is not UTF-8. Save it as UTF-8.")
+            throw PlainError("\(path(file)) is not UTF-8. Save it as UTF-8.")
         }
         return text
     }

@@ -2,6 +2,7 @@ package import Foundation
 import LabEngine
 package import LabFormat
 import ShellSyntax
+package import SystemIO
 
 /// Where labs, courses and enhancements are looked up: own labs, then installed packs, then the bundled labs.
 ///
@@ -95,7 +96,7 @@ package struct LabSearchPath: Sendable {
     package func folder(ofCourse name: String) -> LabsFolder? { folders.first { $0.courseNames().contains(name) } }
 
     /// Nil if no folder has a course with this name.
-    package func course(named name: String) throws(LibraryError) -> Course? {
+    package func course(named name: String) throws(PlainError) -> Course? {
         for folder in folders {
             if let course = try folder.course(name) { return course }
         }
@@ -105,11 +106,11 @@ package struct LabSearchPath: Sendable {
     /// The course that `--course` names; nil for an unknown name, which a group of learners may use as its label.
     ///
     /// - Throws: an error for a likely typo in a course's name.
-    package func course(played name: String) throws(LibraryError) -> Course? {
+    package func course(played name: String) throws(PlainError) -> Course? {
         guard !name.isEmpty else { return nil }
         if let course = try course(named: name) { return course }
         if let near = ShellSyntax.nearest(name, in: courseNames()) {
-            throw LibraryError("There is no course \"\(name)\". Did you mean \(near)?")
+            throw PlainError("There is no course \"\(name)\". Did you mean \(near)?")
         }
         return nil
     }

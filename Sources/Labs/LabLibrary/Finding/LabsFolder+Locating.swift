@@ -1,5 +1,5 @@
 package import Foundation
-import SystemIO
+package import SystemIO
 
 extension LabsFolder {
     /// The first folder `labs` that has Markdown files, in `directory` or above it.
@@ -16,7 +16,7 @@ extension LabsFolder {
     }
 
     /// What `--labs` names: a labs folder, a project folder that contains `labs`, or a pack file.
-    package init(argument path: String) throws(LibraryError) {
+    package init(argument path: String) throws(PlainError) {
         // The path of a lab is stored with an attempt, so it must not depend on the working directory.
         let url = URL(filePath: path).absoluteURL.standardizedFileURL
         guard let kind = FileFacts(path)?.kind else { throw Self.noLabs(in: path) }
@@ -29,8 +29,8 @@ extension LabsFolder {
         if topics.isEmpty { throw Self.noLabs(in: path) }
     }
 
-    static func noLabs(in path: String) -> LibraryError {
-        LibraryError("No labs found in \(path). Specify a folder that has a subfolder for each topic.")
+    static func noLabs(in path: String) -> PlainError {
+        PlainError("No labs found in \(path). Specify a folder that has a subfolder for each topic.")
     }
 }
 

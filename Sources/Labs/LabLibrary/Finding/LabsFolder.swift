@@ -1,5 +1,6 @@
 package import Foundation
 package import LabFormat
+package import SystemIO
 
 /// Labs, enhancements and courses with a folder for each topic: on disk, in memory, or part of the program.
 package struct LabsFolder: Sendable {
@@ -157,7 +158,7 @@ package struct LabsFolder: Sendable {
     }
 
     /// All files, for lint.
-    package func library() throws(LibraryError) -> Library {
+    package func library() throws(PlainError) -> Library {
         guard let diskPath else {
             let paths: [String] = topics.flatMap { topic in names(in: topic).map { "\(topic)/\($0).md" } }
             return Library(paths.compactMap(file), isFolder: true)
@@ -168,15 +169,15 @@ package struct LabsFolder: Sendable {
 
 extension Library {
     /// Reads a folder of labs on disk.
-    package static func load(folder: String) throws(LibraryError) -> Library {
+    package static func load(folder: String) throws(PlainError) -> Library {
         let library: Library
         do {
             library = try load(root: folder)
         } catch {
-            throw LibraryError("Cannot read the folder \(folder). Check its name and permissions.")
+            throw PlainError("Cannot read the folder \(folder). Check its name and permissions.")
         }
         guard !library.labs.isEmpty || !library.unreadable.isEmpty || !library.courses.isEmpty else {
-            throw LibraryError("No labs found in \(folder). Specify a lab file or a folder of labs.")
+            throw PlainError("No labs found in \(folder). Specify a lab file or a folder of labs.")
         }
         return library
     }

@@ -1,10 +1,11 @@
 package import LabEngine
 import LabFormat
 import Storage
+package import SystemIO
 
 /// Parses a lab that is to be played; an error in it ends the command.
 package enum PlayableLab {
-    package static func edition(_ texts: LogicTexts) throws(LibraryError) -> LabEdition {
+    package static func edition(_ texts: LogicTexts) throws(PlainError) -> LabEdition {
         let parsed = texts.parsedLab
         guard let lab = parsed.lab, parsed.isPlayable else {
             throw problem(texts.path, parsed.diagnostics)
@@ -18,7 +19,7 @@ package enum PlayableLab {
         return LabEdition(lab: lab, enhancements: enhancements)
     }
 
-    private static func problem(_ path: String, _ diagnostics: [Diagnostic]) -> LibraryError {
+    private static func problem(_ path: String, _ diagnostics: [Diagnostic]) -> PlainError {
         let errors = diagnostics.filter { $0.severity == .error }
         let first = errors.first.map { "\($0.rendered) " } ?? ""
         let more =
@@ -27,6 +28,6 @@ package enum PlayableLab {
             case 2: "There is 1 more error. "
             default: "There are \(errors.count - 1) more errors. "
             }
-        return LibraryError("\(first)\(more)Run shardlab lint \(path).")
+        return PlainError("\(first)\(more)Run shardlab lint \(path).")
     }
 }

@@ -26,7 +26,7 @@ extension DataOptions {
     /// Nobody watches a service start, so a server does not choose between two stores with only a warning.
     package func checkIsUnambiguous() throws {
         guard ignoresVariable else { return }
-        throw LibraryError(
+        throw PlainError(
             "Both --data-dir and \(StoreLocation.variable) are set. \(databaseAdvice) "
                 + "To use the folder, unset the variable.")
     }

@@ -13,10 +13,10 @@ extension LabSearchPath {
             let directory = FileManager.default.currentDirectoryPath
             return LabsFolder(nearestTo: URL(filePath: directory, directoryHint: .isDirectory))
         }
-        do throws(LibraryError) {
+        do throws(PlainError) {
             return try LabsFolder(argument: path)
         } catch {
-            throw LibraryError("\(EnvironmentVariable.labs): \(error.message)")
+            throw PlainError("\(EnvironmentVariable.labs): \(error.message)")
         }
     }
 }

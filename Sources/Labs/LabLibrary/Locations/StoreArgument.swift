@@ -2,7 +2,7 @@ import Foundation
 package import SQLDatabase
 package import Storage
 import Synchronization
-import SystemIO
+package import SystemIO
 
 /// Reads an argument that names a database: a URL, or `env:NAME` for the URL in an environment variable.
 ///
@@ -16,40 +16,40 @@ package enum StoreArgument {
     package static var isInEnvironment: Bool { EnvironmentVariable.store.value != nil }
 
     /// The URL of `SHARDLAB_STORE`.
-    package static func environmentURL() throws(LibraryError) -> PostgresURL? {
+    package static func environmentURL() throws(PlainError) -> PostgresURL? {
         guard let text = EnvironmentVariable.store.value else { return nil }
         return completing(try parsed(text, from: StoreLocation.variable))
     }
 
     /// - Parameter option: What to call the argument in an error.
-    package static func url(_ text: String, option: String) throws(LibraryError) -> PostgresURL {
+    package static func url(_ text: String, option: String) throws(PlainError) -> PostgresURL {
         completing(try check(text, option: option))
     }
 
     /// Does not connect, or ask for a password.
     @discardableResult
-    package static func check(_ text: String, option: String) throws(LibraryError) -> PostgresURL {
+    package static func check(_ text: String, option: String) throws(PlainError) -> PostgresURL {
         guard text.hasPrefix(StoreLocation.variablePrefix) else {
             return try parsed(Passwords.original(of: text) ?? text, from: option)
         }
         let name = String(text.dropFirst(StoreLocation.variablePrefix.count))
         guard !name.isEmpty, name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") }) else {
-            throw LibraryError(
+            throw PlainError(
                 "\(option) needs the name of a variable after env:, such as env:\(StoreLocation.variable).")
         }
         guard let value = EnvironmentVariable.value(named: name) else {
-            throw LibraryError("The environment variable \(name) is not set.")
+            throw PlainError("The environment variable \(name) is not set.")
         }
         return try parsed(value, from: name)
     }
 
     /// For an argument that can also be a data folder.
-    package static func location(_ text: String, option: String) throws(LibraryError) -> StoreLocation {
+    package static func location(_ text: String, option: String) throws(PlainError) -> StoreLocation {
         namesDatabase(text) ? .postgres(try url(text, option: option)) : .folder(text)
     }
 
     /// For the source or the destination of a copy, which can also be named by its progress file.
-    package static func copyLocation(_ text: String, role: String) throws(LibraryError) -> StoreLocation {
+    package static func copyLocation(_ text: String, role: String) throws(PlainError) -> StoreLocation {
         let location: StoreLocation = try Self.location(text, option: role)
         guard case .folder = location else { return location }
         if (text as NSString).lastPathComponent == ProgressStore.fileName {
@@ -59,7 +59,7 @@ package enum StoreArgument {
         // A URL with a typo must not become a folder.
         let isLikeURL: Bool = FileFacts(text) == nil && (text.contains(":/") || text.drop { $0 != ":" }.contains("@"))
         guard !text.isEmpty, !isLikeURL else {
-            throw LibraryError("\(role) must be a folder, or a URL such as \(example).")
+            throw PlainError("\(role) must be a folder, or a URL such as \(example).")
         }
         return location
     }
@@ -70,10 +70,10 @@ package enum StoreArgument {
         return text.hasPrefix(StoreLocation.variablePrefix) && FileFacts(text) == nil
     }
 
-    private static func parsed(_ text: String, from source: String) throws(LibraryError) -> PostgresURL {
-        guard let url = PostgresURL(text) else { throw LibraryError("\(source) must be a URL such as \(example).") }
+    private static func parsed(_ text: String, from source: String) throws(PlainError) -> PostgresURL {
+        guard let url = PostgresURL(text) else { throw PlainError("\(source) must be a URL such as \(example).") }
         guard url.isWellFormed else {
-            throw LibraryError(
+            throw PlainError(
                 "\(source) is not a valid URL such as \(example). Percent-encode @, /, ? and % in a user name or password."
             )
         }

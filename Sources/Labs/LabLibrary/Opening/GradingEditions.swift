@@ -2,7 +2,7 @@ import Foundation
 package import LabEngine
 import LabFormat
 import Synchronization
-import SystemIO
+package import SystemIO
 
 /// The labs that submissions are graded by: the instructor's and the released ones, never those stored with an attempt.
 package final class GradingEditions: Sendable {
@@ -26,7 +26,7 @@ package final class GradingEditions: Sendable {
     }
 
     /// Only the labs in `folder`, if there is one. A pack file also stands for the labs that its courses refer to.
-    package init(folder: String?, library: LabSearchPath) throws(LibraryError) {
+    package init(folder: String?, library: LabSearchPath) throws(PlainError) {
         guard let folder else {
             (self.library, sources) = (library, Self.sources(of: library))
             return

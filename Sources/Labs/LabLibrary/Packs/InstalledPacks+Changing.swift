@@ -1,13 +1,13 @@
 import Foundation
 import ShellSyntax
-import SystemIO
+package import SystemIO
 
 extension InstalledPacks {
     /// Adds a pack, or replaces the one with its name. Other processes see either all of the old one or all of the new.
     ///
     /// The caller lints the pack first.
     @discardableResult
-    package func install(_ pack: Pack) throws(LibraryError) -> PackChange {
+    package func install(_ pack: Pack) throws(PlainError) -> PackChange {
         let lock = try lock()
         defer { unlock(lock) }
         let change = try change(for: pack)
@@ -22,11 +22,11 @@ extension InstalledPacks {
     }
 
     /// Removes a pack with its earlier editions. Attempts on its labs are kept.
-    package func remove(_ name: String) throws(LibraryError) {
+    package func remove(_ name: String) throws(PlainError) {
         let names = Self.names(in: path)
         guard names.contains(name) else {
             let near = nearest(name, in: names).map { "Did you mean \($0)? " } ?? ""
-            throw LibraryError("No pack named \"\(name)\" is installed. \(near)Run shardlab list --packs to see them.")
+            throw PlainError("No pack named \"\(name)\" is installed. \(near)Run shardlab list --packs to see them.")
         }
         let lock = try lock()
         defer { unlock(lock) }
@@ -54,7 +54,7 @@ extension InstalledPacks {
     }
 
     /// Waits for other processes that change the packs, and deletes what an interrupted one left.
-    private func lock() throws(LibraryError) -> Int32 {
+    private func lock() throws(PlainError) -> Int32 {
         do {
             // As for the progress store, only the owner may read the data folder.
             try FileManager.default.createDirectory(
@@ -75,10 +75,10 @@ extension InstalledPacks {
         close(descriptor)
     }
 
-    private func cannotChange(_ error: any Error) -> LibraryError {
+    private func cannotChange(_ error: any Error) -> PlainError {
         let cause = (error as? POSIXError) ?? (error as? CocoaError)?.underlying as? POSIXError
         let reason = cause.map { ": " + String(cString: strerror($0.code.rawValue)) } ?? ""
-        return LibraryError("Cannot write to \(path)\(reason). Check the folder's permissions and the free space.")
+        return PlainError("Cannot write to \(path)\(reason). Check the folder's permissions and the free space.")
     }
 
     /// The file is on disk before the pack is published, so that a power failure leaves no empty files in it.

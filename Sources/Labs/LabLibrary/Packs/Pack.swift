@@ -1,6 +1,6 @@
 import Foundation
 import LabFormat
-import SystemIO
+package import SystemIO
 
 /// Labs with the files that they need, as one zip file: `shardlab-pack.json` and a folder `labs`.
 ///
@@ -18,29 +18,29 @@ package struct Pack: Sendable {
     package let folder: LabsFolder
 
     /// - Throws: an error for a name or path that a pack cannot have, or if a limit is exceeded.
-    package init(name: String, files: [String: [UInt8]], requires: [String] = []) throws(LibraryError) {
+    package init(name: String, files: [String: [UInt8]], requires: [String] = []) throws(PlainError) {
         do throws(PackProblem) {
             try self.init(PackManifest(name: name, requires: requires), files: files)
         } catch {
-            throw LibraryError("Cannot create the pack. \(error.message)")
+            throw PlainError("Cannot create the pack. \(error.message)")
         }
     }
 
     /// Reads a pack, or a plain zip file of a labs folder. Linear in the unpacked size.
-    package init(bytes: [UInt8], fileName: String) throws(LibraryError) {
+    package init(bytes: [UInt8], fileName: String) throws(PlainError) {
         do throws(PackProblem) {
             let layout = try PackLayout(PackEntries.read(bytes))
             let stem = URL(filePath: fileName).deletingPathExtension().lastPathComponent
             let name = Self.defaultName(for: LabsFolder(name: "", files: layout.files), fallback: stem)
             try self.init(layout.manifest ?? PackManifest(name: name, requires: []), files: layout.files)
         } catch {
-            throw LibraryError("Cannot use \(fileName) as a pack. \(error.message)")
+            throw PlainError("Cannot use \(fileName) as a pack. \(error.message)")
         }
     }
 
-    package init(path: String) throws(LibraryError) {
+    package init(path: String) throws(PlainError) {
         guard FileFacts(path)?.kind != .folder else {
-            throw LibraryError("\(path) is a folder. Use it with --labs, or create a pack with shardlab pack.")
+            throw PlainError("\(path) is a folder. Use it with --labs, or create a pack with shardlab pack.")
         }
         let data: Data
         do {
@@ -48,7 +48,7 @@ package struct Pack: Sendable {
             defer { try? handle.close() }
             data = try handle.read(upToCount: PackLimits.maxBytes + 1) ?? Data()
         } catch {
-            throw LibraryError("Cannot read \(path). Check its name and permissions.")
+            throw PlainError("Cannot read \(path). Check its name and permissions.")
         }
         try self.init(bytes: Array(data), fileName: path)
     }
@@ -63,19 +63,19 @@ package struct Pack: Sendable {
     }
 
     /// The zip file. It depends only on the name and the files, not on their times, owners or order.
-    package func archive() throws(LibraryError) -> [UInt8] {
+    package func archive() throws(PlainError) -> [UInt8] {
         let bytes: [UInt8]
         do {
             bytes = try ZipWriter.archive { zip in
                 for (path, content) in contents { try zip.add(path, content, isDated: false) }
             }
         } catch ZipWriter.Failure.failed(let reason) {
-            throw LibraryError("Cannot create the pack: \(reason).")
+            throw PlainError("Cannot create the pack: \(reason).")
         } catch {
-            throw LibraryError("Cannot create the pack: libarchive is not installed. On Debian, install libarchive13.")
+            throw PlainError("Cannot create the pack: libarchive is not installed. On Debian, install libarchive13.")
         }
         guard bytes.count <= PackLimits.maxBytes else {
-            throw LibraryError("Cannot create the pack. \(PackProblem.tooLarge.message)")
+            throw PlainError("Cannot create the pack. \(PackProblem.tooLarge.message)")
         }
         return bytes
     }

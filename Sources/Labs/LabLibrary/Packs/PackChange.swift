@@ -1,3 +1,4 @@
+package import SystemIO
 import Wording
 
 /// What installing a pack changes. Labs are named by their ids, and courses as `courses/name`.
@@ -29,13 +30,13 @@ extension InstalledPacks {
     /// What `install` would do.
     ///
     /// - Throws: an error if another pack of this data folder has one of the pack's ids.
-    package func change(for pack: Pack) throws(LibraryError) -> PackChange {
+    package func change(for pack: Pack) throws(PlainError) -> PackChange {
         let ids = pack.folder.allIDs()
         for other in folders() where other.origin != pack.folder.origin {
             let taken = Set(other.allIDs())
             let shared = ids.filter(taken.contains)
             guard let name = other.origin.pack, !shared.isEmpty else { continue }
-            throw LibraryError(
+            throw PlainError(
                 "Cannot add the pack \(pack.name): the installed pack \(name) also has \(Self.abridged(shared)). Remove \(name) first, or use other ids."
             )
         }

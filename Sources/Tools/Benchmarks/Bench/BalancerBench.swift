@@ -22,7 +22,7 @@ extension Benchmark {
             }
             whole.append((choosing.max() ?? 0) + commits)
             guard cluster.migrations.history.count - started == shards / 2 else {
-                throw BenchError(
+                throw PlainError(
                     "A balancer round of the benchmark moved \(cluster.migrations.history.count - started) ranges.",
                     kind: .bug)
             }
@@ -67,7 +67,7 @@ extension Benchmark {
 
     private static func done(_ progress: CommandOutcome) throws {
         guard case .reply(let reply, _) = progress, reply["ok"]?.double == 1 else {
-            throw BenchError("A benchmark command failed.", kind: .bug)
+            throw PlainError("A benchmark command failed.", kind: .bug)
         }
     }
 }

@@ -13,34 +13,34 @@ struct BenchSandbox {
     }
 
     @discardableResult
-    mutating func run(_ command: BSONDocument, database: String = "bench") throws(BenchError) -> BSONDocument {
+    mutating func run(_ command: BSONDocument, database: String = "bench") throws -> BSONDocument {
         let reply = sandbox.run(command, database: database)
         guard reply["ok"]?.double == 1, reply["writeErrors"] == nil else {
-            throw BenchError(
+            throw PlainError(
                 "A benchmark command failed: \(ExtendedJSON.relaxed(.document(reply))).", kind: .bug)
         }
         return reply
     }
 
     @discardableResult
-    mutating func call(_ method: String, _ arguments: BSONValue...) throws(BenchError) -> BSONValue {
+    mutating func call(_ method: String, _ arguments: BSONValue...) throws -> BSONValue {
         do {
             return try sandbox.call(method, arguments)
         } catch {
-            throw BenchError("\(method) failed in the benchmark: \(error.message).", kind: .bug)
+            throw PlainError("\(method) failed in the benchmark: \(error.message).", kind: .bug)
         }
     }
 
-    mutating func wait(_ span: Int64, until isOver: ((borrowing Sandbox) -> Bool)? = nil) throws(BenchError) {
+    mutating func wait(_ span: Int64, until isOver: ((borrowing Sandbox) -> Bool)? = nil) throws {
         do {
             try sandbox.wait(span, each: isOver.map { isOver in { !isOver($0) } })
         } catch {
-            throw BenchError("A wait failed in the benchmark: \(error.message).", kind: .bug)
+            throw PlainError("A wait failed in the benchmark: \(error.message).", kind: .bug)
         }
     }
 
     /// A collection sharded by `key` over all shards from the start.
-    mutating func shardCollection() throws(BenchError) {
+    mutating func shardCollection() throws {
         try run(["shardCollection": "bench.docs", "key": ["key": 1]], database: "admin")
         let list = try run(["listShards": 1], database: "admin")["shards"]?.array ?? []
         let shards = list.compactMap { $0.document?["_id"]?.string }

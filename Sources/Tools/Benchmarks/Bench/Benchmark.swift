@@ -1,5 +1,6 @@
 package import LabLibrary
 import ShellSyntax
+import SystemIO
 
 /// A named measurement.
 package struct Benchmark: Sendable {
@@ -33,11 +34,11 @@ package struct Benchmark: Sendable {
         .lint, .wire, .serve(),
     ]
 
-    package static func named(_ name: String) throws(BenchError) -> Benchmark {
+    package static func named(_ name: String) throws -> Benchmark {
         if let benchmark = all.first(where: { $0.name == name }) { return benchmark }
         let names = all.map(\.name)
         let near = nearest(name, in: names).map { "Did you mean \($0)? " } ?? ""
-        throw BenchError(
+        throw PlainError(
             "Unknown benchmark \"\(name)\". \(near)Available benchmarks: \(names.joined(separator: ", ")).")
     }
 }

@@ -56,7 +56,7 @@ private enum ParcelFile: String, CaseIterable {
             """
         let parsed = parseLab(text: text, path: "bench/parcels.md", files: LabFiles(folder: folder.path))
         guard let lab = parsed.lab, parsed.isPlayable else {
-            throw BenchError("The benchmark's lab cannot be played.", kind: .bug)
+            throw PlainError("The benchmark's lab cannot be played.", kind: .bug)
         }
         _ = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "bench"))
     }

@@ -16,7 +16,7 @@ extension Benchmark {
         let wall = try Stopwatch.seconds { try bench.wait(.hours(24)) }
         guard let report = try bench.call("elastic.report").document, let hours = report["hours"]?.double, hours > 23.9,
             let requests = report["requests"]?.double, requests > 1e9
-        else { throw BenchError("The elastic-day benchmark generated no load.", kind: .bug) }
+        else { throw PlainError("The elastic-day benchmark generated no load.", kind: .bug) }
         return .time(
             "elastic-day", seconds: wall, wanted: 1,
             conditions: Conditions.with(

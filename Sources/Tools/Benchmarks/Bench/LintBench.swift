@@ -2,6 +2,7 @@ import Foundation
 import LabFormat
 import LabLibrary
 import LabShell
+import SystemIO
 
 extension Benchmark {
     /// All labs, repeated until they are 3 MB.
@@ -9,7 +10,7 @@ extension Benchmark {
         let library = try labs.ownOrBundled.library()
         let files = texts(of: library, in: labs.ownOrBundled)
         let once = files.reduce(0) { $0 + $1.bytes.count }
-        guard once > 0 else { throw BenchError("No labs to lint in the labs folder.") }
+        guard once > 0 else { throw PlainError("No labs to lint in the labs folder.") }
         let rounds = 3_000_000 / once + 1
         let linter = Linter(vocabulary: Shell.vocabulary, index: library.index)
         let seconds = Stopwatch.seconds {

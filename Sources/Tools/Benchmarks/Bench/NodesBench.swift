@@ -17,7 +17,7 @@ extension Benchmark {
         let wall = try Stopwatch.seconds { try traffic.run(.seconds(seconds)) }
         let keys = traffic.keys.reduce(0, +)
         guard keys > 4_000_000, traffic.keys.count == nodes else {
-            throw BenchError("The benchmark routed only \(keys) keys.", kind: .bug)
+            throw PlainError("The benchmark routed only \(keys) keys.", kind: .bug)
         }
         return .time(
             "nodes32", seconds: wall, wanted: 3,
@@ -31,7 +31,7 @@ extension Benchmark {
         var cluster = Cluster(Topology(shards: names), generator: Generator(seed: 1))
         let progress = cluster.shardCollection(namespace, hashing: "key", chunks: ranges)
         guard case .reply(let reply, _) = progress, reply["ok"]?.double == 1 else {
-            throw BenchError("The benchmark cannot shard its collection.", kind: .bug)
+            throw PlainError("The benchmark cannot shard its collection.", kind: .bug)
         }
         return cluster
     }

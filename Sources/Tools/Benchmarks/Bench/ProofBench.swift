@@ -38,7 +38,7 @@ extension Benchmark {
             ["aggregate": "test_coll", "pipeline": [["$count": "n"]], "cursor": [:]], database: "shard_test")
         let documents = counted.value(at: ["cursor", "firstBatch"])?.array?.first?.document?["n"]?.int64 ?? 0
         guard documents == rounds * batches * 100_000 else {
-            throw BenchError("The proof ended with \(documents) documents.", kind: .bug)
+            throw PlainError("The proof ended with \(documents) documents.", kind: .bug)
         }
         let hours = (last.sandbox.now - prepared.sandbox.now).inSeconds / 3_600
         return .time(
@@ -54,7 +54,7 @@ extension Benchmark {
             try run.wait(.minutes(10))
             if try run.call("load.running") == .bool(false), try run.call("load.batches").int64 ?? 0 > 0 { return }
         }
-        throw BenchError("The proof did not finish.", kind: .bug)
+        throw PlainError("The proof did not finish.", kind: .bug)
     }
 
     /// The load host, the project and the key as the set-up lab leaves them.

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import LabLibrary
+import SystemIO
 
 extension Benchmark {
     static let replayOverview = replay("replay-overview", "scale-out/overview", wanted: 0.02)
@@ -33,7 +34,7 @@ extension Benchmark {
             }
             _ = session.handle(.check)
             guard session.hasPassed(step: session.stepNumber) else {
-                throw BenchError(
+                throw PlainError(
                     "The solution of step \(session.stepNumber) of \(session.plan.lab.id) does not pass. Run shardlab test."
                 )
             }

@@ -62,8 +62,8 @@ extension SeedReport {
         for violation in violations.prefix(5) { try Console.print("  \(violation)") }
     }
 
-    fileprivate var failure: BenchError {
-        BenchError("Seed \(seed) failed. Replay it with: \(replay)", kind: .failedCheck)
+    fileprivate var failure: PlainError {
+        PlainError("Seed \(seed) failed. Replay it with: \(replay)", kind: .failedCheck)
     }
 }
 

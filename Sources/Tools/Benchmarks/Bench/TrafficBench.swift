@@ -62,7 +62,7 @@ private struct TrafficRun {
             let after = try copy.figures(of: "users")
             requests = after.answered + after.failed - before.answered - before.failed
             if let wrong = copy.brokenInvariant() {
-                throw BenchError("The benchmark's request counts do not add up: \(wrong).", kind: .bug)
+                throw PlainError("The benchmark's request counts do not add up: \(wrong).", kind: .bug)
             }
         }
         return (best, requests)

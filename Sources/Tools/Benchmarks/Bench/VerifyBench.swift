@@ -29,7 +29,7 @@ extension Benchmark {
             accepted = Grader.workers(WorkerCommand(library: library)).grade(files).count { $0.verification.accepted }
         }
         guard accepted == count else {
-            throw BenchError("\(count - accepted) of \(count) submissions were refused.", kind: .bug)
+            throw PlainError("\(count - accepted) of \(count) submissions were refused.", kind: .bug)
         }
         var used = rusage()
         getrusage(__rusage_who_t(RUSAGE_CHILDREN.rawValue), &used)

@@ -11,7 +11,7 @@ extension Benchmark {
     }
 
     /// Runs this program, its output thrown away; waits in the kernel, so that nothing but the child is measured.
-    private static func ownProgram(_ arguments: [String]) throws(BenchError) {
+    private static func ownProgram(_ arguments: [String]) throws {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
@@ -28,7 +28,7 @@ extension Benchmark {
         guard status == 0 else { throw failed }
     }
 
-    private static var failed: BenchError {
-        BenchError("shardlab --version failed during the benchmark. Run it to see the error.", kind: .bug)
+    private static var failed: PlainError {
+        PlainError("shardlab --version failed during the benchmark. Run it to see the error.", kind: .bug)
     }
 }

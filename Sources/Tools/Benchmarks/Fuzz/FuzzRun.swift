@@ -44,7 +44,7 @@ package struct FuzzRun {
         let found = failures.withLock { $0 }
         for failure in found { try Console.print(failure) }
         try Console.print("\(count) random inputs, \(found.count) failed; \(Int(duration)) s")
-        if !found.isEmpty { throw BenchError("\(found.count) of the random inputs failed.", kind: .failedCheck) }
+        if !found.isEmpty { throw PlainError("\(found.count) of the random inputs failed.", kind: .failedCheck) }
     }
 
     /// Continues behind a seed that ends the process.
@@ -111,7 +111,7 @@ package struct FuzzRun {
         let fuzzed = FuzzCase(seed: seed, labs: labs)
         let (input, problem) = try fuzzed.run()
         try Console.print("\(fuzzed.kind.rawValue):\n\(input)")
-        if let problem { throw BenchError(problem, kind: .failedCheck) }
+        if let problem { throw PlainError(problem, kind: .failedCheck) }
     }
 
     private static func labs(in library: LabSearchPath) throws -> [LogicTexts] {

@@ -8,7 +8,7 @@ import Testing
 @Suite("Who may manage whom")
 struct AuthorityTests {
     private let site: ManagedSite
-    private let other: Int64
+    private let other: ClassID
 
     init() throws {
         site = try ManagedSite()

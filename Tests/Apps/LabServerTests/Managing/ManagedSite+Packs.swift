@@ -3,6 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabLibrary
 import NIOCore
+import Storage
 import TestSupport
 import Testing
 
@@ -27,7 +28,7 @@ extension ManagedSite {
 
     /// Returns the upload's page once its check has ended, or else the refusal.
     @discardableResult
-    func upload(pack: [UInt8], to other: Int64? = nil, as user: User? = nil) async throws -> Site.Answer {
+    func upload(pack: [UInt8], to other: ClassID? = nil, as user: User? = nil) async throws -> Site.Answer {
         let body = Multipart.body([("name=\"pack\"; filename=\"mine.labs\"", pack)])
         let headers = (user ?? instructor).headers.merging(["Content-Type": Multipart.contentType]) { $1 }
         let answer = try await site.send(

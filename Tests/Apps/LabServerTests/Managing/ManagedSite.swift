@@ -23,7 +23,7 @@ final class ManagedSite {
 
     let site: Site
     let classes: ClassStore
-    let classID: Int64
+    let classID: ClassID
     let administrator: User
     let instructor: User
 
@@ -45,7 +45,7 @@ final class ManagedSite {
     func path(of user: User) -> String { path("people/\(user.id)") }
 
     @discardableResult
-    func add(_ name: String, as role: Role = .learner, to other: Int64? = nil) throws -> User {
+    func add(_ name: String, as role: Role = .learner, to other: ClassID? = nil) throws -> User {
         let person = try classes.addMember(named: name, role: role, to: other ?? classID, clock: 0)
         return try Self.signIn(#require(person), classes)
     }
@@ -95,7 +95,7 @@ final class ManagedSite {
     }
 
     private static func signIn(_ person: Person, _ classes: ClassStore) throws -> User {
-        let token = try classes.progress.startSession(for: person.id, clock: PersistedSession.now())
+        let token = try classes.progress.startSession(for: person.id, clock: WallTime.now())
         return User(person: person, headers: ["Cookie": "shardlab-8137=\(token)"])
     }
 }

@@ -6,6 +6,7 @@ import LabLibrary
 import LabViews
 import StaticPages
 import Storage
+import SystemIO
 import TestSupport
 import Testing
 
@@ -102,8 +103,8 @@ final class WorkEvidenceTests {
     @Test("Missing work and a foreign page are errors of this library")
     func errors() throws {
         let work = try LearnerWork(of: "Ada", store: store, library: .bundled)
-        #expect(throws: EvidenceError.self) { try WorkEvidence(lab: Self.lab, of: work, editions: self.editions) }
+        #expect(throws: PlainError.self) { try WorkEvidence(lab: Self.lab, of: work, editions: self.editions) }
         try "<html>".write(toFile: folder + "/report.html", atomically: false, encoding: .utf8)
-        #expect(throws: EvidenceError.self) { try ReportFolder(self.folder) }
+        #expect(throws: PlainError.self) { try ReportFolder(self.folder) }
     }
 }

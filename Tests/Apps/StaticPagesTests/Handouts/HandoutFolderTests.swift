@@ -1,4 +1,5 @@
 import Foundation
+import SystemIO
 import TestSupport
 import Testing
 
@@ -40,10 +41,10 @@ final class HandoutFolderTests {
     @Test("Somebody else's folder or page is refused")
     func refused() throws {
         try put("mine", "notes.html")
-        #expect(throws: HandoutError.self) { try self.export(["index.html"]) }
-        #expect(throws: HandoutError.self) { try self.export(["index.html"], to: "site/notes.html") }
+        #expect(throws: PlainError.self) { try self.export(["index.html"]) }
+        #expect(throws: PlainError.self) { try self.export(["index.html"], to: "site/notes.html") }
         try put(PageFrame.mark(ofPage: "index.html"), "index.html")
-        #expect(throws: HandoutError.self) { try self.export(["index.html", "notes.html"], text: "second") }
+        #expect(throws: PlainError.self) { try self.export(["index.html", "notes.html"], text: "second") }
         #expect(try files() == ["site", "site/index.html", "site/notes.html"])
         #expect(try text("notes.html") == "mine" && !text("index.html").contains("second"))
     }
@@ -53,7 +54,7 @@ final class HandoutFolderTests {
         try export(["index.html", "old.html"], text: "first")
         let names = ["index.html", String(repeating: "x", count: 300)]
         for folder in ["site", "new/site"] {
-            #expect(throws: HandoutError.self) { try self.export(names, text: "second", to: folder) }
+            #expect(throws: PlainError.self) { try self.export(names, text: "second", to: folder) }
         }
         #expect(try files() == ["site", "site/index.html", "site/old.html"])
         #expect(try text("index.html").hasSuffix("first"))

@@ -1,4 +1,5 @@
 import Foundation
+import SystemIO
 import Testing
 
 @testable import StaticPages
@@ -49,7 +50,7 @@ struct PageTests {
     @Test("Images over the total size limit are rejected")
     func imageLimit() throws {
         let handout = try SampleCourse().handout(showsAnswers: false)
-        #expect(throws: HandoutError.self) { try handout.pages(maxImageBytes: 100) }
+        #expect(throws: PlainError.self) { try handout.pages(maxImageBytes: 100) }
     }
 
     private func values(of attribute: String, in html: String) -> [String] {

@@ -78,7 +78,9 @@ struct GradeChangeTests {
 
     @Test func uploadsCountByTheSettingAndTheDecision() throws {
         let course = try PlatformCourse()
-        let (ada, classes, id): (Person, ClassStore, Int64) = (try course.launch("ada"), course.classes, try course.id)
+        let (ada, classes, id): (Person, ClassStore, ClassID) = (
+            try course.launch("ada"), course.classes, try course.id
+        )
         _ = try classes.add([NewUpload(name: "work", bytes: [1])], to: id, clock: 0)
         let upload: Upload = try #require(try classes.uploads(in: id).first)
         var result = UploadResult(problem: nil, learner: "Ada", lab: "t/base")

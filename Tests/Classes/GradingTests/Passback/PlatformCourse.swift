@@ -39,7 +39,7 @@ final class PlatformCourse: Sendable {
     private let sessions = Mutex<[String: (Session, SavedAttempt)]>([:])
     private let storedJobs = Mutex<PassbackJobs?>(nil)
 
-    var id: Int64 { get throws { try #require(try classes.classes().first { $0.name == platform.origin }).id } }
+    var id: ClassID { get throws { try #require(try classes.classes().first { $0.name == platform.origin }).id } }
     var report: PassbackReport { get throws { try classes.passbackReport(of: id) } }
     var log: [ScoreState] {
         get throws { try classes.scoreLog(of: id, before: nil, limit: 99).reversed().map(\.state) }

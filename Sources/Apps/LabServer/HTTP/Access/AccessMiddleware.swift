@@ -56,7 +56,7 @@ struct AccessMiddleware: RouterMiddleware {
 
     /// Whether a class exists is only revealed to its members.
     private func membership(_ context: Context, atLeast role: Role) throws -> Membership {
-        let id = context.parameters.get("class", as: Int64.self)
+        let id = context.parameters.get("class", as: ClassID.self)
         guard let membership = try context.account.memberships.first(where: { $0.labClass.id == id }) else {
             throw SiteError.unknownClass
         }

@@ -75,7 +75,7 @@ final class Authenticator: Sendable {
     }
 
     private static func account(_ token: String, in classes: ClassStore) throws -> Account? {
-        let clock = PersistedSession.now()
+        let clock = WallTime.now()
         guard let session = try classes.progress.session(withCookie: token, clock: clock) else { return nil }
         if let expires = session.expires, expires + renewalSeconds < clock + ProgressStore.sessionSeconds {
             // A full disk must not keep anybody from reading their pages. The next request tries again.
@@ -90,6 +90,6 @@ final class Authenticator: Sendable {
             return try store.person(learner: SessionIdentity.unnamed).map { Account(person: $0) }
         }
         let known = try store.person(learner: name)
-        return Account(person: try known ?? store.addedPerson(learner: name, clock: PersistedSession.now()))
+        return Account(person: try known ?? store.addedPerson(learner: name, clock: WallTime.now()))
     }
 }

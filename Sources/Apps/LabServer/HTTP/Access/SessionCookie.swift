@@ -36,8 +36,8 @@ extension SiteURL {
 
 extension ProgressStore {
     /// Starts a session that can show a new personal link, and returns the token for the cookie.
-    func startSessionWithLink(for person: Int64) throws -> String {
-        let clock = PersistedSession.now()
+    func startSessionWithLink(for person: PersonID) throws -> String {
+        let clock = WallTime.now()
         let token = try startSession(for: person, clock: clock)
         try addLink(toSession: token, clock: clock)
         return token

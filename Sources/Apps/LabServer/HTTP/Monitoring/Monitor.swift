@@ -25,7 +25,7 @@ package final class Monitor: Sendable {
             Result { () throws(ProgressError) in _ = try store.serverAddress() }
         }
         grades = Probe(lifetime: .seconds(1)) { [classes = ClassStore(host.store)] in
-            (try? classes.passbackMetrics(now: PersistedSession.now())).map { MetricValues(of: $0) }
+            (try? classes.passbackMetrics(now: WallTime.now())).map { MetricValues(of: $0) }
         }
     }
 

@@ -47,7 +47,7 @@ package struct ServerAddress: Sendable {
     }
 
     private func personalLinks(at url: SiteURL, store: ProgressStore) throws -> [String] {
-        let clock = PersistedSession.now()
+        let clock = WallTime.now()
         func link(_ person: Person) throws -> String {
             Self.personalLink(token: try store.addLink(for: person.id, clock: clock), at: url.description)
         }

@@ -25,7 +25,7 @@ struct DeepLinkRoutes: Sendable {
     }
 
     func picker(for launch: VerifiedLaunch) async throws -> Response {
-        let selection = try LabSelection(launch, clock: PersistedSession.now())
+        let selection = try LabSelection(launch, clock: WallTime.now())
         return try await services.query(for: launch.person.learner) { classes in
             Self.response(try page(for: selection, classes).html(), selection)
         }
@@ -38,7 +38,7 @@ struct DeepLinkRoutes: Sendable {
     }
 
     private func complete(_ fields: FormFields, _ classes: ClassStore, _ context: SiteContext) throws -> Response {
-        let selection = try LabSelection(fields, classes: classes, clock: PersistedSession.now())
+        let selection = try LabSelection(fields, classes: classes, clock: WallTime.now())
         if fields["do"] == "cancel" { return try returning([], for: selection, classes) }
         let picker: LabPickerPage = try page(for: selection, classes)
         let ticked = Set(fields.all("lab"))
@@ -63,7 +63,7 @@ struct DeepLinkRoutes: Sendable {
 
     /// A form that posts the signed response to the platform.
     private func returning(_ links: [DeepLink], for selection: LabSelection, _ classes: ClassStore) throws -> Response {
-        let clock: Int64 = PersistedSession.now()
+        let clock: Int64 = WallTime.now()
         let claims: JSON = selection.request.response(
             with: links, to: selection.platform.platform, nonce: Token.random(), clock: clock)
         let form: Markup = """

@@ -34,8 +34,9 @@ struct LabSelection: Sendable {
         ticket = fields["ticket"] ?? ""
         let claims: JSON = try platform.tickets.claims(of: ticket, for: Self.purpose, clock: clock)
         let number: (String) -> Int64 = { claims[$0].string.flatMap { Int64($0) } ?? 0 }
-        guard let labClass = try classes.labClass(id: number("class")),
-            let member = try classes.member(number("person"), of: labClass.id), member.shownRole >= .instructor
+        guard let labClass = try classes.labClass(id: ClassID(number: number("class"))),
+            let member = try classes.member(PersonID(number: number("person")), of: labClass.id),
+            member.shownRole >= .instructor
         else { throw Self.notAllowed }
         (request, self.platform, self.labClass) = (try DeepLinkRequest(claims["request"]), platform, labClass)
     }

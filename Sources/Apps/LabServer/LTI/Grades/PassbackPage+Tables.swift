@@ -1,6 +1,7 @@
 import Classroom
 import LabHosting
 import LabViews
+import Storage
 import Wording
 
 extension PassbackPage {
@@ -103,7 +104,7 @@ extension PassbackPage {
         return "<td class=\"file-name\">\(column.label ?? "The column of its link")</td>\(numbers)"
     }
 
-    private func cells(_ person: Int64, lab: String, _ points: Int, of maxPoints: Int) -> Markup {
+    private func cells(_ person: PersonID, lab: String, _ points: Int, of maxPoints: Int) -> Markup {
         """
         <th scope="row"><a href="\(address.person(person))">\(names[person] ?? "")</a></th>
         <td class="lab-name">\(catalogue.title(ofLab: lab))</td><td class="number">\(points) of \(maxPoints)</td>

@@ -14,7 +14,7 @@ struct PassbackPage {
     let catalogue: Catalogue
     let report: PassbackReport
     let members: [Member]
-    let names: [Int64: String]
+    let names: [PersonID: String]
     /// The labs that have been chosen for the class, or that somebody has opened.
     let labs: Set<String>
     let schedule: Schedule
@@ -29,7 +29,7 @@ struct PassbackPage {
         _ membership: Membership, platform: RegisteredPlatform, catalogue: Catalogue, _ classes: ClassStore,
         before: Int64?
     ) throws {
-        let id: Int64 = membership.labClass.id
+        let id: ClassID = membership.labClass.id
         (self.membership, self.platform, self.catalogue) = (membership, platform.platform.name, catalogue)
         report = try classes.passbackReport(of: id)
         members = try classes.members(of: id)

@@ -91,7 +91,7 @@ struct PassbackRoutes: Sendable {
         case .roster: try classes.request(.roster, of: labClass.id)
         case .replaceAll: try classes.replaceKeptGrades(in: labClass.id, only: nil, now: classes.clock())
         case .replace:
-            guard let item = Int64(fields["item"] ?? ""), let person = Int64(fields["person"] ?? "") else {
+            guard let item = Int64(fields["item"] ?? ""), let person = PersonID(fields["person"] ?? "") else {
                 throw SiteError(.badRequest, "Choose a grade to replace.")
             }
             try classes.replaceKeptGrades(in: labClass.id, only: (item, person), now: classes.clock())

@@ -34,7 +34,7 @@ struct PlatformsForm {
     }
 
     private func chosen() throws -> RegisteredPlatform {
-        guard let id = request.id("platform"), let platform = try classes.platform(id: id) else {
+        guard let id: Int64 = request.id("platform"), let platform = try classes.platform(id: id) else {
             throw SiteError(.notFound, "This platform is no longer in the list.")
         }
         return platform

@@ -49,7 +49,7 @@ struct AccountRoutes: Sendable {
         let found = try await services.query { classes -> Person? in
             // In version 0.2.0 the link and the cookie had the same token, so programs use either for both.
             try classes.progress.person(withLink: link)
-                ?? classes.progress.person(withCookie: link, clock: PersistedSession.now())
+                ?? classes.progress.person(withCookie: link, clock: WallTime.now())
         }
         guard let person = found, !authenticator.isSingleUser else {
             throw SiteError(.notFound, "This link is not valid. Copy the full link, or ask your instructor for it.")
@@ -57,7 +57,7 @@ struct AccountRoutes: Sendable {
         // People use their link as a bookmark.
         let current = context.knownAccount?.person.id == person.id ? SessionCookie.token(in: request, context) : nil
         let (token, taught) = try await services.query { classes -> (String, [Membership]) in
-            let token = try current ?? classes.progress.startSession(for: person.id, clock: PersistedSession.now())
+            let token = try current ?? classes.progress.startSession(for: person.id, clock: WallTime.now())
             return (token, try classes.memberships(of: person).filter { $0.role > .learner })
         }
         let start = taught.last.map { ClassAddress($0.labClass).path() }
@@ -80,7 +80,7 @@ struct AccountRoutes: Sendable {
         case .rename: return try await rename(person, to: fields["name"] ?? "", context)
         case .link:
             let token = SessionCookie.token(in: request, context) ?? ""
-            try await services.query { try $0.progress.addLink(toSession: token, clock: PersistedSession.now()) }
+            try await services.query { try $0.progress.addLink(toSession: token, clock: WallTime.now()) }
             return .seeOther(Self.path + "#personal-link")
         case .replaceLinks:
             guard fields.isConfirmed else { return .page(try AccountPage(context).askToReplaceLinks()) }
@@ -99,7 +99,7 @@ struct AccountRoutes: Sendable {
         }
     }
 
-    private func rename(_ person: Int64, to name: String, _ context: SiteContext) async throws -> Response {
+    private func rename(_ person: PersonID, to name: String, _ context: SiteContext) async throws -> Response {
         do {
             try await services.query { try $0.progress.rename(person: person, to: name) }
             return .seeOther(Self.path, notice: Outcome.renamed)

@@ -52,7 +52,7 @@ struct CatalogueOverview {
             ($0.status.lastInput ?? 0, $0.attempt.id) > ($1.status.lastInput ?? 0, $1.attempt.id)
         }
         (self.catalogue, provider) = (catalogue, labs)
-        let (listed, clock) = (sections.flatMap(\.labs), PersistedSession.now())
+        let (listed, clock) = (sections.flatMap(\.labs), WallTime.now())
         let classSections = classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
             ClassSection($0, person: person.id, listed: listed, clock: clock)
         }

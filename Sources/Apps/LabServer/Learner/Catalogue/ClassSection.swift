@@ -10,7 +10,7 @@ struct ClassSection {
     let labs: [ListedLab]
 
     /// - Parameter listed: All labs in the recommended order. One that is in several courses appears several times.
-    init(_ scheduled: ScheduledClass, person: Int64, listed: [ListedLab], clock: Int64) {
+    init(_ scheduled: ScheduledClass, person: PersonID, listed: [ListedLab], clock: Int64) {
         labClass = scheduled.membership.labClass
         let (schedule, dates) = (scheduled.schedule, ClassDate(timeZone: labClass.timeZone))
         var remaining = schedule.hasAllLabs ? Set(schedule.deadlines.keys) : schedule.labs

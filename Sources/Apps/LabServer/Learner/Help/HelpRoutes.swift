@@ -18,7 +18,7 @@ struct HelpRoutes: Sendable {
     /// A learner at a lab of their class.
     private struct Asker {
         let person: Person
-        let classID: Int64
+        let classID: ClassID
         let address: LabAddress
         let packs: [ClassPacks]
 
@@ -72,7 +72,7 @@ struct HelpRoutes: Sendable {
         let question = HelpQuestion(
             lab: lab, step: max(min(fields.number("step") ?? 1, steps), 1),
             text: try Self.message(fields, "question"), inputs: fields.all("input"))
-        let now = PersistedSession.now()
+        let now = WallTime.now()
         guard let open = try classes.askForHelp(question, by: asker.person.id, in: asker.classID, clock: now) else {
             return
         }
@@ -91,7 +91,7 @@ struct HelpRoutes: Sendable {
             let text = fields["do"] == "close" ? "" : try Self.message(fields, "reply")
             let id = context.parameters.get("request", as: Int64.self) ?? 0
             let stored = try await services.query {
-                try $0.reply(text, to: id, in: address.id, clock: PersistedSession.now())
+                try $0.reply(text, to: id, in: address.id, clock: WallTime.now())
             }
             guard let reply = stored?.reply else {
                 throw SiteError(.notFound, "This request no longer exists. The learner may have withdrawn it.")

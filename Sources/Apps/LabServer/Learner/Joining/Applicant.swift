@@ -71,7 +71,7 @@ struct Applicant: Sendable {
     private func add(
         names: [String], rosterKey: String?, to labClass: LabClass, in classes: ClassStore
     ) throws -> Outcome {
-        let clock = PersistedSession.now()
+        let clock = WallTime.now()
         if let person {
             guard try classes.admit(person, rosterKey: rosterKey, to: labClass.id, clock: clock) else {
                 throw SiteError(

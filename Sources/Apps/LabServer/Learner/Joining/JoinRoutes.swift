@@ -54,7 +54,7 @@ struct JoinRoutes: Sendable {
                 try await services.query { try $0.progress.remember(name: $0.progress.knownName(name)) }
                 return .seeOther(page.next.pathOrHome)
             }
-            let chosen: Int64? = fields["class"].flatMap { Int64($0) } ?? open.first?.id
+            let chosen: ClassID? = fields["class"].flatMap { ClassID($0) } ?? open.first?.id
             guard let labClass = open.first(where: { $0.id == chosen }) else {
                 throw SiteError(.forbidden, "Enter the join code of your class.")
             }

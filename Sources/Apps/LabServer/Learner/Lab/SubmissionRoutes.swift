@@ -49,7 +49,7 @@ struct SubmissionRoutes: Sendable {
         do {
             let download = try result.get()
             return .download(download.bytes, named: download.name, type: download.type)
-        } catch let error as GradingError {
+        } catch let error as any UserError {
             // Its message is for a terminal, and may name paths on the server.
             throw SiteError(
                 .conflict, "Your submission cannot be created. The server's log has the details.", cause: error.message)

@@ -1,14 +1,15 @@
 import Classroom
+import Storage
 
 /// The paths of a class's pages.
 struct ClassAddress: Sendable, Hashable {
-    let id: Int64
+    let id: ClassID
 
     static let route = "/classes/:class"
     static let list = "/classes"
 
     init(_ labClass: LabClass) { id = labClass.id }
-    init(id: Int64) { self.id = id }
+    init(id: ClassID) { self.id = id }
 
     /// Without a part, the dashboard.
     func path(_ part: String = "", _ query: [(String, String)] = []) -> String {
@@ -17,10 +18,10 @@ struct ClassAddress: Sendable, Hashable {
             + (texts.isEmpty ? "" : "?\(texts.joined(separator: "&"))")
     }
 
-    func person(_ person: Int64) -> String { path("people/\(person)") }
+    func person(_ person: PersonID) -> String { path("people/\(person)") }
 
     /// A learner's lab page, read-only. `attempt` is the id of a stored attempt; by default the current one.
-    func work(of person: Int64, lab: String, attempt: Int64? = nil) -> String {
+    func work(of person: PersonID, lab: String, attempt: Int64? = nil) -> String {
         path("people/\(person)/labs/\(lab)", attempt.map { [("attempt", String($0))] } ?? [])
     }
 }

@@ -1,10 +1,11 @@
 import Classroom
 import Hummingbird
 import LabViews
+import Storage
 
 /// The class whose catalogue and labs a member of its staff sees, as its learners do.
 struct LearnerView: Sendable, Codable {
-    let classID: Int64
+    let classID: ClassID
     let className: String
 
     static let part = "view"
@@ -14,7 +15,7 @@ struct LearnerView: Sendable, Codable {
     init?(_ request: Request, memberships: [Membership]) {
         let taught = memberships.filter { $0.role > .learner }
         guard !taught.isEmpty else { return nil }
-        let chosen = request.cookies[Self.cookieName].flatMap { Int64($0.value) }
+        let chosen = request.cookies[Self.cookieName].flatMap { ClassID($0.value) }
         let fallback = taught.count == memberships.count ? taught.last : nil
         guard let membership = taught.first(where: { $0.labClass.id == chosen }) ?? fallback else { return nil }
         (classID, className) = (membership.labClass.id, membership.labClass.name)

@@ -7,8 +7,8 @@ import Storage
 /// The people of a class under the names that a dashboard shows. Nothing else on the page knows their real names.
 struct ClassPeople {
     /// By the name that is shown.
-    let sorted: [(id: Int64, name: String)]
-    let names: [Int64: String]
+    let sorted: [(id: PersonID, name: String)]
+    let names: [PersonID: String]
     /// The people on the roster whom no learner matches.
     let notJoined: [String]
 
@@ -46,10 +46,10 @@ struct Absentees: Sendable {
     }
 
     /// By class. Matching names takes too long to do every second.
-    private let cache = BoundedCache<Int64, Entry>(capacity: 32)
+    private let cache = BoundedCache<ClassID, Entry>(capacity: 32)
 
     /// Empty if the class has no roster.
-    func names(in classID: Int64, learners: [ListedLearner], _ classes: ClassStore) throws -> [String] {
+    func names(in classID: ClassID, learners: [ListedLearner], _ classes: ClassStore) throws -> [String] {
         guard let file = try classes.roster(of: classID) else {
             cache.remove(classID)
             return []

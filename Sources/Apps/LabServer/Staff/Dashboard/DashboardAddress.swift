@@ -1,5 +1,6 @@
 import Classroom
 import Hummingbird
+import Storage
 
 /// The dashboard's address, with what the instructor has chosen to see.
 struct DashboardAddress: Sendable {
@@ -23,7 +24,7 @@ struct DashboardAddress: Sendable {
     }
 
     /// A learner's read-only page, which hides the name if the dashboard does.
-    func work(of person: Int64, lab: String, attempt: Int64?) -> String {
+    func work(of person: PersonID, lab: String, attempt: Int64?) -> String {
         var page = LabAddress(lab: lab)
         page.review = ReviewAddress(classAddress: classAddress, person: person, attempt: attempt, hidesName: hidesNames)
         return page.path()

@@ -21,7 +21,7 @@ struct DashboardRoutes: Sendable {
             let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
             let address = DashboardAddress(joining.membership.labClass, request)
             let page = try await services.query(for: context.visitor.person.learner) { classes in
-                try dashboard(at: address, joining, classes, now: PersistedSession.now())
+                try dashboard(at: address, joining, classes, now: WallTime.now())
             }
             return Response.page(page)
         }
@@ -29,7 +29,7 @@ struct DashboardRoutes: Sendable {
             let joining = JoinInstructions(membership: try context.membership, url: context.absoluteURL("/join"))
             let labClass = joining.membership.labClass
             let joined = try await services.query { try $0.learners(of: labClass.id).count }
-            let live = LiveRegion(ClassAddress(labClass).path("projector"), labClass, now: PersistedSession.now())
+            let live = LiveRegion(ClassAddress(labClass).path("projector"), labClass, now: WallTime.now())
             return Response.page(joining.projector(joined: joined, live: live))
         }
     }

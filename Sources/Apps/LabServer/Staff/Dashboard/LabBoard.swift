@@ -22,7 +22,7 @@ struct LabBoard {
         self.lab = lab
         outline = LabOutline(lab)
         var outlines: [String: [String: LabOutline]] = [:]
-        var works: [Int64: [LearnerRow.Work]] = [:]
+        var works: [PersonID: [LearnerRow.Work]] = [:]
         for stored in attempts {
             let header = stored.attempt.header
             let known = outlines[header.logic]?[header.mode]
@@ -30,7 +30,7 @@ struct LabBoard {
             if known == nil { outlines[header.logic, default: [:]][header.mode] = outline }
             works[stored.person, default: []].append(LearnerRow.Work(stored: stored, outline: outline))
         }
-        var asked: [Int64: HelpRequest] = [:]
+        var asked: [PersonID: HelpRequest] = [:]
         for request in requests where request.lab == lab.id { asked[request.person] = request }
         let joined = people.sorted.map { id, name in
             LearnerRow(

@@ -25,7 +25,7 @@ struct LearnerRow {
     }
 
     /// Nil for somebody on the roster who has not joined.
-    let person: Int64?
+    let person: PersonID?
     let name: String
     private(set) var state = State.notJoined
     /// The attempt that the row shows.
@@ -44,7 +44,7 @@ struct LearnerRow {
         (person, self.name) = (nil, name)
     }
 
-    init(person: Int64, name: String, attempts: [Work], request: HelpRequest?, deadline: Int64?, now: Int64) {
+    init(person: PersonID, name: String, attempts: [Work], request: HelpRequest?, deadline: Int64?, now: Int64) {
         (self.person, self.name, self.request) = (person, name, request)
         for attempt in attempts {
             help.hints += attempt.status.hints

@@ -12,7 +12,7 @@ struct ExportCorrection {
     }
 
     let platform: ClassImport
-    let classID: Int64
+    let classID: ClassID
     let classes: ClassStore
 
     func apply(_ fields: FormFields) throws -> Result {
@@ -50,7 +50,7 @@ struct ExportCorrection {
     }
 
     private func saveMatch(_ fields: FormFields) throws -> Result {
-        let (id, key) = (fields["person"].flatMap { Int64($0) }, fields["entry"] ?? "")
+        let (id, key) = (fields["person"].flatMap { PersonID($0) }, fields["entry"] ?? "")
         guard let id, platform.learners.contains(where: { $0.person.id == id }) else {
             return .refused("This learner is not in the class.")
         }

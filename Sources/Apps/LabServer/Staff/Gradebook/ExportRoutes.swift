@@ -5,6 +5,7 @@ import Hummingbird
 import LabHosting
 import LabViews
 import Storage
+import SystemIO
 
 /// The preview of the grades, the corrections to it, and the download.
 struct ExportRoutes: Sendable {
@@ -44,7 +45,7 @@ struct ExportRoutes: Sendable {
             let export = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes)
             let text: String? = export.table?.spreadsheetCSV
             // On a full disk, the download still works if the grades stay the same.
-            if let text { try? classes.addPreview(text, of: labClass.id, clock: PersistedSession.now()) }
+            if let text { try? classes.addPreview(text, of: labClass.id, clock: WallTime.now()) }
             let digest: String? = text.map(ClassStore.previewDigest)
             return ExportPage(membership: membership, export: export, digest: digest).html(notice: notice)
         }
@@ -55,7 +56,7 @@ struct ExportRoutes: Sendable {
     private func download(_ request: Request, _ membership: Membership) async throws -> Response {
         let (labClass, digest, isPlain) = (membership.labClass, request.query["preview"], Self.isPlain(request))
         let text: String? = try await services.query(for: membership.queue) { classes in
-            if let digest, let shown = try classes.preview(digest, of: labClass.id, clock: PersistedSession.now()) {
+            if let digest, let shown = try classes.preview(digest, of: labClass.id, clock: WallTime.now()) {
                 return shown
             }
             let text = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes).table?.spreadsheetCSV
@@ -95,21 +96,21 @@ struct ExportRoutes: Sendable {
         var problem = "Choose a file."
         do {
             if let upload {
-                let file = RosterFile(name: upload.name, bytes: upload.bytes, uploaded: PersistedSession.now())
+                let file = RosterFile(name: upload.name, bytes: upload.bytes, uploaded: WallTime.now())
                 try await services.query(for: membership.queue) { classes in
                     _ = try Roster(file)
                     try classes.setRoster(file, of: membership.labClass.id)
                 }
                 return .seeOther(ClassAddress(membership.labClass).path("grades"), notice: Outcome.roster)
             }
-        } catch let error as GradingError {
+        } catch let error as PlainError {
             problem = error.message
         }
         return try await preview(membership, Notice(problem: problem), status: .badRequest)
     }
 
     private func matchPage(_ context: SiteContext) async throws -> Response {
-        let (membership, id) = (try context.membership, context.parameters.get("person", as: Int64.self))
+        let (membership, id) = (try context.membership, context.parameters.get("person", as: PersonID.self))
         let html: String? = try await services.query(for: membership.queue) { classes in
             let learners = try classes.members(of: membership.labClass.id).filter { $0.role == .learner }
             guard let index = learners.firstIndex(where: { $0.person.id == id }) else {

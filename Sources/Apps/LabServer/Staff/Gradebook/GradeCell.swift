@@ -1,10 +1,11 @@
 import Grading
 import LabViews
+import Storage
 
 /// One learner's points in one lab, with what an instructor should know about them.
 struct GradeCell {
     let grade: LabGrade?
-    let person: Int64
+    let person: PersonID
     let lab: ClassGrades.Column
     let hasExtension: Bool
     let address: ClassAddress

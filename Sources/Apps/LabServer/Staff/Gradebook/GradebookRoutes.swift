@@ -62,7 +62,7 @@ struct GradebookRoutes: Sendable {
             let attempts: [Int64] = try ReplayItem.all(of: labClass, in: classes).compactMap { item in
                 if case .attempt(let stored, _) = item { stored.attempt.id } else { nil }
             }
-            try classes.queueVerification(of: attempts, in: labClass.id, clock: PersistedSession.now())
+            try classes.queueVerification(of: attempts, in: labClass.id, clock: WallTime.now())
         }
         jobs.submit(replayer.job(for: labClass.id), restarting: true)
         return .seeOther(ClassAddress(labClass).path("verify"))

@@ -5,14 +5,14 @@ import Storage
 /// Applies a form of an upload's page.
 struct UploadChange {
     let upload: Upload
-    let classID: Int64
+    let classID: ClassID
     let classes: ClassStore
 
     /// Returns why the form is refused, or nil.
     func apply(_ fields: FormFields) throws -> String? {
         switch fields["do"] {
         case "assign":
-            guard let id = fields["person"].flatMap({ Int64($0) }),
+            guard let id = fields["person"].flatMap({ PersonID($0) }),
                 try classes.member(id, of: classID)?.role == .learner
             else { return "Choose a learner of this class." }
             try assign(to: id)
@@ -20,7 +20,7 @@ struct UploadChange {
             guard let name = LearnerName.normalized(fields["name"] ?? "") else {
                 return "Enter a name of at most \(LearnerName.maxLength) characters."
             }
-            guard let person = try classes.addMember(named: name, to: classID, clock: PersistedSession.now()) else {
+            guard let person = try classes.addMember(named: name, to: classID, clock: WallTime.now()) else {
                 return "The name \(name) is taken or reserved. Choose that learner, or enter another name."
             }
             try assign(to: person.id)
@@ -34,7 +34,7 @@ struct UploadChange {
     }
 
     /// Also assigns the other files with the same name in them that have no learner.
-    private func assign(to person: Int64) throws {
+    private func assign(to person: PersonID) throws {
         var uploads = [upload]
         if upload.person == nil, let name = upload.result?.learner, name != SessionIdentity.unnamed {
             uploads += try classes.uploads(in: classID).filter { $0.person == nil && $0.result?.learner == name }

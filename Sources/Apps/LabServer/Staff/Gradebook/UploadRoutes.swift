@@ -5,6 +5,7 @@ import Hummingbird
 import LabHosting
 import LabViews
 import Storage
+import SystemIO
 import Wording
 
 /// Submissions that were made elsewhere.
@@ -50,7 +51,9 @@ struct UploadRoutes: Sendable {
             let labClass = membership.labClass
             // The progress is read first: if the last replay ends in between, the page still reloads.
             let progress = try classes.replayProgress(in: labClass.id)
-            let names: [(Int64, String)] = try classes.members(of: labClass.id).map { ($0.person.id, $0.person.name) }
+            let names: [(PersonID, String)] = try classes.members(of: labClass.id).map {
+                ($0.person.id, $0.person.name)
+            }
             return UploadsPage(
                 membership: membership, uploads: try classes.uploads(in: labClass.id),
                 names: Dictionary(uniqueKeysWithValues: names), schedule: try classes.schedule(of: labClass),
@@ -97,14 +100,14 @@ struct UploadRoutes: Sendable {
                 return .seeOther(ClassAddress(id: classID).path("uploads"), notice: outcome)
             }
             problem = files.isEmpty ? "Choose at least one file." : "The archive has no files."
-        } catch let error as GradingError {
+        } catch let error as PlainError {
             problem = error.message + " Nothing was stored."
         }
         return .page(try await list(membership, notice: Notice(problem: problem)), status: .badRequest)
     }
 
     /// How many of the files are new; nil if there are no files.
-    private static func store(_ files: [UploadedFile], in classID: Int64, _ classes: ClassStore) throws -> Int? {
+    private static func store(_ files: [UploadedFile], in classID: ClassID, _ classes: ClassStore) throws -> Int? {
         var unpacker = UploadUnpacker()
         for file in files { try unpacker.add(file.bytes, named: file.name) }
         var (batch, bytes, added) = ([NewUpload](), 0, 0)
@@ -112,7 +115,7 @@ struct UploadRoutes: Sendable {
             batch.append(file)
             bytes += file.content.count
             guard bytes >= bytesPerTransaction || index == unpacker.files.count - 1 else { continue }
-            added += try classes.add(batch, to: classID, clock: PersistedSession.now())
+            added += try classes.add(batch, to: classID, clock: WallTime.now())
             (batch, bytes) = ([], 0)
         }
         return unpacker.files.isEmpty ? nil : added

@@ -10,7 +10,7 @@ struct UploadsPage {
     let membership: Membership
     let uploads: [Upload]
     /// By person.
-    let names: [Int64: String]
+    let names: [PersonID: String]
     let schedule: Schedule
     let progress: ReplayProgress
     let catalogue: Catalogue

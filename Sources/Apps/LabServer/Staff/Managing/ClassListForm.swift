@@ -78,7 +78,7 @@ struct ClassListForm {
     }
 
     private func person(in people: [Person]) throws -> Person {
-        let id = request.id("person")
+        let id: PersonID? = request.id("person")
         guard let person = people.first(where: { $0.id == id }) else {
             throw SiteError(.notFound, "This person is no longer in the list.")
         }

@@ -13,7 +13,7 @@ struct StaffRequest {
     let fields: FormFields
     let classes: ClassStore
     let catalogue: Catalogue
-    let now = PersistedSession.now()
+    let now = WallTime.now()
 
     /// The button that was pressed.
     func action<Action: RawRepresentable<String>>(_: Action.Type) throws -> Action {
@@ -31,7 +31,7 @@ struct StaffRequest {
         return name
     }
 
-    func id(_ field: String) -> Int64? { fields[field].flatMap { Int64($0) } }
+    func id<ID: LosslessStringConvertible>(_ field: String) -> ID? { fields[field].flatMap { ID($0) } }
 }
 
 /// A request below `/classes/:class`.
@@ -58,7 +58,7 @@ struct ClassRequest {
     func frame(_ tab: ClassFrame.Tab) -> ClassFrame { ClassFrame(membership: membership, tab: tab) }
 
     /// Whether somebody exists outside the class is not revealed.
-    func member(_ id: Int64?) throws -> Member {
+    func member(_ id: PersonID?) throws -> Member {
         guard let id, let member = try staff.classes.member(id, of: labClass.id) else {
             throw SiteError(.notFound, "This person is not in the class.")
         }
@@ -66,7 +66,7 @@ struct ClassRequest {
     }
 
     /// The member in a path such as `/classes/1/people/7`.
-    func memberInPath() throws -> Member { try member(staff.context.parameters.get("person", as: Int64.self)) }
+    func memberInPath() throws -> Member { try member(staff.context.parameters.get("person", as: PersonID.self)) }
 
     /// The role in the field `role`.
     func grantedRole() throws -> Role {

@@ -25,7 +25,7 @@ struct PackCheckQueue: Sendable {
             while !lease.isCancelled, let pack = try classes.nextPendingPack() {
                 let report = try check(pack, under: lease)
                 if lease.isCancelled { return }
-                try classes.finishCheck(ofPack: pack.id, report: report, clock: PersistedSession.now())
+                try classes.finishCheck(ofPack: pack.id, report: report, clock: WallTime.now())
             }
         }
     }

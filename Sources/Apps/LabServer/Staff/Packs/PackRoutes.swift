@@ -97,7 +97,7 @@ struct PackRoutes: Sendable {
             return try request.classes.addPack(
                 file.bytes, fileName: file.name,
                 to: request.labClass.id, taught: taught.map(\.labClass.id), clock: request.now)
-        } catch let error as LibraryError {
+        } catch let error as PlainError {
             throw SiteError(.badRequest, error.message)
         } catch ProgressError.rejected(let message) {
             throw SiteError(.conflict, message)

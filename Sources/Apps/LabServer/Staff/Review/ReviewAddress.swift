@@ -1,7 +1,9 @@
+import Storage
+
 /// Where the staff see a learner's attempt, after one of its inputs.
 struct ReviewAddress: Sendable, Hashable {
     let classAddress: ClassAddress
-    let person: Int64
+    let person: PersonID
     var attempt: Int64?
     /// The number of an input. Nil stands for the latest, whichever that is.
     var input: Int?

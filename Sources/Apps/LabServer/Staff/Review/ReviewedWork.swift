@@ -24,7 +24,7 @@ struct ReviewedWork: Sendable {
         membership = try context.membership
         lab = context.labID ?? ""
         let labClass = membership.labClass
-        guard let id = context.parameters.get("person", as: Int64.self),
+        guard let id = context.parameters.get("person", as: PersonID.self),
             let member = try classes.member(id, of: labClass.id), member.role == .learner
         else { throw SiteError(.notFound, "This class has no such learner.") }
         guard try classes.schedule(of: labClass).contains(lab) else {

@@ -1,5 +1,6 @@
 import LabFormat
 import LabLibrary
+import SystemIO
 
 /// Turns images into data URLs, so that an author's SVG is never a document that a browser could open.
 final class EmbeddedImages {
@@ -22,9 +23,9 @@ final class EmbeddedImages {
         return (address, file.info)
     }
 
-    func checkLimit() throws(HandoutError) {
+    func checkLimit() throws {
         guard usedBytes > limit else { return }
-        throw HandoutError(
+        throw PlainError(
             "The images in this handout exceed \(limit >> 20) MiB. Make them smaller, or export single labs.")
     }
 }

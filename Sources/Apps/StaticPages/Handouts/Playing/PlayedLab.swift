@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import SystemIO
 
 /// What a handout shows of a lab, collected by playing it once. It keeps no sandbox, which could be large.
 struct PlayedLab {
@@ -12,14 +13,14 @@ struct PlayedLab {
     var title: String { plan.replaced(lab.title) }
     var minutes: Int { plan.steps.reduce(0) { $0 + $1.minutes } }
 
-    init(_ source: HandoutLab, showsAnswers: Bool) throws(HandoutError) {
+    init(_ source: HandoutLab, showsAnswers: Bool) throws {
         var session: Session
         do {
             session = try Session(
                 source.edition.lab, enhancements: source.edition.enhancements, identity: source.identity,
                 mode: source.mode)
         } catch {
-            throw HandoutError(error.description)
+            throw PlainError(error.description)
         }
         self.source = source
         plan = session.plan
@@ -29,7 +30,7 @@ struct PlayedLab {
             do {
                 try session.solveSteps(before: step.number)
             } catch {
-                throw HandoutError(error.description)
+                throw PlainError(error.description)
             }
             let start =
                 showsAnswers ? StepView(session, verdicts: session.currentVerdicts) : unsolved.enter(stepOf: session)

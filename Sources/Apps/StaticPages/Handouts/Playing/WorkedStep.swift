@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import SystemIO
 
 /// What happens when a step's first solution is played.
 struct WorkedStep {
@@ -19,12 +20,12 @@ struct WorkedStep {
     private(set) var closingText: String?
 
     /// Solves and checks the session's current step.
-    init(solving session: inout Session) throws(HandoutError) {
+    init(solving session: inout Session) throws {
         let step = session.step
         for move in session.demonstration { play(move, in: &session) }
         for case .verdicts(let found) in session.handle(.check) { verdicts = found }
         guard session.hasPassed(step: step.number) else {
-            throw HandoutError(
+            throw PlainError(
                 "\(session.plan.lab.id), line \(step.line): the solution of step \(step.number) does not pass. "
                     + "Run shardlab test on the lab.")
         }

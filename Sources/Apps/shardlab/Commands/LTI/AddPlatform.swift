@@ -34,7 +34,7 @@ struct AddPlatform: ParsableCommand {
             tokenURL: tokenURL, jwksURL: jwksURL, deployments: [])
         settings.apply(to: &platform)
         let classes = ClassStore(try options.data.store())
-        let stored = try classes.register(platform, clock: PersistedSession.now())
+        let stored = try classes.register(platform, clock: WallTime.now())
         try options.report(for: classes).print(stored, heading: "Added platform \(stored.id): \(stored.platform.name)")
     }
 }

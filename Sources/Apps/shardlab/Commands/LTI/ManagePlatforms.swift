@@ -33,7 +33,8 @@ struct RemovePlatform: ParsableCommand {
     func run() throws {
         let classes = ClassStore(try options.data.storeToRead())
         if !force, try classes.platformClassCounts()[id] != nil {
-            throw Problem("Platform \(id) has classes, which cannot be linked to it again. To remove it, add --force.")
+            throw PlainError(
+                "Platform \(id) has classes, which cannot be linked to it again. To remove it, add --force.")
         }
         let removed = try classes.removePlatform(id)
         if options.json { return try Console.printJSON(["platform": PlatformReport.json(removed)]) }
@@ -54,9 +55,9 @@ struct InvitePlatform: ParsableCommand {
     func run() throws {
         let classes = ClassStore(try options.data.store())
         guard let urls = try options.urls(in: classes.progress) else {
-            throw Problem("The server's address is not known yet. Pass it with --public-url.")
+            throw PlainError("The server's address is not known yet. Pass it with --public-url.")
         }
-        let url = urls.registration(code: try classes.addRegistrationCode(clock: PersistedSession.now()))
+        let url = urls.registration(code: try classes.addRegistrationCode(clock: WallTime.now()))
         try options.json ? Console.printJSON(["url": url]) : Console.print(url)
     }
 }
@@ -69,7 +70,7 @@ struct RotateKey: ParsableCommand {
     @OptionGroup var options: LTIOptions
 
     func run() throws {
-        let key = try ClassStore(options.data.store()).rotateKey(clock: PersistedSession.now())
+        let key = try ClassStore(options.data.store()).rotateKey(clock: WallTime.now())
         try options.json ? Console.printJSON(["keyID": key.id]) : Console.print("Now signing with key \(key.id).")
     }
 }

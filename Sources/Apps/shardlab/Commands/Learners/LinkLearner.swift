@@ -34,11 +34,11 @@ struct LinkLearner: ParsableCommand {
         let existing: ProgressStore? = try data.existingStore()
         if instructor, existing == nil {
             let location: StoreLocation = try data.location()
-            if case .postgres = location { throw Problem(location.missingStoreMessage) }
-            throw Problem("\(data.url.path) has no progress file. Pass the server's folder with --data-dir.")
+            if case .postgres = location { throw PlainError(location.missingStoreMessage) }
+            throw PlainError("\(data.url.path) has no progress file. Pass the server's folder with --data-dir.")
         }
         let store = try existing ?? data.storeToRead()
-        let clock = PersistedSession.now()
+        let clock = WallTime.now()
         let person = try learner.map { try store.existingPerson(named: $0) } ?? ClassStore(store).setUp(clock: clock)
         let token =
             try replace ? store.replaceLinks(of: person.id, clock: clock) : store.addLink(for: person.id, clock: clock)

@@ -29,7 +29,7 @@ struct Add: ParsableCommand {
         let errors = try pack.errors(in: library)
         guard errors.isEmpty else {
             try ReportFormat.text.print(errors)
-            throw Problem(
+            throw PlainError(
                 "\(file) was not added, because it has \(counted(errors.count, "error")). "
                     + "It may need a newer shardlab; otherwise, tell its author.", kind: .failedCheck)
         }

@@ -42,7 +42,7 @@ struct PackCommand: ParsableCommand {
         ReportFormat.text.printScope(source.map { [$0] } ?? [], in: library)
         try ReportFormat.text.print(draft.diagnostics)
         guard let pack = draft.pack else {
-            throw Problem("No pack was written. Fix the errors first.", kind: .failedCheck)
+            throw PlainError("No pack was written. Fix the errors first.", kind: .failedCheck)
         }
         let (path, bytes) = try pack.write(to: output)
         try Console.printClean(PackText.written(pack, to: path, bytes: bytes, bundledLabs: draft.bundledLabs))

@@ -17,7 +17,7 @@ struct Remove: ParsableCommand {
         let stores = InstalledPacks.searched(dataPath: data.path)
         let installed = stores.map { $0.entries().map(\.name) }
         if !installed[0].contains(pack), installed.last?.contains(pack) == true {
-            throw Problem("The pack \(pack) is installed in your own data folder. Omit --data-dir to remove it.")
+            throw PlainError("The pack \(pack) is installed in your own data folder. Omit --data-dir to remove it.")
         }
         try stores[0].remove(pack)
         try Console.printClean(["Removed the pack \(pack). Work on its labs is kept."])

@@ -1,3 +1,5 @@
+import SystemIO
+
 /// The gradebook that `verify --csv` writes, and what the instructor should know before using it.
 package struct GradebookExport {
     package let table: GradebookTable
@@ -16,7 +18,7 @@ package struct GradebookExport {
     /// From the accepted submissions. With a roster, the table is an import for its platform.
     ///
     /// - Throws: an error if it is unclear which column a lab belongs to.
-    package init(_ results: [VerifiedFile], roster: Roster?, options: GradebookOptions) throws(GradingError) {
+    package init(_ results: [VerifiedFile], roster: Roster?, options: GradebookOptions) throws {
         let grades = SubmittedGrades(results, rosterKeys: try options.rosterKeys(in: roster))
         let unused = options.unusedMatches(among: grades.gradebook.rows.map(\.name) + results.map(\.file))
         try self.init(grades.gradebook, remarks: grades.remarks + unused, roster: roster, options: options) { row in
@@ -25,7 +27,7 @@ package struct GradebookExport {
     }
 
     /// From the members of a class.
-    init(_ gradebook: Gradebook, remarks: [String], roster: Roster?, options: GradebookOptions) throws(GradingError) {
+    init(_ gradebook: Gradebook, remarks: [String], roster: Roster?, options: GradebookOptions) throws {
         let keys = try options.rosterKeys(in: roster)
         var gradebook = gradebook
         for (index, row) in gradebook.rows.enumerated() {
@@ -38,7 +40,7 @@ package struct GradebookExport {
     private init(
         _ gradebook: Gradebook, remarks: [String], roster: Roster?, options: GradebookOptions,
         label: @escaping (Gradebook.Row) -> String
-    ) throws(GradingError) {
+    ) throws {
         (isSpreadsheet, isImport) = (options.isSpreadsheet, roster != nil)
         let unused = options.labs.filter { id in !gradebook.labs.contains { $0.id == id } }
         let remarks = remarks + remark("Options for labs without accepted submissions were ignored", unused)
@@ -48,7 +50,7 @@ package struct GradebookExport {
             return
         }
         let text = ImportPlanText(plan: ImportPlan(gradebook, roster: roster, choices: options.choices), label: label)
-        if let problem = text.firstProblem { throw GradingError(problem) }
+        if let problem = text.firstProblem { throw PlainError(problem) }
         table = try text.plan.table()
         self.remarks = remarks + text.remarks
     }

@@ -8,7 +8,7 @@ package struct GradebookFile {
 
     /// - Parameter classList: The path of the class list.
     /// - Throws: an error if `path` is the class list, an archive or file to verify, or any submission.
-    package init(_ path: String, classList: String?, files: [SubmittedFile]) throws(GradingError) {
+    package init(_ path: String, classList: String?, files: [SubmittedFile]) throws {
         self.path = path
         guard let facts = FileFacts(path), facts.kind == .file else { return }
         // An earlier gradebook may lie in a folder of submissions.
@@ -17,7 +17,7 @@ package struct GradebookFile {
             FileFacts($0)?.isSameFile(as: facts) == true
         }
         guard !isInput, !Self.holdsSubmission(path) else {
-            throw GradingError(
+            throw PlainError(
                 "Refusing to overwrite \(path), which is an input or a submission. Choose another file with --csv.")
         }
     }
@@ -31,12 +31,12 @@ package struct GradebookFile {
         }
     }
 
-    package func write(_ csv: String) throws(GradingError) {
+    package func write(_ csv: String) throws {
         do {
             try OutputFile.write(csv, to: path)
         } catch {
             let reason = String(cString: strerror(error.code.rawValue))
-            throw GradingError("Cannot write \(path): \(reason). Choose another file with --csv.")
+            throw PlainError("Cannot write \(path): \(reason). Choose another file with --csv.")
         }
     }
 }

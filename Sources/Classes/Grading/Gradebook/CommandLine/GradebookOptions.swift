@@ -1,4 +1,5 @@
 import Foundation
+package import SystemIO
 
 /// The options of `verify` that shape the gradebook.
 package struct GradebookOptions: Sendable {
@@ -17,12 +18,12 @@ package struct GradebookOptions: Sendable {
     package init(
         columns: [String] = [], maxPoints: [String] = [], matches: [String] = [], overwritesGrades: Bool = false,
         isSpreadsheet: Bool = false
-    ) throws(GradingError) {
+    ) throws(PlainError) {
         self.isSpreadsheet = isSpreadsheet
         given.overwritesGrades = overwritesGrades
         for text in columns {
             guard case (let lab?, let title) = splitAssignment(text), !title.isEmpty else {
-                throw GradingError(
+                throw PlainError(
                     "--column \"\(text)\" is not valid. Use LAB=TITLE, such as \"scale-out/overview=Lab 1\".")
             }
             given.columns[lab] = .titled(title)
@@ -30,13 +31,13 @@ package struct GradebookOptions: Sendable {
         for text in maxPoints {
             let (lab, number) = splitAssignment(text)
             guard let points = Points.value(number), ImportChoices.maxPointsRange.contains(points) else {
-                throw GradingError("--max-points \"\(text)\" is not valid. Use a positive number, or LAB=NUMBER.")
+                throw PlainError("--max-points \"\(text)\" is not valid. Use a positive number, or LAB=NUMBER.")
             }
             if let lab { given.maxPoints[lab] = points } else { given.defaultMaxPoints = points }
         }
-        self.matches = try matches.map { text throws(GradingError) in
+        self.matches = try matches.map { text throws(PlainError) in
             guard case (let learner?, let identifier) = splitAssignment(text), !identifier.isEmpty else {
-                throw GradingError(
+                throw PlainError(
                     "--match \"\(text)\" is not valid. Use NAME=ID, such as \"Learner 07=l07@example.org\".")
             }
             return (learner, identifier)
@@ -65,7 +66,7 @@ package struct GradebookOptions: Sendable {
     }
 
     /// The roster keys of `--match`, by `NameWords.identifier` of the name or file.
-    func rosterKeys(in roster: Roster?) throws(GradingError) -> [String: String] {
+    func rosterKeys(in roster: Roster?) throws(PlainError) -> [String: String] {
         guard let roster else { return [:] }
         let index = NameIndex(roster.entries)
         var keys: [String: String] = [:]
@@ -73,7 +74,7 @@ package struct GradebookOptions: Sendable {
             let found = index.exact(identifier)
             guard found.count == 1 else {
                 let who = found.isEmpty ? "Nobody" : "More than one person"
-                throw GradingError(
+                throw PlainError(
                     "\(who) on the class list is \"\(identifier)\". Pass an ID, login or e-mail address to --match.")
             }
             keys[NameWords.identifier(learner)] = roster.entries[found[0]].key

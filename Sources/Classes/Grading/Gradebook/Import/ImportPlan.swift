@@ -1,5 +1,6 @@
 import DataFiles
 import LabViews
+package import SystemIO
 
 /// What importing a gradebook into Canvas or Moodle would do, so that an instructor can review it first.
 package struct ImportPlan: Sendable {
@@ -112,8 +113,8 @@ package struct ImportPlan: Sendable {
     }
 
     /// The file to import. Throws the first of `problems`.
-    package func table() throws(GradingError) -> GradebookTable {
-        if let problem = problems.first { throw GradingError(problem.message) }
+    package func table() throws(PlainError) -> GradebookTable {
+        if let problem = problems.first { throw PlainError(problem.message) }
         let included = columns.filter { $0.target != .skipped }
         let (identity, exportTime) = (roster.identityColumns, roster.grades.exportTime.map { [$0] } ?? [])
         let titles: [String] = identity.map(\.title) + included.map(\.title) + exportTime.map(\.title)

@@ -2,7 +2,7 @@ package import Classroom
 import DataFiles
 import Foundation
 import LabViews
-import SystemIO
+package import SystemIO
 
 extension Roster {
     /// For a roster that a server stores, and reads for its pages.
@@ -14,30 +14,30 @@ extension Roster {
     /// Moodle offers all four.
     static let separators: [UInt8] = Array(",;\t:".utf8)
 
-    package init(_ file: RosterFile) throws(GradingError) {
+    package init(_ file: RosterFile) throws(PlainError) {
         try self.init(bytes: file.bytes, name: file.name)
     }
 
-    package init(path: String) throws(GradingError) {
+    package init(path: String) throws(PlainError) {
         guard let file = FileHandle(forReadingAtPath: path), FileFacts(path)?.kind != .folder else {
-            throw GradingError("Cannot read \(path). Specify a gradebook that was exported as CSV.")
+            throw PlainError("Cannot read \(path). Specify a gradebook that was exported as CSV.")
         }
         let data = try? file.read(upToCount: Self.maxFileBytes + 1)
         try self.init(bytes: Array(data ?? Data()), name: path, maxBytes: Self.maxFileBytes)
     }
 
     /// - Parameter name: What errors call the file.
-    package init(bytes: [UInt8], name: String, maxBytes: Int = Roster.maxBytes) throws(GradingError) {
+    package init(bytes: [UInt8], name: String, maxBytes: Int = Roster.maxBytes) throws(PlainError) {
         guard bytes.count <= maxBytes else {
-            throw GradingError("\(name) is larger than \(maxBytes >> 20) MiB. Export fewer people or assignments.")
+            throw PlainError("\(name) is larger than \(maxBytes >> 20) MiB. Export fewer people or assignments.")
         }
         let (header, rows) = try Self.table(in: Self.utf8(of: bytes, name: name), name: name)
         if header.platform == .canvas, !header.hasSection {
-            throw GradingError(
+            throw PlainError(
                 "\(name) has no Section column, which Canvas requires for the import. Export the gradebook again.")
         }
         guard !header.identifiers.isEmpty else {
-            throw GradingError(
+            throw PlainError(
                 "\(name) has names only. Export the gradebook with a column that identifies people, such as their e-mail address."
             )
         }
@@ -50,22 +50,22 @@ extension Roster {
             grades: GradeColumns(header, entries: entries, possible: possibleCells ?? []))
     }
 
-    private static func utf8(of bytes: [UInt8], name: String) throws(GradingError) -> [UInt8] {
+    private static func utf8(of bytes: [UInt8], name: String) throws(PlainError) -> [UInt8] {
         do {
             return try TextDecoding.utf8(of: bytes)
         } catch {
             switch error {
-            case .workbook: throw GradingError("\(name) is a workbook or an archive. Open it and save it as CSV.")
+            case .workbook: throw PlainError("\(name) is a workbook or an archive. Open it and save it as CSV.")
             case .markup:
-                throw GradingError(
+                throw PlainError(
                     "\(name) is a web page or XML. Export the gradebook as CSV, or as a plain text file.")
-            case .binary: throw GradingError("\(name) is not a text file. Export the gradebook as CSV.")
+            case .binary: throw PlainError("\(name) is not a text file. Export the gradebook as CSV.")
             }
         }
     }
 
     /// The header, and the rows below it.
-    private static func table(in utf8: [UInt8], name: String) throws(GradingError) -> (RosterHeader, [[String]]) {
+    private static func table(in utf8: [UInt8], name: String) throws(PlainError) -> (RosterHeader, [[String]]) {
         var firstFailure: CSVTable.Failure?
         var starts: [(table: CSVTable, rows: [[String]])] = []
         for separator in separators {
@@ -90,7 +90,7 @@ extension Roster {
             throw error.error(in: name)
         }
         guard rows.count <= maxEntries else {
-            throw GradingError("\(name) has more than \(maxEntries) rows. Export one section or group at a time.")
+            throw PlainError("\(name) has more than \(maxEntries) rows. Export one section or group at a time.")
         }
         return (header, rows)
     }
@@ -112,8 +112,8 @@ extension Roster {
             ? cell : cell.trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    private static func noHeader(in name: String, isEmpty: Bool) -> GradingError {
-        GradingError(
+    private static func noHeader(in name: String, isEmpty: Bool) -> PlainError {
+        PlainError(
             isEmpty
                 ? "\(name) is empty. Export the gradebook again."
                 : "\(name) has no header row with names. Use a gradebook export: Canvas has the columns Student, ID and Section; Moodle has First name, Last name and Email address."
@@ -144,12 +144,12 @@ extension Roster {
 }
 
 extension CSVTable.Failure {
-    fileprivate func error(in name: String) -> GradingError {
+    fileprivate func error(in name: String) -> PlainError {
         switch self {
         case .openQuote(let line):
-            GradingError("\(name): the quotation mark on line \(line) is never closed. Export the gradebook again.")
+            PlainError("\(name): the quotation mark on line \(line) is never closed. Export the gradebook again.")
         case .tooManyColumns(let line):
-            GradingError(
+            PlainError(
                 "\(name): line \(line) has more than \(CSVTable.maxColumns) columns. Export fewer assignments.")
         }
     }

@@ -11,13 +11,13 @@ enum Campus {
     /// The store's first class gets the first size.
     ///
     /// - Returns: The id and the instructor of each class.
-    static func fill(_ classes: ClassStore, sizes: [Int]) throws -> [(id: Int64, instructor: Person)] {
-        let (store, clock) = (classes.progress, PersistedSession.now())
-        var filled: [(id: Int64, instructor: Person)] = []
+    static func fill(_ classes: ClassStore, sizes: [Int]) throws -> [(id: ClassID, instructor: Person)] {
+        let (store, clock) = (classes.progress, WallTime.now())
+        var filled: [(id: ClassID, instructor: Person)] = []
         var (originals, count): ([Person], Int) = ([], 0)
         for (index, size) in sizes.enumerated() {
             let existing: LabClass? = index == 0 ? try classes.classes().first : nil
-            let id: Int64 = try (existing ?? classes.addClass(named: "Class \(index + 1)", clock: clock)).id
+            let id: ClassID = try (existing ?? classes.addClass(named: "Class \(index + 1)", clock: clock)).id
             try store.write { db in
                 let instructor: Person = try add("Instructor \(index + 1)", as: .instructor, to: id, clock: clock, db)
                 filled.append((id, instructor))
@@ -33,7 +33,8 @@ enum Campus {
         return filled
     }
 
-    private static func add(_ name: String, as role: Role, to id: Int64, clock: Int64, _ db: Database) throws -> Person
+    private static func add(_ name: String, as role: Role, to id: ClassID, clock: Int64, _ db: Database) throws
+        -> Person
     {
         let person: Person = try ProgressStore.addPerson(named: name, clock: clock, db)
         try db.execute(

@@ -16,10 +16,10 @@ struct CampusPages {
         let (instructor, administrator): (ServeClient, ServeClient)
         let link: String
         /// The id of the largest class.
-        let largest: Int64
+        let largest: ClassID
 
         init(_ server: ServeProcess, _ store: BenchStore, sizes: [Int]) throws {
-            let (progress, clock) = (try store.open(), PersistedSession.now())
+            let (progress, clock) = (try store.open(), WallTime.now())
             let classes = ClassStore(progress)
             let filled = try Campus.fill(classes, sizes: sizes)
             try store.schema?.vacuum()

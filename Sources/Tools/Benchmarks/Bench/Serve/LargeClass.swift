@@ -35,7 +35,7 @@ struct LargeClass {
     }
 
     private static func fill(_ labClass: LabClass, in classes: ClassStore, learners: Int) throws {
-        let clock = PersistedSession.now()
+        let clock = WallTime.now()
         let people = try (0..<learners).compactMap {
             try classes.addMember(named: "learner \($0)", to: labClass.id, clock: clock)
         }
@@ -48,7 +48,7 @@ struct LargeClass {
     static func addWork(on labs: [String], for people: [Person], in store: ProgressStore, length: (Int, Int) -> Int)
         throws
     {
-        let clock = PersistedSession.now()
+        let clock = WallTime.now()
         for lab in labs {
             let texts = try LabsFolder.bundled.texts(ofLab: lab)
             let edition = try PlayableLab.edition(texts)

@@ -31,7 +31,7 @@ struct Lesson {
         learners = try BenchLearner.join(setup.scaled(500), at: server, lines: lines)
         outcome = try Self.work(learners, at: server)
         guard !outcome.times.isEmpty else {
-            throw BenchError("The benchmarked server did not answer any requests.", kind: .bug)
+            throw PlainError("The benchmarked server did not answer any requests.", kind: .bug)
         }
     }
 

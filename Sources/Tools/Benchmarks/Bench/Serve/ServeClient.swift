@@ -17,7 +17,7 @@ final class ServeClient {
     /// Whether to ask for gzip, as browsers do. Bodies then stay compressed.
     var acceptsGzip = false
 
-    init(port: Int) throws(BenchError) {
+    init(port: Int) throws {
         self.port = port
         descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         var address = sockaddr_in()
@@ -29,7 +29,7 @@ final class ServeClient {
                 connect(descriptor, $0, socklen_t(MemoryLayout<sockaddr_in>.size))
             }
         }
-        guard status == 0 else { throw BenchError("Cannot connect to the benchmarked server.", kind: .bug) }
+        guard status == 0 else { throw PlainError("Cannot connect to the benchmarked server.", kind: .bug) }
         var isOn: Int32 = 1
         setsockopt(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, &isOn, socklen_t(MemoryLayout<Int32>.size))
     }
@@ -37,13 +37,13 @@ final class ServeClient {
     deinit { close(descriptor) }
 
     /// Returns the value of the new learner's cookie.
-    func join(_ name: String) throws(BenchError) -> String { try saveCookie(of: post("/name", [("name", name)])) }
+    func join(_ name: String) throws -> String { try saveCookie(of: post("/name", [("name", name)])) }
 
-    func openLink(_ path: String) throws(BenchError) { _ = try saveCookie(of: get(path)) }
+    func openLink(_ path: String) throws { _ = try saveCookie(of: get(path)) }
 
-    private func saveCookie(of answer: Answer) throws(BenchError) -> String {
+    private func saveCookie(of answer: Answer) throws -> String {
         guard let cookie = answer.head.firstMatch(of: /[Ss]et-[Cc]ookie: shardlab-\d+=([^;]+)/) else {
-            throw BenchError("Cannot sign in to the benchmarked server.", kind: .bug)
+            throw PlainError("Cannot sign in to the benchmarked server.", kind: .bug)
         }
         signIn(String(cookie.1))
         return String(cookie.1)
@@ -51,33 +51,33 @@ final class ServeClient {
 
     func signIn(_ token: String) { cookie = "shardlab-\(port)=\(token)" }
 
-    func get(_ path: String) throws(BenchError) -> Answer { try send("GET \(path)", "") }
+    func get(_ path: String) throws -> Answer { try send("GET \(path)", "") }
 
     func signOut() { cookie = "" }
 
     /// Like `get`, but only a successful answer is returned.
-    func page(_ path: String) throws(BenchError) -> Answer { try Self.successful(get(path), path) }
+    func page(_ path: String) throws -> Answer { try Self.successful(get(path), path) }
 
     /// Types a line into the shell of a lab's page, which shows `version`.
     @discardableResult
-    func type(_ line: String, on path: String, version: Int) throws(BenchError) -> Answer {
+    func type(_ line: String, on path: String, version: Int) throws -> Answer {
         try Self.successful(post(path, [("do", "line"), ("n", "\(version)"), ("line", line)]), path)
     }
 
-    private static func successful(_ answer: Answer, _ path: String) throws(BenchError) -> Answer {
+    private static func successful(_ answer: Answer, _ path: String) throws -> Answer {
         guard answer.status == 200 else {
-            throw BenchError("The benchmarked server answered \(path) with \(answer.status).", kind: .bug)
+            throw PlainError("The benchmarked server answered \(path) with \(answer.status).", kind: .bug)
         }
         return answer
     }
 
     /// Sends a form as the pages' script does.
-    func post(_ path: String, _ fields: [(String, String)]) throws(BenchError) -> Answer {
+    func post(_ path: String, _ fields: [(String, String)]) throws -> Answer {
         let parts = fields.map { "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" }
         return try send("POST \(path)", parts.joined(separator: "&"))
     }
 
-    private func send(_ request: String, _ body: String) throws(BenchError) -> Answer {
+    private func send(_ request: String, _ body: String) throws -> Answer {
         let text =
             "\(request) HTTP/1.1\r\nHost: 127.0.0.1:\(port)\r\nX-Fetched: 1\r\nCookie: \(cookie)\r\n"
             + (acceptsGzip ? "Accept-Encoding: gzip\r\n" : "")
@@ -106,7 +106,7 @@ final class ServeClient {
         return lines.first { $0.starts(with: name.utf8) }.flatMap { Int(Substring($0.dropFirst(name.count))) } ?? 0
     }
 
-    private func readHead() throws(BenchError) -> String {
+    private func readHead() throws -> String {
         let end = Array("\r\n\r\n".utf8)
         while true {
             if let place = rest.firstRange(of: end) {
@@ -117,14 +117,14 @@ final class ServeClient {
         }
     }
 
-    private func readMore() throws(BenchError) {
+    private func readMore() throws {
         var part = [UInt8](repeating: 0, count: 65_536)
         let count = read(descriptor, &part, part.count)
         guard count > 0 else { throw Self.broken }
         rest += part.prefix(count)
     }
 
-    private static var broken: BenchError {
-        BenchError("The benchmarked server closed the connection.", kind: .bug)
+    private static var broken: PlainError {
+        PlainError("The benchmarked server closed the connection.", kind: .bug)
     }
 }

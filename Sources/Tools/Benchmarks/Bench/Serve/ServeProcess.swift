@@ -34,7 +34,7 @@ final class ServeProcess {
         var greeting = ""
         while !greeting.contains("Ctrl-C") {
             let part = output.fileHandleForReading.availableData
-            guard !part.isEmpty else { throw BenchError("The benchmarked server exited during startup.", kind: .bug) }
+            guard !part.isEmpty else { throw PlainError("The benchmarked server exited during startup.", kind: .bug) }
             greeting += String(decoding: part, as: UTF8.self)
         }
         port = greeting.firstMatch(of: /127\.0\.0\.1:(\d+)/).flatMap { Int($0.1) } ?? 0
@@ -48,7 +48,7 @@ final class ServeProcess {
     func salt(learner: String, lab: String) -> String? { labClass?.salt(learner: learner, lab: lab) }
 
     /// A browser in which the instructor is signed in; nil for a version without classes.
-    func instructor() throws(BenchError) -> ServeClient? {
+    func instructor() throws -> ServeClient? {
         guard let instructorLink else { return nil }
         let client = try ServeClient(port: port)
         client.acceptsGzip = true
@@ -62,7 +62,7 @@ final class ServeProcess {
         client?.acceptsGzip = false
         let metrics = String(decoding: try client?.page("/metrics").body ?? [], as: UTF8.self)
         guard let count = metrics.firstMatch(of: /\nshardlab_replayed_inputs_total (\d+)/).flatMap({ Int($0.1) }) else {
-            throw BenchError("The benchmarked server does not report its replayed inputs.")
+            throw PlainError("The benchmarked server does not report its replayed inputs.")
         }
         return count
     }

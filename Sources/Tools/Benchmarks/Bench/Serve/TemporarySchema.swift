@@ -20,7 +20,7 @@ struct TemporarySchema: Sendable {
         do {
             // A connection pooler may ignore the option, and the benchmark would then fill the default schema.
             guard try Self.connect(to: url, { try String.fetchOne($0, sql: "SELECT current_schema()") }) == name else {
-                throw BenchError("Cannot select a temporary schema in \(database). Connect to PostgreSQL directly.")
+                throw PlainError("Cannot select a temporary schema in \(database). Connect to PostgreSQL directly.")
             }
         } catch {
             drop()
@@ -78,7 +78,7 @@ struct TemporarySchema: Sendable {
         do {
             return try body(Database(PostgresConnection(url)))
         } catch let error as PostgresError {
-            throw BenchError("Cannot use a temporary schema in \(url): \(error.detail)")
+            throw PlainError("Cannot use a temporary schema in \(url): \(error.detail)")
         }
     }
 }

@@ -13,7 +13,7 @@ extension Benchmark {
             let program: String = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
             let script = PythonScript(source: WireScript.source, arguments: [program])
             guard let figures = script.output(of: python, showsErrors: true).flatMap(WireFigures.init(json:)) else {
-                throw BenchError("The wire benchmark failed. Its error is above.", kind: .bug)
+                throw PlainError("The wire benchmark failed. Its error is above.", kind: .bug)
             }
             return figures.results
         })

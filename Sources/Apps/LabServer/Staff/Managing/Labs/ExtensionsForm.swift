@@ -13,7 +13,7 @@ struct ExtensionsForm {
 
     let request: ClassRequest
 
-    private var classID: Int64 { request.labClass.id }
+    private var classID: ClassID { request.labClass.id }
     private var path: String { request.address.path("extensions") }
 
     func perform() throws -> Response {
@@ -24,9 +24,11 @@ struct ExtensionsForm {
     }
 
     private func extend() throws -> Response {
-        let chosen: Set<Int64?> = Set(request.fields.all("person").map { Int64($0) })
+        let chosen: Set<PersonID?> = Set(request.fields.all("person").map { PersonID($0) })
         guard !chosen.isEmpty else { throw SiteError(.badRequest, "Choose at least one learner.") }
-        let people: [Int64] = try request.classes.members(of: classID).map(\.person.id).filter { chosen.contains($0) }
+        let people: [PersonID] = try request.classes.members(of: classID).map(\.person.id).filter {
+            chosen.contains($0)
+        }
         guard people.count == chosen.count else { throw SiteError(.notFound, "This person is not in the class.") }
         let lab: String = request.fields["lab"] ?? ""
         let deadlines = try request.classes.schedule(of: request.labClass).deadlines.filter {
@@ -60,7 +62,7 @@ struct ExtensionsForm {
     /// The button's value is a person's id and a lab.
     private func remove() throws -> Response {
         let words = (request.fields["extension"] ?? "").split(separator: " ", maxSplits: 1)
-        let person = try request.member(words.first.flatMap { Int64($0) }).person
+        let person = try request.member(words.first.flatMap { PersonID($0) }).person
         try request.classes.setExtension(nil, of: String(words.last ?? ""), for: person.id, in: classID)
         let back: String = request.fields["back"] == "person" ? request.address.person(person.id) : path
         return .seeOther(back, notice: Change.extensionRemoved)

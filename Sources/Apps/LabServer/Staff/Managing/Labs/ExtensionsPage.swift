@@ -64,7 +64,7 @@ struct ExtensionsPage {
 
     /// Those who are already chosen come first.
     private var people: [Markup] {
-        let chosen = Set(request.fields.all("person").compactMap { Int64($0) })
+        let chosen = Set(request.fields.all("person").compactMap { PersonID($0) })
         let sorted: [Person] = learners.filter { chosen.contains($0.id) } + learners.filter { !chosen.contains($0.id) }
         return sorted.map { person in
             """

@@ -9,7 +9,7 @@ struct ClassRoster {
     let roster: Roster?
     /// The entries that no learner is matched to.
     let absent: [Roster.Entry]
-    private let matches: [Int64: RosterMatch]
+    private let matches: [PersonID: RosterMatch]
     private var people: [Roster.Entry: Person] = [:]
 
     /// Nil if the class has no roster.

@@ -4,6 +4,7 @@ import HTTPTypes
 import Hummingbird
 import LabViews
 import Storage
+import SystemIO
 
 /// The forms of the list of people.
 struct PeopleForm {
@@ -17,7 +18,7 @@ struct PeopleForm {
     let request: ClassRequest
 
     private var classes: ClassStore { request.classes }
-    private var classID: Int64 { request.labClass.id }
+    private var classID: ClassID { request.labClass.id }
     private var path: String { request.address.path("people") }
 
     func perform() throws -> Response {
@@ -75,7 +76,7 @@ struct PeopleForm {
         guard request.visitor.isAdministrator else {
             throw SiteError(.forbidden, "Only an administrator can add people from outside the class.")
         }
-        let id = request.staff.id("person")
+        let id: PersonID? = request.staff.id("person")
         let candidates: [Person] = try classes.staff(outside: classID) + classes.peopleWithoutClass()
         guard let person = candidates.first(where: { $0.id == id }) else {
             throw SiteError(.notFound, "This person is no longer in the list.")

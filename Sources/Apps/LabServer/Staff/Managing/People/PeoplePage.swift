@@ -17,7 +17,7 @@ struct PeoplePage {
     /// Staff first.
     private let members: [Member]
     private let roster: ClassRoster?
-    private let activity: [Int64: Int64]
+    private let activity: [PersonID: Int64]
     private let view: View
     private let search: String
 

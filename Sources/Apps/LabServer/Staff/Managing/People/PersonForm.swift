@@ -20,7 +20,7 @@ struct PersonForm {
     }
 
     private var classes: ClassStore { request.classes }
-    private var classID: Int64 { request.labClass.id }
+    private var classID: ClassID { request.labClass.id }
     private var person: Person { member.person }
     private var path: String { request.address.person(person.id) }
 

@@ -1,4 +1,0 @@
-/// Standard output cannot be written.
-package struct OutputError: UserError, Equatable {
-    package let message: String
-}
