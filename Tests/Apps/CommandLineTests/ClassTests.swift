@@ -169,7 +169,7 @@ extension CommandLineTests {
                     "23:59:59 UTC (local time zone "))
         }
 
-        @Test("class and verify read a data folder, and a class list shows who has not started")
+        @Test("class and verify read a data folder, and a roster shows who has not started")
         func dataFolder() throws {
             let shardlab = try Shardlab()
             try shardlab.write(":check\n", to: "script")

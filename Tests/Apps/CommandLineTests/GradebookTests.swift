@@ -65,13 +65,13 @@ extension CommandLineTests {
             #expect(result.status == 0, "\(result.error)")
             #expect(try shardlab.read("new.csv") == Self.expected)
             for remark in [
-                "Skipped, not on the class list: Eve (in/3.submission).\n",
-                "Skipped, several people on the class list have this name: Ann Smith (in/2.submission).\n",
-                "On the class list, but without an accepted submission: Smith, Ann; Smith, Ann; Zuse, Konrad.\n",
+                "Skipped, not on the roster: Eve (in/3.submission).\n",
+                "Skipped, several people on the roster have this name: Ann Smith (in/2.submission).\n",
+                "On the roster, but without an accepted submission: Smith, Ann; Smith, Ann; Zuse, Konrad.\n",
             ] { #expect(result.output.contains(remark), "\(result.output)") }
         }
 
-        @Test("Class lists are read however people save them")
+        @Test("Rosters are read however people save them")
         func saved() throws {
             let shardlab = try shardlab([("Ada Lovelace", true), ("Jurgen Muller", false)])
             let text = Self.canvas
@@ -122,7 +122,7 @@ extension CommandLineTests {
             #expect(result.error.contains("address for them: Bo Ek (in/1.submission).\n"))
         }
 
-        @Test("What is no class list is refused with its cause, and no submission is overwritten")
+        @Test("Rejects a file that is not a roster, and never overwrites a submission")
         func refused() throws {
             let shardlab = try shardlab([("ann", true)])
             let lists = [

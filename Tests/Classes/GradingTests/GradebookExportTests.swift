@@ -53,7 +53,7 @@ struct GradebookExportTests {
         let confirmed = try export(list, GradebookOptions(matches: ["laptop lou 2=7"]))
         #expect(confirmed.table.rows.last == ["Lou, Laptop", "7", "A", "3"])
         #expect(confirmed.remarks.contains { $0.hasPrefix("Combined into one row") })
-        #expect(failure { try export(list, GradebookOptions(matches: ["x=8"])) }.hasPrefix("Nobody on the class list"))
+        #expect(failure { try export(list, GradebookOptions(matches: ["x=8"])) }.hasPrefix("Nobody on the roster"))
     }
 
     @Test("A spreadsheet has totals, maxima and a byte order mark, and the table for scripts has none")

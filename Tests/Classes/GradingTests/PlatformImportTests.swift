@@ -94,7 +94,7 @@ struct PlatformImportTests {
         let kept = try table(export)
         #expect(grades(kept).suffix(2) == [["EX", "-1.00"], ["1.00", "2.50"]])
         #expect(
-            kept.remarks.contains { $0.hasSuffix("replace them): Roy, Al (2.50 in the class list, 2 from the lab).") })
+            kept.remarks.contains { $0.hasSuffix("replace them): Roy, Al (2.50 in the roster, 2 from the lab).") })
         let lowered = try table(export, overwrites: true)
         #expect(grades(lowered).suffix(2) == [["EX", "-1.00"], ["1.00", "2"]])
         #expect(lowered.remarks.contains { $0.hasPrefix("Lowered or replaced grades for t/more: Roy, Al (2.50") })
@@ -132,7 +132,7 @@ struct PlatformImportTests {
         #expect(result.table.rows.map(\.last) == [title, "1790582400", "1790582400"])
     }
 
-    @Test("The gradebook does not replace its class list, however the path is spelled")
+    @Test("The gradebook does not replace its roster, however the path is spelled")
     func sameFile() throws {
         try room.write("list", to: "e.csv")
         try room.write("old gradebook", to: "in/points.csv")

@@ -9,7 +9,9 @@ extension Launch {
     /// - Parameters:
     ///   - key: The platform's key with the token's key id; nil if it has none.
     ///   - nonce: The one that was sent to the platform at login.
-    package init(_ token: JWT, key: JSON?, from platform: LearningPlatform, nonce: String, clock: Int64) throws(LTIError) {
+    package init(_ token: JWT, key: JSON?, from platform: LearningPlatform, nonce: String, clock: Int64)
+        throws(LTIError)
+    {
         try token.checkAlgorithm()
         guard let key else {
             let id: String = token.header["kid"].string ?? ""

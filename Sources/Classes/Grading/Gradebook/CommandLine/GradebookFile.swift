@@ -6,8 +6,8 @@ import SystemIO
 package struct GradebookFile {
     private let path: String
 
-    /// - Parameter classList: The path of the class list.
-    /// - Throws: an error if `path` is the class list, an archive or file to verify, or any submission.
+    /// - Parameter classList: The path of the roster.
+    /// - Throws: an error if `path` is the roster, an archive or file to verify, or any submission.
     package init(_ path: String, classList: String?, files: [SubmittedFile]) throws {
         self.path = path
         guard let facts = FileFacts(path), facts.kind == .file else { return }

@@ -6,7 +6,7 @@ package struct GradebookOptions: Sendable {
     private var given = ImportChoices()
     /// What was chosen in the browser.
     var saved = ImportChoices()
-    /// An ID, login or e-mail address on the class list, by learner's name or file.
+    /// An ID, login or e-mail address on the roster, by learner's name or file.
     private let matches: [(learner: String, identifier: String)]
     /// Whether the file gets totals, maxima and a byte order mark.
     let isSpreadsheet: Bool
@@ -75,7 +75,7 @@ package struct GradebookOptions: Sendable {
             guard found.count == 1 else {
                 let who = found.isEmpty ? "Nobody" : "More than one person"
                 throw PlainError(
-                    "\(who) on the class list is \"\(identifier)\". Pass an ID, login or e-mail address to --match.")
+                    "\(who) on the roster is \"\(identifier)\". Pass an ID, login or e-mail address to --match.")
             }
             keys[NameWords.identifier(learner)] = roster.entries[found[0]].key
         }

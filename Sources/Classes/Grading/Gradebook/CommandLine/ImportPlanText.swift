@@ -61,13 +61,13 @@ struct ImportPlanText {
             }
         }
         let advice = "Match them manually with --match \(examples.first ?? "'NAME=ID'")."
-        return remark("Skipped, not on the class list", missing)
-            + remark("Skipped, several people on the class list have this name", ambiguous)
+        return remark("Skipped, not on the roster", missing)
+            + remark("Skipped, several people on the roster have this name", ambiguous)
             + (missing.isEmpty && ambiguous.isEmpty ? [] : [advice])
             + remark(
-                "Skipped, the class list has no ID, login or e-mail address for them",
+                "Skipped, the roster has no ID, login or e-mail address for them",
                 plan.unidentified.map { label($0.row) })
-            + remark("On the class list, but without an accepted submission", plan.withoutWork.map(\.name))
+            + remark("On the roster, but without an accepted submission", plan.withoutWork.map(\.name))
     }
 
     private func shellQuoted(_ text: String) -> String { "'" + text.replacing("'", with: #"'\''"#) + "'" }
@@ -93,7 +93,7 @@ struct ImportPlanText {
                 cleared.append("\(conflict.entry.name) (\(conflict.old))")
                 continue
             }
-            let text = "\(conflict.entry.name) (\(conflict.old) in the class list, \(new) from the lab)"
+            let text = "\(conflict.entry.name) (\(conflict.old) in the roster, \(new) from the lab)"
             if conflict.kind == .excused {
                 excused.append(text)
             } else if conflict.isOverwritten {
