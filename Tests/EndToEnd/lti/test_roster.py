@@ -1,8 +1,9 @@
 """The class's people come from the platform."""
 
+import pytest
 from support.waiting import eventually
 
-from .lms import Canvas, names
+from .lms import Canvas, Moodle, names
 from .people import Class, Visitor
 
 
@@ -20,9 +21,11 @@ def update(lesson: Class, members: int):
     assert lesson.instructor.queue["roster"] == {"members": members}
 
 
-def test_pages(world, kind):
+# Only Canvas sends pages, so neither model is left out of a sample.
+@pytest.mark.parametrize("model", [Canvas, Moodle])
+def test_pages(world, model):
     """All pages arrive, with roles, and people can leave."""
-    lesson = idle_class(world, kind())
+    lesson = idle_class(world, model())
     users = [lesson.course.enrol(f"Learner {number:03}") for number in range(120)]
     lesson.course.enrol("Teaching assistant", names.ASSISTANT)
     update(lesson, 122)
