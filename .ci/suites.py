@@ -77,9 +77,11 @@ def integration() -> list[Suite]:
 
 
 def everything() -> list[Suite]:
-    folders = "browser stores lti wire servers package durability editors release manual".split()
+    folders = "stores lti wire servers package durability editors release manual".split()
     return [
         *swift_and_labs(SHARDLAB_TEST_ALL="1"),
+        pytest("browser-steps", "/browser", "--all", "-k", "every_step"),
+        pytest("browser", "/browser", "--all", "-k", "not every_step"),
         *(pytest(name, f"/{name}", "--all") for name in folders),
         pytest("mongodb-generated", "/conformance/mongodb", "--all", "-k", "generated"),
         pytest("mongodb-scenarios", "/conformance/mongodb", "--all", "-k", "not generated"),
