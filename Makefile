@@ -23,7 +23,7 @@ ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALL
 FRONTEND := .build/toolchain/bin/swift-frontend
 # With spare jobs, a module of the longest chain starts as soon as it can; .ci/swift-frontend gives it priority.
 JOBS := $(shell echo $$(($$(nproc) + 6)))
-BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none --disable-index-store --jobs $(JOBS) \
+BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none --jobs $(JOBS) \
 	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/$(FRONTEND)'
 PROGRAM := .build/release/shardlab
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
