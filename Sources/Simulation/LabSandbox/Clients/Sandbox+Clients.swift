@@ -7,8 +7,6 @@ import SimKernel
 /// Commands of external clients. Unlike `run`, none of them moves time: a command that has to wait is parked, other
 /// clients continue, and `poll` returns its answer later.
 extension Sandbox {
-    package var openClients: [ClientID] { cluster.externalClients }
-
     /// Empty while there is no cluster.
     package func describeNodes(includingMembers: Bool) -> [NodeDescription] {
         platform.hasCluster ? cluster.describeNodes(includingMembers: includingMembers) : []

@@ -9,8 +9,6 @@ extension Cluster {
         case blocked
     }
 
-    package var externalClients: [ClientID] { clients.external.map(\.id) }
-
     package mutating func openConnection(_ client: ClientID, application: String?, nonce: String) {
         clients[client] = ClientTable.Client(id: client, application: application, nonce: nonce)
         clients.totalOpened += 1
