@@ -13,7 +13,8 @@ import Testing
         let text = BSONValue.string(String(repeating: "x", count: 1_000_000))
         for collection: BSONValue in ["plain", "sharded"] {
             for id in 0..<Int32(Self.count) {
-                harness.run(["insert": collection, "documents": [["_id": .int32(id), "key": 1, "text": text]]], in: "t")
+                harness.run(
+                    ["insert": collection, "documents": [["_id": .int32(id), "key": 1, "text": text]]], in: "t")
             }
         }
     }

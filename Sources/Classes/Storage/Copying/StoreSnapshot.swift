@@ -29,7 +29,8 @@ struct StoreSnapshot {
     func read<T>(_ body: (SQLDatabase.Database) throws -> T) throws(ProgressError) -> T {
         do {
             switch source {
-            case .sqlite(let queue): return try queue.inDatabase { try body(SQLDatabase.Database(SQLiteConnection($0))) }
+            case .sqlite(let queue):
+                return try queue.inDatabase { try body(SQLDatabase.Database(SQLiteConnection($0))) }
             case .postgres(let connection): return try body(SQLDatabase.Database(connection))
             }
         } catch {

@@ -26,7 +26,9 @@ package enum ReportTables {
     }
 
     /// On a narrow page each row becomes a list of its cells with their columns' titles.
-    package static func grid(_ caption: String, _ columns: [TextTable.Column], _ rows: [[Cell]], style: String) -> Markup {
+    package static func grid(_ caption: String, _ columns: [TextTable.Column], _ rows: [[Cell]], style: String)
+        -> Markup
+    {
         let head: [Markup] = columns.map { "<th scope=\"col\"\(class: $0.isNumeric ? "number" : "")>\($0.title)</th>" }
         let body: [Markup] = rows.map { "<tr>\(zip(columns, $0).map(cell))</tr>" }
         return wide(

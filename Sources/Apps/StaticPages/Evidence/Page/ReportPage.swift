@@ -36,7 +36,8 @@ package enum ReportPage {
         [ResultSection.section(report)].compactMap(\.self)
             + [ReportSection("steps", "Steps", EvidenceStepSection.overview(report))]
             + report.steps.map { step in
-                ReportSection("step-\(step.number)", "Step \(step.number): \(step.title)", EvidenceStepSection.markup(step))
+                ReportSection(
+                    "step-\(step.number)", "Step \(step.number): \(step.title)", EvidenceStepSection.markup(step))
             }
             + [TimelineSection.section(report), ChartSection.own(report), ChartSection.measured(report)].compactMap {
                 $0
