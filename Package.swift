@@ -12,8 +12,8 @@ let settings: [SwiftSetting] = [
     .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
-/// Optimising the tests would take longer than running them.
-let testSettings = settings + [.unsafeFlags(["-Onone"])]
+/// Optimising the tests would take longer than running them. A separate job for the module would expand all macros twice.
+let testSettings = settings + [.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"])]
 
 /// A folder of `Sources` and of `Tests`. Docs/internals/Architecture.md describes the groups in the same order.
 struct Group {

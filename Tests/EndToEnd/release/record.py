@@ -73,8 +73,8 @@ def record_submissions(program: Program, labs: list[str], folder: Path) -> None:
         file = program.folder / f"{lab.replace('/', '-')}.submission"
         program.output("submit", lab, "--learner", LEARNER, "-o", file)
         result = program.json("verify", file)[0]["result"]
-        if result["points"] != result["of"]:
-            sys.exit(f"The typed solution of {lab} earns only {result['points']} of {result['of']} points.")
+        if not all(step["passed"] for step in result["steps"]):
+            sys.exit(f"The typed solution of {lab} does not pass every step.")
         files.append(file)
         points[lab] = [step["points"] for step in result["steps"]]
         print(lab, points[lab], flush=True)

@@ -16,7 +16,7 @@ import Testing
         var lines: [String]?
     }
 
-    @Test func solutionEarnsAllPoints() throws {
+    @Test func solutionPassesEveryStep() throws {
         guard let file = Self.file.map({ URL(filePath: $0) }) else {
             _ = try solved(Attempt(lab: "scale-up/overview", learner: "typist"))
             return
@@ -39,7 +39,7 @@ import Testing
             type(.check)
             if !session.isFinished { type(.next) }
         }
-        #expect(session.points == session.plan.points, "\(attempt.lab)")
+        #expect(session.passedSteps == session.plan.steps.count, "\(attempt.lab)")
         return Attempt(lab: attempt.lab, learner: attempt.learner, lines: lines)
     }
 }

@@ -1,4 +1,5 @@
 import Swarms
+import TestSupport
 import Testing
 
 struct ElasticSwarmTests {
@@ -14,7 +15,7 @@ struct ElasticSwarmTests {
         #expect(ElasticSwarm.run(seed: 3).traceHash != ElasticSwarm.run(seed: 4).traceHash)
     }
 
-    @Test(arguments: InjectedElasticBug.allCases)
+    @Test(arguments: InjectedElasticBug.allCases.prefix(sampled(3, full: .max)))
     func finds(_ bug: InjectedElasticBug) {
         let found = (1...100 as ClosedRange<UInt64>).lazy.map { ElasticSwarm.run(seed: $0, injectedBugs: [bug]) }
             .first { !$0.violations.isEmpty }
