@@ -95,9 +95,11 @@ struct Serve: ParsableCommand {
             router: site.router(), address: address.host, publicURL: address.publicURL, monitor: site.monitor,
             drainSeconds: operation.drainSeconds(store: store))
         site.startJobs()
-        defer { site.jobs.stop() }
         let connectionString: String? = drivers?.connectionString
-        try port.run(server) { address.greeting(port: $0, store: store, drivers: connectionString) }
+        do {
+            defer { site.jobs.stop() }
+            try port.run(server) { address.greeting(port: $0, store: store, drivers: connectionString) }
+        }
         try Console.print("Server stopped.")
         // The exit code tells a service manager that the data folder has gone.
         guard store.folder != nil else { return }

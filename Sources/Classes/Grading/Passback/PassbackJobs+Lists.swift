@@ -39,7 +39,7 @@ extension PassbackJobs {
     ) throws -> Int {
         var (active, inactive): (Set<PersonID>, Set<String>) = ([], [])
         try client.members(at: list.url) { page in
-            guard !shouldStop() else { throw ServiceError(.failed, "The server was stopped during the update.") }
+            guard !shouldStop() else { throw ServiceError(.failed, "The update was interrupted.") }
             active.formUnion(try classes.addToRoster(page.active, of: list.classID, now: now()))
             inactive.formUnion(page.inactive)
         }

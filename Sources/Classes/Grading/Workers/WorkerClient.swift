@@ -23,17 +23,19 @@ package final class WorkerClient {
 
     /// Sends a request, and sends it once more to a new process if the first one is killed from outside.
     ///
-    /// - Parameter answer: Calls `receive` until it has the result. Nil if the process ends before that.
+    /// - Parameters:
+    ///   - shouldRetry: False if the caller has killed the process itself.
+    ///   - answer: Calls `receive` until it has the result. Nil if the process ends before that.
     package func send<Value>(
-        _ request: some Encodable, retries: Int = 1, answer: (ChildProcess) throws -> Value?
+        _ request: some Encodable, shouldRetry: () -> Bool = { true }, answer: (ChildProcess) throws -> Value?
     ) rethrows -> Outcome<Value> {
         process = process ?? (try? command.start())
         guard let process, let line = try? JSONLine.encode(request) else { return .notStarted }
         try? FileHandle(fileDescriptor: process.socket).write(contentsOf: Data((line + "\n").utf8))
         if let value = try answer(process) { return .answered(value) }
         let ending = stop() ?? .killed
-        return ending == .killed && retries > 0
-            ? try send(request, retries: retries - 1, answer: answer) : .ended(ending)
+        return ending == .killed && shouldRetry()
+            ? try send(request, shouldRetry: { false }, answer: answer) : .ended(ending)
     }
 
     /// The next line, or nil if the process has ended.

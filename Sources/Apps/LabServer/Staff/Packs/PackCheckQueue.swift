@@ -44,11 +44,12 @@ struct PackCheckQueue: Sendable {
     ) throws -> PackReport {
         var progress = PackProgress()
         defer { lease.observe(nil) }
-        let outcome = try worker.send(request) { process -> PackReport? in
+        // Any server can remove the pack.
+        let isWanted: @Sendable () -> Bool = { !lease.isCancelled && (try? classes.isPending(pack: id)) != false }
+        let outcome = try worker.send(request, shouldRetry: isWanted) { process -> PackReport? in
             progress = PackProgress()
             guard !lease.isCancelled, try classes.setProgress(progress, ofPack: id) else { return PackReport() }
-            // Any server can remove the pack.
-            lease.observe { if lease.isCancelled || (try? classes.isPending(pack: id)) == false { process.kill() } }
+            lease.observe { if !isWanted() { process.kill() } }
             while let message = worker.receive(PackCheckWorker.Message.self) {
                 switch message {
                 case .report(let report): return report
