@@ -1,4 +1,4 @@
-/// An error that is only a message for the user. It may name paths, so a server must not show it to just anybody.
+/// An error that is only a message for the user. It may name paths, so a server must not show it to visitors.
 package struct PlainError: UserError, Equatable {
     package let message: String
     package let kind: UserErrorKind

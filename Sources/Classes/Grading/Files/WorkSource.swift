@@ -22,7 +22,7 @@ package protocol WorkSource: Sendable {
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
     ) -> VerifiedBatch
 
-    /// - Parameter roster: The one of `--class-list`.
+    /// - Parameter roster: The roster passed with `--roster`.
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport
 
     /// The names of those who have no work; nil if nothing says who is in the class.

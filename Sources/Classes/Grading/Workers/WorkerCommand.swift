@@ -3,12 +3,12 @@ package import LabLibrary
 package import Storage
 package import SystemIO
 
-/// A call of `shardlab worker`, the hidden command with which this program starts itself.
+/// An invocation of `shardlab worker`, the hidden command with which this program starts itself.
 package struct WorkerCommand: Sendable {
     package enum Role: String, Sendable {
         /// Handles the requests for labs on a server for classes.
         case classes
-        /// The same on a server for one user, whom it may add to the store.
+        /// Handles them on a single-user server, and may add that user to the store.
         case singleUser = "single-user"
         case replay
         case packCheck = "pack-check"

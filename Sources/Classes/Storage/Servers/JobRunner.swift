@@ -28,7 +28,7 @@ package final class JobRunner: Sendable {
     private struct State {
         var runs: [String: Run] = [:]
         var isStopped = false
-        /// The last error of each job, so that a lasting one is reported once.
+        /// The last error of each job, so that a repeated error is reported once.
         var errors: [String: String] = [:]
     }
 

@@ -1,6 +1,6 @@
 /// The order of Latin letters, digits and punctuation in English, as in the root collation of ICU 57.
 ///
-/// `Tests/EndToEnd/conformance/collations` compares it with a server.
+/// `Tests/EndToEnd/conformance/mongodb` compares it with a server.
 enum CollationTable {
     static let spaces = "\t\n\u{B}\u{C}\r\u{85} "
     static let punctuation = "_‗-‐‒–—―,;:!¡?¿.·'‘’‚‛‹›\"“”„‟«»()[]{}‖§¶@*/\\&#%‰†‡•‣"
