@@ -6,7 +6,9 @@ import Testing
 @testable import Storage
 
 extension Trait where Self == ConditionTrait {
-    static var needsPostgres: Self { .enabled(if: TestStore.isPostgres, "It needs PostgreSQL, and runs in the suite stores.") }
+    static var needsPostgres: Self {
+        .enabled(if: TestStore.isPostgres, "It needs PostgreSQL, and runs in the suite stores.")
+    }
 }
 
 @Suite("Opening a store in PostgreSQL", .needsPostgres)
