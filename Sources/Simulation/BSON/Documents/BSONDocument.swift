@@ -77,8 +77,10 @@ package struct BSONDocument: Sendable, Hashable {
             smaller.append(contentsOf: repeatElement(0, count: size))
             smaller += storage[range.upperBound...]
             storage = smaller
-        } else if size != range.count {
-            storage.replaceSubrange(range, with: repeatElement(0, count: size))
+        } else if size < range.count {
+            storage.removeSubrange(range.dropFirst(size))
+        } else if size > range.count {
+            storage.insert(contentsOf: repeatElement(0, count: size - range.count), at: range.upperBound)
         }
         if let value { write(key, value, at: range.lowerBound) } else { writeLength() }
     }
