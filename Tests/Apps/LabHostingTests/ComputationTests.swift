@@ -19,7 +19,10 @@ struct ComputationTests {
             started.add(1, ordering: .relaxed)
             running.add(1, ordering: .relaxed)
             defer { running.subtract(1, ordering: .relaxed) }
-            while !isReleased.load(ordering: .relaxed), !StopRequest.current.isMade { usleep(10_000) }
+            let deadline = ContinuousClock.now + .seconds(testTimeoutSeconds)
+            while !isReleased.load(ordering: .relaxed), !StopRequest.current.isMade, ContinuousClock.now < deadline {
+                usleep(10_000)
+            }
             return .success(!StopRequest.current.isMade)
         }
     }

@@ -28,7 +28,8 @@ struct RemoteStopTests {
 
         private func block() {
             started.add(1, ordering: .relaxed)
-            while !isOver.load(ordering: .relaxed) { usleep(10_000) }
+            let deadline = ContinuousClock.now + .seconds(testTimeoutSeconds)
+            while !isOver.load(ordering: .relaxed), ContinuousClock.now < deadline { usleep(10_000) }
         }
     }
 

@@ -19,7 +19,8 @@ struct ElectionTests {
         let death = cluster.now
         cluster.inject(.killed([.member(set, 0)]), named: "kill")
         while cluster.now < death + .seconds(60) {
-            cluster.advance(to: cluster.nextEventTime ?? cluster.now)
+            guard let next = cluster.nextEventTime else { break }
+            cluster.advance(to: next)
             #expect(cluster.checkInvariants() == [], "seed \(seed) at \(cluster.now)")
             if let primary = cluster[set].primary {
                 #expect(primary != 0)

@@ -64,6 +64,13 @@ import Testing
         #expect(files.count == 1, "\(files)")
     }
 
+    @Test func onlyTheArchivesFolderImportsLibarchive() throws {
+        let files = try Manifest.loaded.get().modules.flatMap { try imports(of: $0.name) }
+            .filter { $0.module == "CArchive" }
+        let folders = Set(files.map { $0.file.split(separator: "/").dropLast().joined(separator: "/") })
+        #expect(folders == ["SystemIO/Archives"])
+    }
+
     /// Queries elsewhere must also work in PostgreSQL. A copy opens SQLite files of its own.
     @Test func onlyTheSQLiteBackendImportsGRDB() throws {
         let files = try Manifest.loaded.get().modules.flatMap { try imports(of: $0.name) }

@@ -54,6 +54,7 @@ struct CommandReferenceTests {
             guard bytes.range(of: Data("\"SHARDLAB_".utf8)) != nil else { continue }
             named.formUnion(String(decoding: bytes, as: UTF8.self).matches(of: /"(SHARDLAB_\w+)"/).map { "\($0.1)" })
         }
+        #expect(!named.isEmpty)
         let undocumented = named.subtracting(EnvironmentVariable.allCases.map(\.rawValue))
         #expect(undocumented.filter { !$0.hasPrefix("SHARDLAB_TEST_") } == [])
     }
