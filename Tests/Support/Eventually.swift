@@ -17,7 +17,7 @@ package func eventually(
     }
 }
 
-/// The same, without blocking a thread between polls.
+/// Like the synchronous version, but does not block a thread between polls.
 package func eventually(
     _ what: @autoclosure () -> String, sourceLocation: SourceLocation = #_sourceLocation,
     _ condition: () async throws -> Bool
@@ -29,7 +29,8 @@ package func eventually(
     }
 }
 
-/// Other tests can occupy all threads for minutes, so a timeout takes a number of polls as well as a time.
+/// Times out only after both the deadline and a minimum number of polls, because other tests can occupy all threads
+/// for minutes.
 private struct Polls {
     static let intervalSeconds = 0.01
 

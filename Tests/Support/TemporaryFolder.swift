@@ -14,7 +14,7 @@ package func temporaryFolder() throws -> URL {
     return folder
 }
 
-/// Files by their paths in this folder. Missing parent folders are created.
+/// File operations with paths relative to this folder. Missing parent folders are created.
 extension URL {
     package func makeFolder(_ name: String) throws {
         try FileManager.default.createDirectory(at: appending(path: name), withIntermediateDirectories: true)

@@ -24,7 +24,7 @@ extension CommandLineTests {
                 message: "(disk I/O error); your last input was not saved or counted.")
         }
 
-        @Test("A full disk: the same", .requires("unshare"), .needsMounts)
+        @Test("A full disk rejects the input and keeps the acknowledged ones", .requires("unshare"), .needsMounts)
         func full() throws {
             let shardlab = try Shardlab()
             try shardlab.folder.makeFolder("disk")

@@ -71,7 +71,7 @@ extension CommandLineTests {
             ] { #expect(result.output.contains(remark), "\(result.output)") }
         }
 
-        @Test("Rosters are read however people save them")
+        @Test("Reads rosters with different encodings, separators and line endings")
         func saved() throws {
             let shardlab = try shardlab([("Ada Lovelace", true), ("Jurgen Muller", false)])
             let text = Self.canvas

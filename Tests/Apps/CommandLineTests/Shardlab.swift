@@ -102,7 +102,7 @@ struct Shardlab {
 }
 
 extension TestProcess {
-    /// What `shardlab serve` has printed once it listens, or has failed to.
+    /// Waits until `shardlab serve` is listening or has exited, and returns its output.
     @discardableResult
     func greeting() throws -> String {
         try eventually("the server to start") { output.contains("Ctrl-C") || !isRunning }
@@ -111,7 +111,7 @@ extension TestProcess {
 }
 
 extension Trait where Self == ConditionTrait {
-    /// Mounting needs root, which a test run need not have, so this skips in CI too.
+    /// Skips the test without permission to mount, even in CI, because the tests must not require root.
     static var needsMounts: Self {
         .enabled("Only root can mount a file system.") {
             try TestProcess.run(["unshare", "-m", "mount", "-t", "tmpfs", "tmpfs", temporaryFolder().path]).status == 0

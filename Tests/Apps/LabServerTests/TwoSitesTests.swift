@@ -134,7 +134,7 @@ struct TwoSitesTests {
         _ = try classes.addPack(ManagedSite.pack(), fileName: "mine.labs", to: id, taught: [id], clock: 0)
         try await managed.post(managed.path("verify"), [:])
         let other = managed.site.second()
-        // Polls run in order, so the site's own have looked for work before this one does.
+        // Polls run in order, so this one runs after the site has polled for packs and replays.
         let hasPolled = Atomic(false)
         other.site.jobs.poll(for: "the test") {
             hasPolled.store(true, ordering: .relaxed)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import LabFormat
 
-/// Runs the good and bad examples of the manual and of the folder Examples, and checks the table of rules.
+/// Runs the good and bad examples in the manual and in `Examples/`, and checks the table of rules.
 ///
 /// SHARDLAB_RECORD=1 rewrites the diagnostics below the bad examples. Review them before you commit.
 struct SpecificationTests {

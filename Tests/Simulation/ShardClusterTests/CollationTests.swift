@@ -4,7 +4,8 @@ import Testing
 
 @testable import ShardCluster
 
-/// What needs no real server. `Tests/EndToEnd/conformance/mongodb/test_collations.py` and `Tests/EndToEnd/conformance/mongodb/scenarios/collations.cases` compare with one.
+/// These tests need no real server. In `Tests/EndToEnd/conformance/mongodb`, `test_collations.py` and
+/// `scenarios/collations.cases` compare with one.
 @Suite struct CollationTests {
     private var harness = AdminHarness(shards: 2)
     private static let caseBlind: BSONValue = ["locale": "en", "strength": 2]

@@ -3,7 +3,8 @@ import Testing
 
 @testable import ShardCluster
 
-/// The expected shards are those of a MongoDB 8.0; `Tests/EndToEnd/conformance/mongodb/scenarios/targeting.cases` has the same filters.
+/// The expected shards are those of MongoDB 8.0.
+/// `Tests/EndToEnd/conformance/mongodb/scenarios/targeting.cases` has the same filters.
 @Suite("A router targets the shards that mongos does")
 struct TargetingTests {
     /// Two chunks: the lower one on shard-01, the upper one on shard-02.

@@ -5,7 +5,7 @@ import TestSupport
 struct Manifest: Decodable {
     struct Target: Decodable {
         let name: String
-        /// Such as `Sources/Labs/LabShell`.
+        /// The folder, such as `Sources/Labs/LabShell`.
         let path: String
         fileprivate let dependencies: [[String: [Name?]]]
 

@@ -22,7 +22,7 @@ struct CommandInfo: Decodable {
 
         var isPositional: Bool { kind == "positional" }
 
-        /// As it is typed, such as `-o, --output <folder>`.
+        /// The form in a usage line, such as `-o, --output <folder>`.
         var spelling: String {
             guard !isPositional else {
                 let value = "<\(valueName)>" + (isRepeating ? "..." : "")
@@ -50,14 +50,14 @@ struct CommandInfo: Decodable {
         try JSONDecoder().decode(Dump.self, from: Data(shardlab("--experimental-dump-help").output.utf8)).command
     }
 
-    /// Such as `learners link`.
+    /// The full name, such as `learners link`.
     var name: String { ((superCommands ?? []) + [commandName]).dropFirst().joined(separator: " ") }
 
     var children: [CommandInfo] { (subcommands ?? []).filter { $0.shouldDisplay && $0.commandName != "help" } }
 
     var descendants: [CommandInfo] { children.flatMap { [$0] + $0.descendants } }
 
-    /// Without `--help` and `--version`, which every command has.
+    /// Excludes `--help` and `--version`, which every command has.
     var ownArguments: [Argument] {
         (arguments ?? []).filter { $0.shouldDisplay && !["help", "version"].contains($0.valueName) }
     }

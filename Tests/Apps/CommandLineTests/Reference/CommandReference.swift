@@ -83,7 +83,7 @@ struct CommandReference {
         return (words + command.ownArguments.filter(\.isPositional).map(\.spelling)).joined(separator: " ")
     }
 
-    /// Options that most commands have are described once. A command that gives one another meaning lists it itself.
+    /// Common options are described once, except where a command gives them a different meaning.
     private func isShared(_ argument: CommandInfo.Argument) -> Bool {
         let run = root.children.first { $0.name == "run" }?.ownArguments ?? []
         return ["--labs", "--data-dir", "--store"].contains { argument.spelling.hasPrefix($0 + " ") }

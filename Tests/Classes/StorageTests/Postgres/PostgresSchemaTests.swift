@@ -7,7 +7,7 @@ import Testing
 
 extension Trait where Self == ConditionTrait {
     static var needsPostgres: Self {
-        .enabled(if: TestStore.isPostgres, "It needs PostgreSQL, and runs in the suite stores.")
+        .enabled(if: TestStore.isPostgres, "Requires PostgreSQL. The `stores` suite runs this test.")
     }
 }
 

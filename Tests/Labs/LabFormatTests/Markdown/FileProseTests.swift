@@ -5,8 +5,7 @@ import Testing
 
 /// A file is cut into texts at its blocks, and each text must still read as it does in the whole file.
 struct FileProseTests {
-    private static let head =
-        SampleLab.frontMatter
+    private static let head = SampleLab.frontMatter
     private static let step = "## A\n\n```step\nminutes: 1\npoints: 0\n```\n\n"
 
     /// The lab must have no diagnostics.
