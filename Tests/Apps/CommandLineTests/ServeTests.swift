@@ -22,7 +22,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("SIGTERM: what has begun is answered, and connections that send nothing keep it from nothing")
+        @Test("After SIGTERM, a running input is answered, and idle connections do not delay the exit")
         func ends() throws {
             let shardlab = try Shardlab()
             try remember("ann", shardlab)
@@ -30,10 +30,20 @@ extension CommandLineTests {
             let idle = try LoopbackConnection(port: pages.port)
             let half = try LoopbackConnection(port: pages.port)
             half.write("GET / HTTP/1.1\r\nHo")
-            let answers = Background {
-                try pages.type("let n = 0; for (let i = 0; i < 100000; i++) n++; n", on: "sample/shop", after: "0")
+            let input = "var n = 0; for (let i = 0; i < 100000; i++) n++; n"
+            let send = { (version: Int) in
+                Background { try pages.type(input, on: "sample/shop", after: "\(version)") }
             }
-            try eventually("the input to run") { (try? pages.get(Self.shop).text.contains("Running: ")) == true }
+            var version = 0
+            var answers = send(version)
+            try eventually("the input to run") {
+                // On a busy machine, the input can finish between two polls.
+                if answers.isDone {
+                    version += 1
+                    answers = send(version)
+                }
+                return (try? pages.get(Self.shop).text.contains("Running: ")) == true
+            }
             running.terminate()
             let answer = try answers.value()
             #expect(answer.status == 200)

@@ -1,5 +1,6 @@
 import Foundation
 import HTTPTypes
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -49,12 +50,14 @@ extension Site {
         try await type("db.items.insertOne({ _id: 1 })", ":check", at: "/labs/sample/\(name)", headers: headers)
     }
 
-    /// Follows the redirects with which a thumbnail waits.
+    /// Follows the redirects with which a thumbnail waits, and starts again if they end with the placeholder.
     func thumbnail(_ name: String) async throws -> Answer {
-        var answer = try await get("/labs/sample/\(name)/thumbnail.svg")
-        for _ in 0..<100 {
-            guard let next = answer.headers[.location] else { break }
-            answer = try await get(next)
+        let path = "/labs/sample/\(name)/thumbnail.svg"
+        var answer = try await get(path)
+        try await eventually("the thumbnail") {
+            if answer.headers[.cacheControl]?.contains("max-age") == true { return true }
+            answer = try await get(answer.headers[.location] ?? path)
+            return false
         }
         return answer
     }
