@@ -55,3 +55,20 @@ def test_a_single_batch_is_cut_and_closes_its_cursor(fill):
     db = fill(20, 1_000_000).database
     cursor = db.command("find", "documents", sort={"_id": 1}, singleBatch=True)["cursor"]
     assert (ids(cursor["firstBatch"]), cursor["id"]) == (list(range(16)), 0)
+
+
+def test_documents_with_one_shard_key_are_cut(database):
+    collection = database("large").documents
+    collection.database.client.admin.command("shardCollection", collection.full_name, key={"key": 1})
+    collection.insert_many({"_id": number, "key": 1, "text": "x" * 1_000_000} for number in range(20))
+    assert len(collection.database.command("find", "documents", filter={"key": 1})["cursor"]["firstBatch"]) == 16
+    assert sorted(ids(collection.find({"key": 1}))) == list(range(20))
+
+
+def test_a_list_of_collections_is_cut(database):
+    db, names = database("large"), [f"view{number:02}" for number in range(20)]
+    for name in names:
+        db.create_collection(name, viewOn="documents", pipeline=[{"$match": {"text": "x" * 1_000_000}}])
+    options = {"filter": {"type": "view"}}
+    assert len(db.command("listCollections", **options)["cursor"]["firstBatch"]) == 16
+    assert sorted(view["name"] for view in db.list_collections(**options)) == names
