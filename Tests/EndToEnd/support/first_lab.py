@@ -46,6 +46,9 @@ class Player:
     def divide(self) -> None:
         self.run_lines(3)
         self.person.wait_for_present()
+        self.compare_shards()
+
+    def compare_shards(self) -> None:
         first, second = map(float, re.findall(r"^([\d.]+) MB", "\n".join(self.scene_texts), re.MULTILINE)[:2])
         self.enter(1, f"{abs(first - second):.0f}")
         self.choose(2, "too small to be worth a move")

@@ -20,5 +20,4 @@ struct LabsOptions: ParsableArguments {
     func searchPath(_ data: (any DataOptions)? = nil) throws -> LabSearchPath {
         try LabSearchPath(labs: path, dataPath: data?.path)
     }
-
 }

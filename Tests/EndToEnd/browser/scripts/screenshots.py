@@ -97,10 +97,11 @@ def first_lab(program: Program, browser: Browser) -> None:
         person.open(PATH)
         save_page("first-lab-2", person)
         player = Player(person)
-        player.divide()
-        person.press("Check")
+        player.run_lines(3)
+        person.wait_for_present()
         save_page("first-lab-3", person)
-        person.press("Next")
+        player.compare_shards()
+        player.finish(1)
         shard = player.add_shard()
         person.wait_for_present()
         person.page.locator("#text").evaluate("text => text.scrollTo(0, 0)")
@@ -143,7 +144,7 @@ def class_pages(program: Program, browser: Browser) -> None:
 
         instructor = browser.person(site.address, **WINDOW)
         instructor.open(site.instructor_link)
-        save_page("dashboard", instructor, "#live")
+        save_page("dashboard", instructor, "#live section:has-text('Where people are now')")
         Player(instructor).press(instructor.page.get_by_role("link", name="Gradebook", exact=True))
         save_page("gradebook", instructor, "text=A grade is the best attempt")
 
