@@ -3,7 +3,7 @@ SHELL := /bin/bash
 .PHONY: run serve demo build package install uninstall setup setup-integration build-tests lint test test-integration \
 	test-all record record-release screenshots format clean
 
-# Start the first lab at a terminal; without one, play the SCALE-OUT labs and show each verdict.
+# Start the first lab at a terminal. Without a terminal, play the SCALE-OUT labs and show each verdict.
 run: build
 	@if [ -t 0 ] && [ -t 1 ]; then exec .build/release/shardlab run scale-out/overview; else $(MAKE) --no-print-directory demo; fi
 
@@ -21,7 +21,7 @@ demo: build
 # With jemalloc and huge pages the compiler is a tenth faster.
 ALLOCATOR = LD_PRELOAD=$(firstword $(wildcard /usr/lib/*/libjemalloc.so.2)) MALLOC_CONF=thp:always
 FRONTEND := .build/toolchain/bin/swift-frontend
-# With spare jobs, a module of the longest chain starts as soon as it can; .ci/swift-frontend gives it priority.
+# With spare jobs, a module on the critical path starts as soon as it can; .ci/swift-frontend gives it priority.
 JOBS := $(shell echo $$(($$(nproc) + 6)))
 BUILD = $(ALLOCATOR) swift build -c release -debug-info-format none --jobs $(JOBS) \
 	-Xswiftc -driver-use-frontend-path -Xswiftc '$(CURDIR)/$(FRONTEND)'

@@ -12,15 +12,15 @@ let settings: [SwiftSetting] = [
     .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
-/// Optimising the tests would take longer than running them. A separate job for the module would expand all macros twice.
+/// Optimising the tests would take longer than running them. A separate emit-module job would expand all macros twice.
 let testSettings = settings + [.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"])]
 
 /// A folder of `Sources` and of `Tests`. Docs/internals/Architecture.md describes the groups in the same order.
 struct Group {
     let name: String
 
-    /// A module may import the targets that it lists, and those of ours that they import in turn. Libraries from
-    /// elsewhere must be listed by each module that imports them.
+    /// A module may import the targets that it lists, and their transitive imports in this package. Third-party
+    /// libraries must be listed by each module that imports them.
     func module(_ module: String, _ dependencies: [Target.Dependency] = []) -> Target {
         .target(name: module, dependencies: dependencies, path: "Sources/\(name)/\(module)", swiftSettings: settings)
     }
@@ -62,7 +62,7 @@ let staticSwiftLibraries = LinkerSetting.unsafeFlags(
     ],
     .when(configuration: .release))
 
-/// For `shardlab version`; the Makefile sets it.
+/// The Makefile sets this, and `shardlab version` prints it.
 let commit = Context.environment["SHARDLAB_COMMIT"] ?? ""
 
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")

@@ -10,7 +10,7 @@ SWIFT_TESTS = ".build/release/ShardLabPackageTests.xctest"
 
 @dataclass(frozen=True)
 class Suite:
-    """Its command's first word is a path in the checkout, or a tool that may be missing."""
+    """The first word of `command` is a path in the checkout, or a tool that may be missing."""
 
     name: str
     command: list[str]
@@ -18,7 +18,7 @@ class Suite:
 
 
 def scripts(interpreter: str) -> list[str]:
-    """Scripts have no extension, so they are found by their first line."""
+    """Scripts have no extension, so they are found by their shebang line."""
     found: list[str] = []
     for path in sorted([*Path(".ci").rglob("*"), *Path("Tests").rglob("*")]):
         if path.is_file() and os.access(path, os.X_OK):

@@ -55,7 +55,7 @@ def program(program_path, tmp_path):
 
 @pytest.fixture
 def closed_port():
-    """It is bound but does not listen, so connections are refused and no other process can take it."""
+    """The port is bound but not listening, so connections are refused and no other process can take it."""
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
         yield reserved.getsockname()[1]

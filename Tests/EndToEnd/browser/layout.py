@@ -29,7 +29,7 @@ TEXT_PROBLEMS = """scene => {
 
 
 def out_of_view(person: Person) -> list[str]:
-    """Which of the parts that must always be in view are not."""
+    """Returns the parts that must always be in view but are not."""
     page = person.page
     parts = {
         "the main button": page.locator("#main-button"),

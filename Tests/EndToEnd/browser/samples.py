@@ -47,7 +47,7 @@ db.items.insertMany([{ _id: 1 }, { _id: 2 }])
 
 
 def serve(program: Program, *options: object) -> Server:
-    """Its data is in the folder `data`."""
+    """The server stores its data in the folder `data`."""
     return Server(program, "serve", "--data-dir", program.folder / "data", *options)
 
 

@@ -1,4 +1,4 @@
-"""The terminal, on the data folder of a test's server."""
+"""Runs terminal commands on the data folder of a test's server."""
 
 import json
 from pathlib import Path

@@ -49,4 +49,4 @@ def test_every_page(browser, site):
     assert_accessible(person, "A finished lab")
 
     person.page.evaluate(ADD_FAINT_TEXT)
-    assert any('id="faint"' in finding for finding in findings(person)), "axe does not report a faint text."
+    assert any('id="faint"' in finding for finding in findings(person)), "axe does not report low-contrast text."

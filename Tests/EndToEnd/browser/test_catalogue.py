@@ -27,7 +27,7 @@ def download(person: Person, name: str, folder: Path) -> Path:
 
 
 def test_catalogue(browser, site):
-    """A learner can see in the catalogue each lab's picture and description."""
+    """A learner can see each lab's picture and description in the catalogue."""
     person = browser.person(site.address, LEARNER, width=1366, height=768)
     person.open("/")
     person.page.wait_for_function(f"() => {IMAGES_LOADED}")
@@ -57,13 +57,13 @@ def test_closing_views(browser, site, program, tmp_path):
     assert "Lab complete" in person.text, "Nothing says that the lab is complete."
     points = int(person.page.locator(".score-ring b").inner_text())
     assert verified_points(program, download(person, "Download submission", tmp_path)) == [points], (
-        "The lab's file has other points."
+        "The lab's submission has a different score."
     )
     assert "scale-out/setup" in link(person, "Next lab").get_attribute("href"), "The next lab is not offered."
     assert_accessible(person, "The closing view")
     person.open("/courses/scale-out")
     assert verified_points(program, download(person, "Download submissions", tmp_path)) == [points], (
-        "The course's file has other points."
+        "The course's submissions have a different score."
     )
     assert_accessible(person, "A course")
 

@@ -1,4 +1,4 @@
-"""What helps with typing commands."""
+"""The command field: completion, history, drafts and editing."""
 
 from support.browser import LEARNER
 from support.first_lab import PATH
@@ -20,14 +20,14 @@ def test_typing(browser, site):
     keyboard.type("(41)")
     keyboard.press("Enter")
     person.wait()
-    assert person.answers[-1].split()[-1] == "42", f"A command of two lines gives {person.answers[-1]}."
+    assert person.answers[-1].split()[-1] == "42", f"A two-line command gives {person.answers[-1]}."
     keyboard.press("ArrowUp")
-    assert field.input_value() == "1 +\n(41)", "The arrow does not bring back the last command."
+    assert field.input_value() == "1 +\n(41)", "Arrow up does not recall the last command."
 
     person.press("Run line 3")
     field.fill("")
     keyboard.press("ArrowUp")
-    assert field.input_value() == 'wait("15m")', "The arrow does not bring back a played line."
+    assert field.input_value() == 'wait("15m")', "Arrow up does not recall a line that was run with its button."
 
     person.type("1 + missing")
     lines = person.answers[-1].splitlines()
@@ -72,7 +72,7 @@ def test_typing_ahead(browser, site):
 
 
 def test_drafts(browser, site):
-    """A learner can return to an unfinished command after the history, a link, a reload or a failed request."""
+    """A learner can return to an unfinished command after history navigation, a link, a reload or a failed request."""
     person = browser.person(site.address, LEARNER)
     person.open(PATH)
     keyboard, field = person.page.keyboard, person.field("Command")

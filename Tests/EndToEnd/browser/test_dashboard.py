@@ -30,7 +30,7 @@ def test_live_updates(browser, shared_site):
     shows("Me too.")
     shows("test_coll is divided by key")
     page.keyboard.type(" the key.")
-    assert reply.input_value() == "Begin with the key.", "An update takes the focus or the text of a reply."
+    assert reply.input_value() == "Begin with the key.", "An update steals the focus or clears a reply."
 
     other = instructor.field("Reply to Learner 08")
     other.fill("One moment.")

@@ -19,7 +19,7 @@ def test_handout(browser, program, tmp_path):
     assert person.sees(page.locator("#reading-2 h2")), "The link does not lead to the further reading."
     page.get_by_role("link", name="Print version").click()
     page.wait_for_url("**/print.html")
-    assert not person.faults, f"The page breaks its own policy: {person.faults}"
+    assert not person.faults, f"The page violates its content security policy: {person.faults}"
     assert page.evaluate("document.documentElement.scrollWidth") <= 320, "The page is wider than a phone."
     found = findings(person)
     assert not found, "\n".join(found)

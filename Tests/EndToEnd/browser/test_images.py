@@ -43,7 +43,7 @@ def follow_changes(person, image: Path):
 
 
 def test_images(browser, program, tmp_path):
-    """A learner can see an image at full size, and is safe from what an SVG contains."""
+    """A learner can see an image at full size, and active content in an SVG is blocked."""
     image = write_lab(tmp_path, LAB.replace("Insert one item.", "![A shelf](shelf.svg)")).with_name("shelf.svg")
     with socket.create_server(("127.0.0.1", 0)) as listener:
         listener.setblocking(False)

@@ -39,8 +39,8 @@ def test_many_tasks(browser, program, tmp_path):
         assert scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing."
 
 
-def test_low_windows(browser, site):
-    """A learner can read some lines of an answer in a low window."""
+def test_short_windows(browser, site):
+    """A learner can read a few lines of output in a short window."""
     person = browser.person(site.address, LEARNER)
     person.open(PATH)
     for width, height in ((1366, 650), (1093, 520), (911, 433), (683, 325)):

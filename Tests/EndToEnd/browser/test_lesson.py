@@ -153,7 +153,7 @@ def test_whole_lesson(browser, shared_site, screenshot):
     lesson = Lesson(browser, shared_site, screenshot)
     lesson.work(lesson.prepare())
     lesson.review()
-    # Points are scaled to the column's maximum, and the higher grade in the export stays.
+    # Points are scaled to the column's maximum, and a higher grade in the export is kept.
     wanted = {"Points Possible": "50", "Participant 01": "50", "Participant 02": "30", "Participant 03": "0"}
     assert lesson.grades() == wanted
     assert lesson.problems + lesson.instructor.faults == []

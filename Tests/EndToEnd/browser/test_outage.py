@@ -34,4 +34,4 @@ def test_database_down(browser, program):
         eventually(try_again, "the lab's page", interval=0.1)
         learner.press("Run")
         learner.type("db.items.countDocuments()")
-        assert learner.answers[-1].endswith("1"), f"The command has not run once: {learner.answers}"
+        assert learner.answers[-1].endswith("1"), f"The command did not run exactly once: {learner.answers}"

@@ -1,4 +1,4 @@
-"""A lab that is being written."""
+"""Previewing and reloading a lab while it is being written."""
 
 from support.accessibility import assert_accessible
 from support.browser import LEARNER
@@ -7,8 +7,8 @@ from support.server import Server
 from .samples import LAB, serve, write_lab
 
 
-def test_following(browser, program, tmp_path):
-    """A learner can write a lab and see its page follow the file."""
+def test_preview_reloads_on_save(browser, program, tmp_path):
+    """An author can edit a lab and see the preview update."""
     with Server(program, "preview", write_lab(tmp_path, LAB)) as preview:
         person = browser.person(preview.address)
         person.open("/")
@@ -19,7 +19,7 @@ def test_following(browser, program, tmp_path):
 
         write_lab(tmp_path, LAB.replace("points: 4", "points: many"))
         person.page.get_by_text("Showing the last working version").wait_for()
-        assert frame.get_by_text("Stock the shelf.").is_visible(), "A mistake in the file takes the page away."
+        assert frame.get_by_text("Stock the shelf.").is_visible(), "An error in the file removes the last working page."
         write_lab(tmp_path, LAB)
         person.page.get_by_role("link", name="tests passed").wait_for()
 
@@ -29,7 +29,7 @@ def test_following(browser, program, tmp_path):
 
 
 def test_blanks(browser, program, tmp_path):
-    """A learner can fill a blank, learn at once that it can't be read, and have it filled in."""
+    """A learner can fill a blank, see a syntax error in it at once, and reveal its answer."""
     write_lab(tmp_path, LAB)
     with serve(program) as site:
         person = browser.person(site.address, LEARNER)
@@ -41,15 +41,15 @@ def test_blanks(browser, program, tmp_path):
         )
         person.field("Blank 1").fill("milk")
         person.press("Run line 1")
-        assert 'Write a string as "milk"' in person.status, f"Nothing says how to write a text: {person.status}"
+        assert 'Write a string as "milk"' in person.status, f"Nothing says how to write a string: {person.status}"
         person.press("Show blank 1 (2 points)")
         assert person.field("Blank 1").input_value() == '"tea"', "The revealed blank is not filled in."
         person.press("Run line 1")
         assert "1 of 1 done" in person.status, f"The line does not run with its blank: {person.status}"
 
 
-def test_edited(browser, program, tmp_path):
-    """A learner can get a lab as it was last saved, without a restart of the server."""
+def test_new_attempt_uses_the_edited_lab(browser, program, tmp_path):
+    """A learner gets the last saved version of a lab without a server restart."""
     write_lab(tmp_path, LAB)
     with serve(program) as site:
         person = browser.person(site.address, LEARNER)

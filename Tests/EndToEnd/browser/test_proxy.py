@@ -36,7 +36,7 @@ def test_behind_nginx(browser, program, tmp_path):
         learner.field("Name").fill("Learner 07")
         learner.press("Join")
         assert learner.page.url == url + LAB, f"Joining leads to {learner.page.url}, not to the lab."
-        assert "save your personal link" in learner.text, "Nothing tells the newcomer to save the personal link."
+        assert "save your personal link" in learner.text, "A new learner is not told to save their link."
         learner.faults.clear()  # The lab's page was refused at first.
         learner.type("6 * 7")
         assert "42" in learner.answers[-1], "The input is not answered."

@@ -13,7 +13,7 @@ def test_two_learners(browser, shared_site):
     """A learner can share a server with others, and come back by a personal link."""
     first, second = browser.person(shared_site.address), browser.person(shared_site.address, "Learner 2")
     first.join("Learner 1")
-    assert "/me/" in first.text, "A newcomer does not see a personal link."
+    assert "/me/" in first.text, "A new learner does not see a personal link."
     for person, name in ((first, "Learner 1"), (second, "Learner 2")):
         person.open(PATH)
         person.type(f"db.items.insertOne({{ _id: '{name}' }})")
@@ -36,10 +36,10 @@ def test_two_learners(browser, shared_site):
     elsewhere.page.locator("#menu > summary").click()
     elsewhere.page.get_by_role("link", name="Not Learner 1?").click()
     elsewhere.press("Sign out")
-    assert "Learner 1" not in elsewhere.text, "The next user of a browser still works as the one before."
+    assert "Learner 1" not in elsewhere.text, "The previous learner is still signed in after signing out."
 
     late = browser.person(shared_site.address)
     late.join("Learner 1")
     assert "Learner 1 is already taken" in late.text, "The page does not say that the name is taken."
     late.join("Learner 3")
-    assert "Labs" in late.page.title(), "There is no way back from a name that is taken."
+    assert "Labs" in late.page.title(), "A learner cannot retry after choosing a name that is taken."

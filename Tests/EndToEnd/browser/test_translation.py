@@ -1,4 +1,4 @@
-"""The page under a browser's translation."""
+"""A page that the browser has translated."""
 
 from support.browser import LEARNER
 from support.first_lab import PATH

@@ -70,7 +70,7 @@ def test_reload_keeps_the_input(browser, site):
 
 
 def test_stop(browser, site):
-    """A learner can stop an input that runs for long, with and without JavaScript."""
+    """A learner can stop a long-running input, with and without JavaScript."""
     person = browser.person(site.address, LEARNER)
     person.open(PATH)
     assert not person.button("Stop").is_visible(), "Stop is offered although nothing runs."
@@ -97,7 +97,7 @@ def test_stop(browser, site):
 
 
 def test_terminal(browser, site, program):
-    """A learner can change between the browser and the terminal in the middle of a lab."""
+    """A learner can switch between the browser and the terminal in the middle of a lab."""
     person = browser.person(site.address, LEARNER)
     person.open(PATH)
     person.type("db.items.insertOne({ _id: 'browser' })")

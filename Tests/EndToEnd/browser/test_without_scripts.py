@@ -5,7 +5,7 @@ from support.browser import LEARNER
 from support.first_lab import PATH, Player
 
 
-def test_by_forms(browser, site):
+def test_inputs_work_through_plain_forms(browser, site):
     """A learner can try something on a copy without JavaScript, and see the result of each input."""
     person = browser.person(site.address, LEARNER, java_script_enabled=False)
     person.open(PATH)
@@ -19,9 +19,9 @@ def test_by_forms(browser, site):
 
     for command in (1, 2, 3):
         person.press(f"Run line {command}")
-    assert person.sees(person.button("Run line 3")), "After a line the page begins at its top again."
+    assert person.sees(person.button("Run line 3")), "Running a line scrolls the page back to the top."
     person.press("Check")
-    assert person.sees(person.page.get_by_text("Not passed yet", exact=True)), "The outcome of a check is out of sight."
+    assert person.sees(person.page.get_by_text("Not passed yet", exact=True)), "The result of a check is out of view."
 
 
 @pytest.mark.full

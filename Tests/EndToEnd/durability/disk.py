@@ -30,7 +30,7 @@ def read_log(path: Path) -> list[Operation]:
 
 
 class Disk:
-    """Files are known by numbers, since a name and a file's content are synced separately."""
+    """Files are identified by numbers, like inodes, because a name and a file's content are synced separately."""
 
     def __init__(self):
         self.printed = b""
@@ -77,7 +77,7 @@ class Disk:
     def after_power_failure(self, generator: random.Random) -> dict[str, bytes]:
         """What was synced, with none, some or all of the later changes.
 
-        File systems write changes of names in their order, and sectors in any order.
+        File systems persist directory changes in order, and sectors in any order.
         """
         share = generator.choice([0, 0.5, 1])
         numbers = self.synced_numbers
@@ -110,7 +110,7 @@ def written(content: bytes, operations: list[Operation]) -> bytes:
 
 
 def split(write: Operation) -> list[Operation]:
-    """The sectors of a write, each of which a disk writes whole or not at all."""
+    """The sectors of a write, each of which a disk writes atomically."""
     if write.kind == "truncate":
         return [write]
     start, end = write.position, write.position + len(write.data)

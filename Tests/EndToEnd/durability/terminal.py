@@ -29,7 +29,7 @@ def listed(output: str) -> set[str] | None:
 
 
 def stored(program: Program, data: Path) -> set[str]:
-    """The items that the next start finds."""
+    """The items that the program finds after a restart."""
     output = program.output(*arguments(data), input=LIST_STORED + "\n")
     assert (items := listed(output)) is not None, output
     return items

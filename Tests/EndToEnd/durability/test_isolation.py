@@ -1,4 +1,4 @@
-"""An input that crashes, takes too much memory or does not end fails no request of another learner."""
+"""An input that crashes, uses too much memory or never ends does not make other learners' requests fail."""
 
 import concurrent.futures
 import os

@@ -1,4 +1,4 @@
-"""What the program acknowledged before a power failure is stored, whichever unsynced writes the disk loses.
+"""Every input acknowledged before a power failure is stored, whichever unsynced writes the disk loses.
 
 The program runs with filelog.c, which records its writes and syncs. For each power failure the record is replayed up to
 a random point, and the program is started with what a disk may hold then.
@@ -25,7 +25,7 @@ INPUTS = 20
 
 @pytest.fixture(scope="module")
 def operations(program_path, tmp_path_factory):
-    """What the program does when it creates its file, and when it continues with it."""
+    """The file operations of one run that creates the database and one that reopens it."""
     folder = tmp_path_factory.mktemp("recording")
     program, data, log, library = Program(program_path, folder), folder / "data", folder / "log", folder / "filelog.so"
     compiler, source = shutil.which("clang") or require("cc"), Path(__file__).with_name("filelog.c")

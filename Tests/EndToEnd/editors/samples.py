@@ -1,4 +1,4 @@
-"""Valid YAML of every kind, which together uses every key, and the files that hold it."""
+"""Valid YAML samples of every kind, which together use every key, and functions that save them as files."""
 
 import yaml
 

@@ -16,11 +16,11 @@ from .samples import samples, save, save_attachments
 
 # The rules for mistakes that a schema can express.
 RULES = {"unknown-key", "missing-key", "value", "empty-text", "variable-value", "unknown-scene", "unknown-metric"}
-# Their messages that depend on other values or files.
+# Messages of these rules that depend on other values or files, which a schema cannot check.
 BEYOND_SCHEMA = re.compile("not declared above|the lower one first|has only one value")
-# Wrong kinds, and texts that YAML would give another type.
+# Values of the wrong type, and strings that YAML would read as another type without quotes.
 REPLACEMENTS = [[], ["a"], {"a": "b"}, "", "word", "Two Words", "true", "3", True, 0]
-# Each side of the limits.
+# Boundary values on both sides of each limit.
 NUMBERS = [1.5, -1, 4, 7, 8, 9, 20, 21, 1000, 1001, 10_000, 10_001, 1_000_000, 1_000_001]
 LANGUAGES = """
     no DE-at zh-Hant-TW es-419 zh-yue de-CH-1996 sl-rozaj-biske en-u-ca-gregory en-x-a German de_DE d de- de--AT
@@ -139,7 +139,7 @@ def test_schema_agrees_with_lint(project, validators):
         error = next(validators[kind].iter_errors(value), None)
         expressible = [message for message in messages.get(file, []) if not BEYOND_SCHEMA.search(message)]
         if error and file not in messages:
-            differences.append(f"{kind}: only the schema refuses {error.json_path}: {error.message[:150]}")
+            differences.append(f"{kind}: only the schema rejects {error.json_path}: {error.message[:150]}")
         elif expressible and not error:
             differences.append(f"{kind}: only lint says: {expressible[0]}")
     assert not differences, "the schema and lint disagree:\n" + "\n".join(dict.fromkeys(differences))

@@ -26,7 +26,7 @@ def assert_refused(world: World, page: Page, reason: str):
 
 
 class Visitor(Client):
-    """Somebody who has clicked a link on the platform."""
+    """A user who has clicked a link on the platform."""
 
     def __init__(self, platform: Model, link: Link, user: User, **options):
         super().__init__()
@@ -39,7 +39,7 @@ class Visitor(Client):
 
     def post(self, path: str, **fields):
         page = self.send(self.site + path, fields)
-        assert page.status in (200, 303), f"{path} answers {fields} with {page.status}: {page.text[:300]}"
+        assert page.status in (200, 303), f"POST {path} with {fields} returned {page.status}: {page.text[:300]}"
 
     def solve_steps(self, count: int = 1):
         for _ in range(count):

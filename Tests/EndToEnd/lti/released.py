@@ -54,7 +54,7 @@ def record(program: Program) -> None:
                 "keys": json.loads(lesson.instructor.get("/lti/jwks").source),
             }
             server.stop()
-            # Before the platform is unregistered.
+            # The store must be copied before the platform is unregistered.
             shutil.copy(program.folder / "data/progress.sqlite", folder)
     (folder / "platform.json").write_text(json.dumps(facts, indent=2) + "\n")
 
@@ -79,7 +79,7 @@ def restore(world: World, folder: Path) -> tuple[Moodle, Course, dict[str, Any]]
 
 
 def replace_address(store: str, old: str, new: str) -> None:
-    """The platform listens on another port each time."""
+    """The platform listens on a different port each time."""
     with closing(sqlite3.connect(store)) as db, db:
         query = "SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table'"
         for table, column in db.execute(query).fetchall():

@@ -84,7 +84,7 @@ class Balancer(Listener):
         running = [server for server in self.servers if server.is_running]
         if not running:
             return Response("No server is running.", 503)
-        # A platform fetches the keys at any time, which must not change whose turn it is.
+        # A platform fetches the keys at any time, which must not advance the round robin.
         server = running[0 if request.path == "/lti/jwks" else next(self.turns) % len(running)]
         self.routed.append((request.path, server))
         connection = HTTPConnection(urlsplit(server.address).netloc, timeout=TIMEOUT)

@@ -15,7 +15,7 @@ def choose(lesson: Class, settings: dict | None = None, **fields):
 
 
 def test_one_link(world, kind):
-    """A link has the lab, a column and a new window."""
+    """A link names the lab, has a gradebook column, and opens in a new window."""
     lesson = Class(world, kind())
     expected = {
         "type": "ltiResourceLink",
@@ -51,7 +51,7 @@ def test_settings(world):
         )
 
 
-def test_refused(world):
+def test_rejects_non_instructors_and_invalid_requests(world):
     """Only an instructor may choose, and only with a valid request."""
     lesson = Class(world, Moodle())
     platform, course = lesson.platform, lesson.course

@@ -16,7 +16,7 @@ from .world import World
 
 
 def test_behind_nginx(world, browser, tmp_path):
-    """HTTPS and a path prefix."""
+    """Deep linking, launches and grades work with HTTPS and a path prefix."""
     port = free_port()
     server = world.own_server(public_url=f"https://{PROXY_HOST}:{port}/shardlab/")
     world.start(nginx(tmp_path, port, server.address))
@@ -50,8 +50,8 @@ def two_servers(world: World, postgres) -> tuple[Class, Balancer]:
     return Class(world, Moodle(), balancer.servers[0]), balancer
 
 
-def test_alternating(world, postgres):
-    """Two servers on PostgreSQL take turns."""
+def test_requests_alternate_between_servers(world, postgres):
+    """Launches, deep linking, grades and the roster work across two servers on PostgreSQL."""
     lesson, balancer = two_servers(world, postgres)
     platform = lesson.platform
     assert balancer.routed[0][1] is not balancer.routed[1][1], "Login and launch went to the same server."
@@ -79,7 +79,7 @@ def test_alternating(world, postgres):
 
 @pytest.mark.full
 def test_takeover(world, postgres):
-    """Another server sends the score of one that was killed."""
+    """If a server is killed while it sends a score, another server sends it."""
     lesson, balancer = two_servers(world, postgres)
     learner = lesson.learner()
     fault = lesson.platform.hang("/scores")

@@ -7,8 +7,8 @@ from .people import Class, Instructor, Visitor, assert_refused
 from .servers import LAB
 
 
-def test_arrives(world, kind):
-    """A learner arrives in the lab, and finds their work again."""
+def test_launch_opens_the_lab(world, kind):
+    """A launch opens the lab, and a second launch resumes the learner's work."""
     lesson = Class(world, kind())
     learner = lesson.learner("Zoë <b>O'Neil</b>")
     assert learner.page.url == f"{lesson.server.url}/labs/{LAB}"
@@ -21,7 +21,7 @@ def test_arrives(world, kind):
 
 
 def test_tolerances(world):
-    """Several tabs, clock skew and rotated keys."""
+    """Launches work in several tabs, with clock skew, and after a key rotation."""
     lesson = Class(world, Canvas())
     platform, user, client = lesson.platform, lesson.course.enrol("Learner 01"), Client()
     tabs = [client.open(platform.launch(lesson.link, user).url, until="id_token") for _ in range(3)]
@@ -35,7 +35,7 @@ def test_tolerances(world):
 
 
 def test_shared_issuer(world):
-    """Sites that share an issuer, and deployments, stay apart."""
+    """Sites that share an issuer, and deployments of one site, are isolated from each other."""
     first, server = world.connect(Canvas())
     second = Canvas(issuer=first.issuer)
     second.deployments.append("second deployment")
@@ -49,7 +49,7 @@ def test_shared_issuer(world):
     courses[1][1].enrol(user)
     Visitor(first, links[0], user).solve_steps()
     assert "Item 1 is stored" in Visitor(second, links[1], user).page.text, (
-        "A user of another site has got the learner's work."
+        "A user of another site sees the learner's work."
     )
     assert_refused(world, Client().open(second.launch(links[1], user, sign=first.key.sign).url), "has no key")
 
@@ -81,7 +81,7 @@ def test_same_names(world):
     lesson = Class(world, Canvas())
     for name in ("Same Name", "Same Name", None, None):
         learner = lesson.learner(name)
-        assert "Item 1 is stored" in learner.page.text, f"A newcomer called {name} has got somebody's work."
+        assert "Item 1 is stored" in learner.page.text, f"A new learner called {name} sees another learner's work."
         learner.solve_steps()
 
 

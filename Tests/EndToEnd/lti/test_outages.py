@@ -1,4 +1,4 @@
-"""Platforms that are down, slow, or name addresses that nobody has registered."""
+"""Platforms that are down, slow, or refer to unregistered addresses."""
 
 import signal
 
@@ -36,7 +36,7 @@ def test_outage(world):
 
 
 @pytest.mark.full
-def test_throttled(world):
+def test_throttling(world):
     """Throttling and server errors only delay a grade."""
     lesson = Class(world, Canvas())
     learner, platform = lesson.learner(), lesson.platform
@@ -79,7 +79,7 @@ def test_late_score(world, kind):
     assert lesson.column.grade(learner.user) == 75
 
 
-def test_unregistered(world):
+def test_unregistered_addresses(world):
     """Addresses that are not registered are never called."""
     lesson, stranger = Class(world, Moodle()), world.stranger()
     lesson.instructor.wait_until_idle()
@@ -107,7 +107,7 @@ def test_unregistered(world):
 
 
 def test_redirects(world):
-    """Redirects are not followed, and responses are limited."""
+    """Redirects are not followed, and the size of responses is limited."""
     lesson, stranger = Class(world, Moodle()), world.stranger()
     learner, platform = lesson.learner(), lesson.platform
     lesson.instructor.wait_until_idle()
@@ -126,7 +126,7 @@ def test_redirects(world):
 
 
 @pytest.mark.full
-def test_hanging(world):
+def test_hanging_platform(world):
     """A platform that hangs delays neither learners nor other platforms."""
     slow = Class(world, Moodle())
     other = Class(world, Canvas(), slow.server)

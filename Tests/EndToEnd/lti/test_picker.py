@@ -24,8 +24,8 @@ def test_cookies_are_blocked(world, browser):
     assert (cookies["/second"], cookies["/framed"]) == ("a=1", None)
 
 
-def test_several(world, browser, screenshot):
-    """Several labs, with the filter and a whole course."""
+def test_selecting_several_labs(world, browser, screenshot):
+    """An instructor can select single labs and a whole course, and filter the list."""
     lesson, person = Class(world, Moodle()), browser.person(**FRAME)
     person.open(lesson.platform.launch(lesson.course, lesson.instructor.user).frame_url)
     frame = person.page.frame_locator("iframe")
@@ -46,7 +46,7 @@ def test_several(world, browser, screenshot):
     assert (person.faults, person.context.cookies()) == ([], [])
 
 
-def test_plain(world, browser, screenshot):
+def test_accessible_and_works_without_scripts(world, browser, screenshot):
     """The picker is accessible, and works without JavaScript."""
     lesson, person = Class(world, Canvas()), browser.person(**FRAME)
     person.open(lesson.platform.launch(lesson.course, lesson.instructor.user).url)
@@ -71,7 +71,7 @@ def test_plain(world, browser, screenshot):
     assert lesson.course.links[-1].custom == {"lab": LAB}
 
 
-def test_uploaded(world, browser, tmp_path, screenshot):
+def test_uploaded_labs(world, browser, tmp_path, screenshot):
     """Uploaded labs are offered to their own class only."""
     lesson, person = Class(world, Moodle()), browser.person(**FRAME)
     platform, instructor, title = lesson.platform, lesson.instructor, "Mine & <i>yours</i>"

@@ -14,7 +14,7 @@ def assert_signed_out(client: Client, url: str):
 
 
 def test_wrong_tokens(world):
-    """A token with a wrong signature, algorithm, party, nonce or time."""
+    """A token with a wrong signature, algorithm, issuer, audience, nonce or time is rejected."""
     lesson = Class(world, Canvas())
     platform, user, now = lesson.platform, lesson.course.enrol("Refused learner"), int(time.time())
     impostor = signing.Key(kid=platform.key.kid)
@@ -56,7 +56,7 @@ def test_wrong_tokens(world):
 
 
 def test_replays(world):
-    """A launch that is replayed, or continued in another browser."""
+    """A launch that is replayed, or continued in another browser, is rejected."""
     lesson = Class(world, Moodle())
     platform, user = lesson.platform, lesson.course.enrol("Learner 01")
     client, other = Client(), Client()
@@ -68,15 +68,15 @@ def test_replays(world):
     assert_refused(world, client.submit(form, state=second.forms[0].fields["state"]), "nonce")
     assert_refused(world, client.submit(form, state=form.forms[0].fields["state"][:-2]), "not started")
 
-    # Even with the cookies of the login, which the launch deletes.
+    # A replay must fail even with the login's cookies, which the launch deletes.
     other.cookies = {host: dict(jar) for host, jar in client.cookies.items()}
-    assert client.submit(form).status == 200, "The refusals have spoilt the real launch."
+    assert client.submit(form).status == 200, "The rejected requests invalidated the real launch."
     assert_refused(world, other.submit(form), "already")
     assert_signed_out(other, lesson.server.url)
 
 
 def test_hostile_text(world):
-    """A platform's text stays text in the page and the log."""
+    """Text from a platform is escaped in the page and in the log."""
     lesson = Class(world, Moodle())
     claims = {CORE + "deployment_id": "<script>alert(1)</script>\nforged line\x1b[2J"}
     page = Client().open(lesson.platform.launch(lesson.link, lesson.course.enrol("Learner 01"), claims=claims).url)
@@ -88,7 +88,7 @@ def test_hostile_text(world):
 
 
 def test_bad_key_sets(world):
-    """A key set that redirects, is too large or is down."""
+    """A launch fails if the key set redirects, is too large or is unreachable."""
     server, stranger = world.server, world.stranger()
     cases = {
         "307": lambda platform: platform.redirect("/jwks", stranger),
@@ -108,7 +108,7 @@ def test_bad_key_sets(world):
 
 @pytest.mark.full
 def test_hanging_key_set(world):
-    """A key set that never arrives."""
+    """A launch times out if the request for the key set hangs."""
     platform, _ = world.connect(Moodle())
     course = platform.add_course()
     platform.hang("/jwks")

@@ -31,7 +31,7 @@ def assert_working(platform: Model):
     eventually(lambda: link.line_item.grade(user) == 25, "the grade")
 
 
-def test_registers(world, kind):
+def test_code_registers_one_platform(world, kind):
     """A code registers one platform, which then works."""
     server, platform, late = world.server, self_hosted(world, kind), world.start(Moodle())
     url = invitation(server)
@@ -44,7 +44,7 @@ def test_registers(world, kind):
 
 
 def test_no_code(world):
-    """Without a code, nothing is called."""
+    """Without a valid code, the server makes no request to the platform."""
     server, stranger = world.server, world.stranger()
     invitation(server)
     for code in ("", "code=&", "code=guess&"):
@@ -79,7 +79,7 @@ def test_failures(world):
 
 
 def test_in_frame(world, browser, screenshot):
-    """The page in the platform's frame closes it."""
+    """The Finish button tells the platform to close its frame."""
     server, platform, person = world.server, world.start(Moodle()), browser.person(width=800, height=500)
     person.open(platform.registration_url(invitation(server), in_frame=True))
     screenshot(person, "registered")

@@ -1,4 +1,4 @@
-"""The class's people come from the platform."""
+"""The class's roster is fetched from the platform."""
 
 import pytest
 from support.waiting import eventually
@@ -21,17 +21,17 @@ def update(lesson: Class, members: int):
     assert lesson.instructor.queue["roster"] == {"members": members}
 
 
-# Only Canvas sends pages, so neither model is left out of a sample.
+# Only Canvas paginates the roster, so both models run even without --all.
 @pytest.mark.parametrize("model", [Canvas, Moodle])
-def test_pages(world, model):
-    """All pages arrive, with roles, and people can leave."""
+def test_pagination(world, model):
+    """All pages are fetched, with roles, and members who have left are removed."""
     lesson = idle_class(world, model())
     users = [lesson.course.enrol(f"Learner {number:03}") for number in range(120)]
     lesson.course.enrol("Teaching assistant", names.ASSISTANT)
     update(lesson, 122)
     listed = lesson.instructor.people
     assert all(name in listed for name in ("Learner 000", "Learner 119", "Teaching assistant")), (
-        "The page lacks people."
+        "The People page is missing members."
     )
     Visitor(lesson.platform, lesson.link, users[0]).solve_steps()
     assert lesson.instructor.people.count("Learner 000") == listed.count("Learner 000")
@@ -54,4 +54,4 @@ def test_foreign_page(world):
         "the roster's problem",
         interval=0.1,
     )
-    assert "Learner 059" in lesson.instructor.people, "People of the missing page were removed."
+    assert "Learner 059" in lesson.instructor.people, "Members on the page that was not fetched were removed."

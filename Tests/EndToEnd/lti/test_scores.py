@@ -10,7 +10,7 @@ from .people import Class, Instructor, Visitor
 from .servers import LAB
 
 
-def test_rising(world, kind):
+def test_grade_rises_with_each_step(world, kind):
     """Grades rise with each step, and staff get none."""
     lesson = Class(world, kind())
     lesson.column.allowed_attempts = 1
@@ -60,7 +60,7 @@ def test_later_timestamp(world, kind):
 
 
 def test_refusals(world):
-    """Refusals are shown, and can be sent again."""
+    """Rejected scores are shown, and can be sent again."""
     lesson = Class(world, Canvas())
     lesson.column.is_published = False
     learner, leaver = lesson.learner(), lesson.learner("Learner 02")
@@ -76,7 +76,7 @@ def test_refusals(world):
 
 
 def test_withheld_scope(world, kind):
-    """A withheld scope is shown, and stops nothing else."""
+    """A missing scope is reported, and does not block requests that use other scopes."""
     lesson = Class(world, kind())
     learner = lesson.learner()
     lesson.instructor.wait_until_idle()

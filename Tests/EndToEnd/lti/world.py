@@ -50,7 +50,7 @@ class World:
         return platform, server
 
     def stranger(self) -> Listener:
-        """An address that nobody has registered, and which must get no request."""
+        """An unregistered address, which must not receive any request."""
         listener = self.start(Listener())
 
         @self.stack.callback

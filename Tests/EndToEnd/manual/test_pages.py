@@ -28,7 +28,7 @@ def links(page):
 
 
 def anchors(page):
-    """As GitHub derives them from the headings."""
+    """The anchors that GitHub derives from the headings."""
     headings = re.findall(r"(?m)^#+ (.+)", prose(page))
     names = Counter(re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings)
     return {f"{name}-{number}" if number else name for name, count in names.items() for number in range(count)}

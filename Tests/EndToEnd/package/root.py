@@ -1,4 +1,4 @@
-"""A folder as the root of a system that holds nothing but a package and its dependencies."""
+"""A root file system that contains only a package and its dependencies."""
 
 import os
 import re
@@ -10,12 +10,12 @@ from .using import output, run
 
 
 def installed(package: str, field: str) -> str:
-    """A field of an installed package, or nothing."""
+    """A field of an installed package, or an empty string if it is not installed."""
     return run("dpkg-query", "-W", "-f", f"${{{field}}}", package).stdout
 
 
 def with_dependencies(relations: str) -> list[str]:
-    """The installed packages that `relations`, such as `libc6 (>= 2.35), libedit2`, asks for, and theirs."""
+    """The installed packages that `relations`, such as `libc6 (>= 2.35), libedit2`, requires, transitively."""
     found: set[str] = set()
     waiting = [relations]
     while waiting:
@@ -30,7 +30,7 @@ def with_dependencies(relations: str) -> list[str]:
 
 class Root:
     def __init__(self, path: Path, relations: str):
-        """Holds the libraries of the packages that `relations` asks for, as far as they are installed here."""
+        """Holds the libraries of the packages that `relations` requires, if they are installed here."""
         self.path = path
         for name in ["home", "var/lib/dpkg/info", "var/lib/dpkg/updates"]:
             (path / name).mkdir(parents=True)
@@ -58,10 +58,10 @@ class Root:
         output("dpkg", f"--root={self.path}", "--force-not-root,bad-path,script-chrootless", *arguments)
 
     def run(self, *command: str, input: str = "") -> str:
-        """What a program of the root prints. It runs in the root's folder /home, with the root's libraries."""
+        """Runs a program from the root in its /home, with the root's libraries, and returns the output."""
         program = self.path / "usr/bin" / command[0]
         folders = {str(file.parent) for file in self.path.glob("usr/lib/**/*.so*")}
         environment = {"HOME": str(self.path / "home"), "LC_ALL": "C.UTF-8", "LD_LIBRARY_PATH": ":".join(folders)}
         for library, file in re.findall(r"(\S+) => (.*?)(?: \(|$)", output("ldd", program, env=environment), re.M):
-            assert file.startswith(str(self.path)), f"no package that it depends on has {library}"
+            assert file.startswith(str(self.path)), f"no dependency of the package provides {library}"
         return output(program, *command[1:], env=environment, input=input, cwd=self.path / "home")

@@ -45,7 +45,7 @@ def solutions(attempts: list[tuple[str, str]]) -> list[list[str]]:
 
 
 def type_lines(program: Program, lab: str, learner: str, lines: list[str]) -> None:
-    # Some solutions contain a command that is meant to fail, so the exit code says nothing.
+    # Some solutions contain a command that is meant to fail, so the exit code is ignored.
     program.run("run", lab, "--learner", learner, "--script", "-", input="\n".join(lines) + "\n")
 
 

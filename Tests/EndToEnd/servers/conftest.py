@@ -11,6 +11,6 @@ def program(program):
 
 @pytest.fixture
 def own_postgres():
-    """For tests that crash it. Only processes are killed, so the kernel keeps what they wrote without fsync."""
+    """A PostgreSQL that tests may crash. Only processes are killed, so their writes survive without fsync."""
     with Postgres(fsync="off") as server:
         yield server

@@ -47,7 +47,7 @@ class Node(Server):
     def kill_worker(self) -> None:
         [worker] = self.workers()
         os.kill(worker, signal.SIGKILL)
-        eventually(lambda: f"process {worker} was killed" in self.log, "the worker's end to be logged")
+        eventually(lambda: f"process {worker} was killed" in self.log, "the worker's exit to be logged")
 
     def events(self) -> list[dict]:
         return [json.loads(line) for line in self.log.split("\n")[:-1]]

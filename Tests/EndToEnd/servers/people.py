@@ -14,7 +14,7 @@ from .deployment import Deployment
 
 
 class Person(Learner):
-    """Their requests go to `port`, which is the proxy's unless it is changed."""
+    """Sends requests to `port`, which is the proxy's port by default."""
 
     def __init__(self, deployment: Deployment, name: str, place: str = "lab"):
         super().__init__(name, place)

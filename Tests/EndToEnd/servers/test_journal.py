@@ -22,7 +22,7 @@ def test_journal_equals_that_of_a_single_server(program, postgres, rng, sample):
     with Deployment(program, postgres) as deployment:
         assert deployment.query(CLASSES_AND_ADMINISTRATORS) == ["1|1"], "both servers have set up the empty database"
         learner = Person(deployment, "Learner 01").join()
-        # The copy has the same class and person, and so the same seed.
+        # The copy has the same class and person, and therefore the same seed.
         program.output("store", "copy", deployment.store, data)
         with Node(deployment, "single-server", ["--data-dir", data]) as single:
             twin = learner.second_window(single.port)

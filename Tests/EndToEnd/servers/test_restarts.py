@@ -35,7 +35,7 @@ def test_draining_server_finishes_its_requests(program, postgres):
     """Bypasses the proxy. The drain time is long, and Ctrl-C ends it."""
     deployment = Deployment(program, postgres, "--drain", "600")
     node, other = deployment.nodes
-    # An abstract address, because the path of a socket has at most 107 bytes.
+    # The address is abstract, because a socket path is limited to 107 bytes.
     address = f"shardlab-{node.port}"
     node.env["NOTIFY_SOCKET"] = f"@{address}"
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:

@@ -38,7 +38,7 @@ def verdicts(program, store):
 
 
 @pytest.mark.parametrize("version", ["0.1.0", "0.2.0"])
-def test_copies_of_released_folders_verify_alike(program, url, version):
+def test_copies_of_released_folders_have_the_same_verdicts(program, url, version):
     original, file, back = RELEASED / version / "progress.sqlite", program.folder / "data/progress.sqlite", "backups/1"
     file.parent.mkdir()
     shutil.copy(original, file)

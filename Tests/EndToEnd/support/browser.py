@@ -45,7 +45,7 @@ MAX_TABS = 200
 
 @contextmanager
 def launch_chromium(extra_fonts: Iterable[Path] = ()) -> Iterator[Chromium]:
-    """It sees only DejaVu and the given font files, so that layouts do not depend on the installed fonts."""
+    """Chromium sees only DejaVu and the given font files, so that layouts do not depend on the installed fonts."""
     try:
         from playwright.sync_api import sync_playwright
     except ImportError:
@@ -189,7 +189,7 @@ class Person:
         self.page.wait_for_selector("#sandbox:not([data-state=loading], [data-state=playing])")
 
     def sees(self, part: Locator) -> bool:
-        """Whether a part of the page is on the screen as a whole, and nothing covers it."""
+        """Whether a part of the page is fully visible and not covered."""
         return part.first.evaluate("""part => {
             const { left, right, top, bottom } = part.getBoundingClientRect()
             const isShownAt = y => part.contains(document.elementFromPoint((left + right) / 2, y))

@@ -1,4 +1,4 @@
-"""The first lab, solved with nothing but what its page shows."""
+"""The first lab, solved using only what its page shows."""
 
 from __future__ import annotations
 

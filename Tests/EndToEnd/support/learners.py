@@ -69,7 +69,7 @@ def zipped(lab: str, text: str = LAB_TEXT) -> bytes:
 
 
 class Learner(Visitor):
-    """Types one input after the other. An input without a response is sent again to the next server."""
+    """Types one input after the other. An input that gets no response is resent to the next server."""
 
     def __init__(self, name: str, place: str = "lab"):
         super().__init__(port=0)
@@ -143,7 +143,7 @@ def one_in_each_place() -> list[Learner]:
 def working(learners: list[Learner], pause: float = 0) -> Iterator[Callable[[int], None]]:
     """The learners insert items and load their pages until the end of the `with` statement. No request may fail.
 
-    Yields a function that waits until each learner has inserted a number of further items.
+    Yields a function that waits until each learner has inserted a given number of additional items.
     """
     has_ended = threading.Event()
 

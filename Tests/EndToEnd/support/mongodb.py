@@ -19,7 +19,7 @@ from .tools import require
 from .waiting import eventually
 
 START_TIMEOUT = 300
-# Both are needed: with only the first, shards of a debug build abort. A resharding then takes 5 s instead of 330.
+# Both are needed: with only the first, shards of a debug build abort. Resharding then takes 5 s instead of 330 s.
 FAST_RESHARDING = {
     "reshardingMinimumOperationDurationMillis": 0,
     "reshardingDelayBeforeRemainingOperationTimeQueryMillis": 0,
@@ -115,7 +115,7 @@ def has_primary(hello: dict[str, Any]) -> bool:
 
 
 def connect(port: int) -> pymongo.MongoClient:
-    """A client of the one process on this port."""
+    """A client with a direct connection to the process on this port."""
     return pymongo.MongoClient("127.0.0.1", port, directConnection=True, serverSelectionTimeoutMS=START_TIMEOUT * 1000)
 
 

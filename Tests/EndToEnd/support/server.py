@@ -16,7 +16,7 @@ from .waiting import TIMEOUT, eventually
 class Server:
     """`with Server(program, "serve", "--data-dir", data) as server:` waits until it listens, and kills it at the end.
 
-    It can be started again after it has ended. It then keeps its log, and its port if one was given.
+    It can be restarted after it has exited. It then keeps its log, and its port if one was given.
     """
 
     def __init__(
@@ -61,7 +61,7 @@ class Server:
         return self.process.wait(TIMEOUT)
 
     def kill(self) -> None:
-        """Ends the server and its workers with SIGKILL. It does nothing if the server is not running."""
+        """Kills the server and its workers with SIGKILL. Does nothing if the server is not running."""
         if self.is_running:
             signal_with_children(self.process, signal.SIGKILL)
             self.process.wait(TIMEOUT)
@@ -72,7 +72,7 @@ class Server:
 
     @property
     def address(self) -> str:
-        """Its own URL, without a slash at the end."""
+        """The server's own URL, without a trailing slash."""
         return f"http://127.0.0.1:{self.port}"
 
     @property

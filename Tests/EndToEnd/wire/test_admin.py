@@ -20,7 +20,7 @@ def assert_is_now(client):
     assert before - timedelta(minutes=1) < time < datetime.now(UTC) + timedelta(minutes=1), time
 
 
-def test_documents_expire_by_the_dates_of_the_application(sandbox, client):
+def test_ttl_index_expires_documents_with_client_dates(sandbox, client):
     assert_is_now(client)
     client.db.a.create_index("at", expireAfterSeconds=3_600)
     client.db.a.insert_one({"at": datetime.now(UTC)})
@@ -37,7 +37,7 @@ def test_a_fault_ends_while_no_client_sends_anything(sandbox, connect):
     assert connection.run({"shardlab": "faults.list"})["result"] == []
 
 
-def test_restore_brings_back_data_faults_and_the_clock(sandbox, client):
+def test_restore_resets_data_faults_and_the_clock(sandbox, client):
     client.db.a.insert_one({"_id": 1})
     sandbox.admin("save")
     for _ in range(2):

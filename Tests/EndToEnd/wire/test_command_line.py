@@ -69,7 +69,7 @@ def test_the_admin_command_needs_privileges_and_restore_keeps_logins(start, conn
     bob.db.a.insert_one({})
 
 
-def test_nonces_do_not_follow_from_the_seed(start, connect):
+def test_nonces_are_not_derived_from_the_seed(start, connect):
     sasl = {"saslStart": 1, "mechanism": "SCRAM-SHA-256", "payload": bson.Binary(b"n,,n=ann,r=abc")}
     payloads = []
     for _ in range(2):

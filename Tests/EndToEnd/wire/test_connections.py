@@ -21,7 +21,7 @@ def fail_command(client, **data):
     client.admin.command("configureFailPoint", "failCommand", mode={"times": 1}, data=data)
 
 
-def test_500_connections_beside_clients_that_stop_reading_or_die(sandbox, client, connect):
+def test_500_connections_alongside_clients_that_stop_reading_or_die(sandbox, client, connect):
     client.db.large.insert_one({"text": "x" * 4_000_000})
     before = status(client)["network"]["bytesOut"]
     connect(sandbox).send(raw.message({"find": "large"}, "db") * 200)

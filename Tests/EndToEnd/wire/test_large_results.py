@@ -1,4 +1,4 @@
-"""A batch is cut at 16 MB, and its cursor then stays open for the remaining documents."""
+"""A batch is limited to 16 MB, and its cursor then stays open for the remaining documents."""
 
 import pytest
 
@@ -34,12 +34,12 @@ def test_cursors_return_every_document(fill):
 
 
 @pytest.mark.quick
-def test_a_default_first_batch_of_101_documents_is_cut(fill):
+def test_a_default_first_batch_of_101_documents_is_limited_in_size(fill):
     assert sorted(ids(fill(101, 200_000).find())) == list(range(101))
 
 
 @pytest.mark.parametrize("options", [{}, {"batchSize": 20}], ids=["default", "batchSize"])
-def test_get_more_is_cut(fill, options):
+def test_get_more_is_limited_in_size(fill, options):
     db = fill(20, 1_000_000).database
     with db.client.start_session() as session:
         cursor = db.command("find", "documents", sort={"_id": 1}, batchSize=0, session=session)["cursor"]
@@ -51,7 +51,7 @@ def test_get_more_is_cut(fill, options):
     assert sum(batches, []) == list(range(20))
 
 
-def test_a_single_batch_is_cut_and_closes_its_cursor(fill):
+def test_a_single_batch_is_truncated_and_closes_its_cursor(fill):
     db = fill(20, 1_000_000).database
     cursor = db.command("find", "documents", sort={"_id": 1}, singleBatch=True)["cursor"]
     assert (ids(cursor["firstBatch"]), cursor["id"]) == (list(range(16)), 0)

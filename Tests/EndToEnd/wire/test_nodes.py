@@ -59,7 +59,7 @@ def test_a_waiting_monitor_learns_of_an_election(start, connect):
     assert after["topologyVersion"]["counter"] > before["topologyVersion"]["counter"]
 
 
-def test_a_replica_set_takes_writes_after_a_failover_and_after_a_restore(start, connect):
+def test_a_replica_set_accepts_writes_after_a_failover_and_after_a_restore(start, connect):
     sandbox = start("--shards", "0")
     client = sandbox.client()
     orders = client.db.get_collection("orders", write_concern=WriteConcern("majority"))

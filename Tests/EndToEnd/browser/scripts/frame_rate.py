@@ -25,7 +25,7 @@ class Step(NamedTuple):
 
 
 def largest_steps(person: Person, labs: list[str]) -> dict[str, Step]:
-    """By kind of scene, among the steps whose solution has a playback."""
+    """The largest step for each kind of scene, among the steps whose solution has a playback."""
     largest: dict[str, Step] = {}
     for lab in labs:
         number = 0

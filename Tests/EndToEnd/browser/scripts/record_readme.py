@@ -41,7 +41,7 @@ def type_slowly(person: Person, command: str) -> None:
 
 
 def capture(person: Person) -> list[tuple[float, bytes]]:
-    """The screen, each time it changes, while a shard is added."""
+    """Captures a frame each time the screen changes while a shard is added."""
     frames: list[tuple[float, bytes]] = []
     devtools = person.context.new_cdp_session(person.page)
 

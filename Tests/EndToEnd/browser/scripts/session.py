@@ -1,4 +1,4 @@
-"""The command line, the program and the browser of a script."""
+"""Shared setup for the scripts: argument parsing, the program and the browser."""
 
 import argparse
 import re

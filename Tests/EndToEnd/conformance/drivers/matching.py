@@ -1,7 +1,7 @@
 """Compares what the shell answered with what a unified test expects."""
 
 MISSING = object()
-"""Stands for a value that is not there: a method returned nothing, or a document lacks a field."""
+"""Marks a missing value: a method returned nothing, or a document lacks a field."""
 
 TYPES = {
     "array": list, "object": dict, "string": str, "bool": bool, "null": type(None), "int": int, "long": int,
@@ -11,10 +11,10 @@ TYPES = {
 SERVER_ERRORS = {
     "MongoServerError", "MongoBulkWriteError", "MongoClientBulkWriteError", "MongoWriteConcernError",
 }
-# HostUnreachable: what the shell is told when a node closes the connection.
+# HostUnreachable, the error that the shell reports when a node closes the connection.
 CLOSED_CONNECTION = 6
 
-# Results and errors of single writes by their position. Each may have further fields.
+# Results and errors of individual writes, keyed by position. Each may have extra fields.
 BY_POSITION = {"insertResults", "updateResults", "deleteResults"}
 
 
@@ -30,19 +30,19 @@ def plain(value):
 
 
 def differences(expected, actual, path: str = "", is_root: bool = True) -> list[str]:
-    """Where a value differs from the expected one. A document at the root may have further fields."""
+    """Where a value differs from the expected one. A document at the root may have extra fields."""
     expected, actual = plain(expected), plain(actual)
     if isinstance(expected, dict):
         (operator, wanted), = expected.items() if len(expected) == 1 else [("", None)]
         if operator == "$$exists":
-            return [] if (actual is not MISSING) == wanted else [f"{path}: should {'' if wanted else 'not '}be there"]
+            return [] if (actual is not MISSING) == wanted else [f"{path}: should {'' if wanted else 'not '}exist"]
         if operator == "$$unsetOrMatches":
             return [] if actual in (MISSING, None) else differences(wanted, actual, path, is_root)
         if operator == "$$type":
             kinds = wanted if isinstance(wanted, list) else [wanted]
-            return [] if any(has_type(actual, kind) for kind in kinds) else [f"{path}: is no {' or '.join(kinds)}"]
+            return [] if any(has_type(actual, kind) for kind in kinds) else [f"{path}: expected {' or '.join(kinds)}"]
         if operator.startswith("$$"):
-            return [f"{path}: the runner does not know {operator}"]
+            return [f"{path}: unsupported operator {operator}"]
         if not isinstance(actual, dict):
             return [f"{path}: expected a document, got {shown(actual)}"]
         found = []

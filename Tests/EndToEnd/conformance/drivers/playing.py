@@ -1,4 +1,4 @@
-"""Plays translated tests in a lab, one process per file of tests."""
+"""Runs translated tests in a lab, with one process per test file."""
 
 import json
 from dataclasses import dataclass, field
@@ -44,7 +44,7 @@ VERSION = (8, 0)
 
 @dataclass
 class Verdict:
-    """What became of a test."""
+    """The result of a test."""
 
     name: str
     outcome: str
@@ -55,7 +55,7 @@ class Verdict:
 
 
 def requirement(file: dict, test: dict) -> str | None:
-    """Why a test is not meant for this deployment; nothing if it is."""
+    """The reason why a test does not apply to this deployment, or None if it applies."""
     for requirements in (file.get("runOnRequirements"), test.get("runOnRequirements")):
         if requirements and all(unmet(one) for one in requirements):
             return unmet(requirements[0])
@@ -64,9 +64,9 @@ def requirement(file: dict, test: dict) -> str | None:
 
 def unmet(one: dict) -> str | None:
     if "sharded" not in one.get("topologies", ["sharded"]):
-        return "is for other topologies than a sharded cluster"
+        return "does not apply to a sharded cluster"
     if version(one.get("minServerVersion", "0")) > VERSION or version(one.get("maxServerVersion", "99")) < VERSION:
-        return "is for other server versions than 8.0"
+        return "does not apply to server version 8.0"
     for key in ("auth", "csfle", "serverParameters"):
         if one.get(key):
             return f"needs a server with {key}"
@@ -78,7 +78,7 @@ def version(text: str) -> tuple[int, ...]:
 
 
 def play(program: Program, name: str, file: dict) -> list[Verdict]:
-    """Plays the tests of a file."""
+    """Runs all tests in a file."""
     verdicts: list[Verdict] = []
     planned: list[tuple[str, list[Line]]] = []
     for test in file["tests"]:
@@ -141,7 +141,7 @@ def judge(title: str, lines: list[Line], answers: dict[int, list[dict]]) -> Verd
 
 
 def is_about_the_line(error: dict) -> bool:
-    """Whether an error says that a method, an option or a name does not exist. It is never what a test expects."""
+    """Whether the error is about an unknown method, option or name. No test expects such an error."""
     return error["name"] in ("ReferenceError", "TypeError") or " has no " in error["message"] and "code" not in error
 
 
@@ -150,14 +150,14 @@ def fail_point(line: Line) -> str:
 
 
 def judged(line: Line, answer: dict | None) -> list[str]:
-    """What is wrong with one answer."""
+    """The mismatches between one answer and the expected result."""
     if answer is None:
         return ["the shell did not answer"]
     if line.kind == "cleanup" or line.expected.get("ignoreResultAndError"):
         return []
     error = answer.get("error")
     if error and is_about_the_line(error):
-        return [f"the shell does not understand the line: {error['name']}: {error['message']}"]
+        return [f"the shell does not support the line: {error['name']}: {error['message']}"]
     if "expectError" in line.expected:
         if not error:
             return [f"expected an error, got {matching.shown(answer.get('result', matching.MISSING))}"]

@@ -1,4 +1,4 @@
-"""Each file of unified tests is translated into lines of mongosh and played in an empty lab with two shards."""
+"""Each file of unified tests is translated into mongosh input and run in an empty lab with two shards."""
 
 import json
 import random

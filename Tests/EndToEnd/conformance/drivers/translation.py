@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 
 class NotApplicable(Exception):
-    """A test that can't be played here; the message says why."""
+    """A test that cannot run here; the message says why."""
 
 
 @dataclass
@@ -51,7 +51,7 @@ def name(key: str) -> str:
     return key if re.fullmatch(r"[$A-Za-z_][$\w]*", key) else json.dumps(key)
 
 
-# The positional arguments of collection methods; all others go into a last document of options.
+# The positional arguments of collection methods; all others go into a trailing options document.
 COLLECTION = {
     "aggregate": ["pipeline"],
     "bulkWrite": ["requests"],
@@ -88,11 +88,11 @@ CURSORS = {"aggregate", "find"}
 CONNECTION = {"retryReads", "retryWrites", "readConcernLevel", "w", "readPreference"}
 ROUTER = "router-1"
 HARMLESS = {"appName", "heartbeatFrequencyMS"}
-# Assertions about a driver's state that a shell with one router does not have. The rest of their tests is played.
+# Assertions about a driver's state that a shell with one router does not have. The rest of each test still runs.
 UNSEEN = {"assertSessionPinned", "assertSessionUnpinned"}
-# What a collection gives to its operations.
+# The options that operations inherit from their collection.
 READ_CONCERNS, WRITE_CONCERNS = ("readConcern", "readPreference"), ("writeConcern",)
-# Write concerns are spelled as in a connection string there, and as in a command here.
+# The tests spell write concern options as in a connection string; the shell spells them as in a command.
 WRITE_CONCERN = {"journal": "j", "wtimeoutMS": "wtimeout"}
 
 
@@ -208,12 +208,12 @@ class Translation:
             self.fail_points.add(arguments["failPoint"]["configureFailPoint"])
             point = dict(arguments["failPoint"])
             if "data" in point:
-                # The shell plays the test's client, and has no application name.
+                # The shell acts as the test's client, and has no application name.
                 point["data"] = {key: value for key, value in point["data"].items() if key != "appName"}
             return f"db.adminCommand({literal(point)})"
         found = re.fullmatch(r"assert(Collection|Index)(Not)?Exists", call)
         if not found:
-            raise NotApplicable(f"{call}, which looks into a driver")
+            raise NotApplicable(f"{call}, which inspects driver internals")
         if found[1] == "Collection":
             names = f"db.getSiblingDB({json.dumps(arguments['databaseName'])}).getCollectionNames()"
             wanted = arguments["collectionName"]

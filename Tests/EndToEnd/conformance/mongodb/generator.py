@@ -188,7 +188,7 @@ class Generator:
         return self.choose(changes)
 
     def change_of_one(self):
-        """Also changes of the shard key, and changes that fail."""
+        """Includes updates of the shard key, and updates that fail."""
         field = self.choose([field for field in self.key if field != "_id"] or ["n"])
         if self.chance(0.3):
             return {"$set": {field: self.value(field)}}
@@ -215,7 +215,7 @@ class Generator:
         return {"findAndModify": "c", "query": self.filter_of_one()} | action
 
     def write(self, command):
-        """Drivers make a write of single documents retryable, but `runCommand` does not."""
+        """Drivers make single-document writes retryable, but `runCommand` does not."""
         statement = command.get("updates", command.get("deletes", [{}]))[0]
         if not statement.get("multi") and statement.get("limit") != 0 and self.chance(0.7):
             self.number += 1
@@ -239,7 +239,7 @@ class Generator:
             self.emit(self.last_retryable)
 
     def explain_write(self):
-        """With the shard key, because the server explains other writes of one document on an arbitrary shard."""
+        """Uses the shard key, because the server explains other single-document writes on an arbitrary shard."""
         self.needs_key = True
         self.explain(self.choose([self.update_command, self.delete_command, self.find_and_modify_command])())
         self.needs_key = False
@@ -264,7 +264,7 @@ class Generator:
         self.emit(command | {"waitForDelete": not self.has_orphans}, "admin")
 
     def reshard(self):
-        """With given bounds, because the server finds its own by random sampling."""
+        """Passes explicit bounds, because the server would choose them by random sampling."""
         bounds = [{"$minKey": 1}, self.random.randrange(DOCUMENTS), {"$maxKey": 1}]
         shards = self.random.sample(SHARD_NAMES, 2)
         ranges = [

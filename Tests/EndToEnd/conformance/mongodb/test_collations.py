@@ -1,4 +1,4 @@
-"""Sorts and groups seeded strings under many collations on both sides."""
+"""Sorts and groups seeded strings under many collations on MongoDB and on the sandbox."""
 
 import itertools
 import unicodedata
@@ -40,7 +40,7 @@ def strings(rng, count):
 
 
 def classes(collection, collation):
-    """The strings in order, as lists of those that are equal."""
+    """The strings in sort order, grouped into lists of equal strings."""
     pipeline = [{"$group": {"_id": "$s", "all": {"$push": "$s"}}}, {"$sort": {"_id": 1}}]
     if collation.get("maxVariable") == "space":
         # Here the server keeps a no-break space, which the sandbox ignores like other spaces.

@@ -1,4 +1,4 @@
-"""Plays the files in scenarios/ and generated scenarios on both sides. answers.py says what is compared."""
+"""Plays the files in scenarios/ and generated scenarios on MongoDB and the sandbox; see answers.py."""
 
 import collections
 import contextlib

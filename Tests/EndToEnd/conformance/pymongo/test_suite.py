@@ -37,7 +37,7 @@ def unshare():
         attempt = subprocess.run([*command, "true"], capture_output=True, text=True, timeout=TIMEOUT)
         if attempt.returncode == 0:
             return command
-    pytest.skip(f"no network namespace can be created: {attempt.stderr.strip()}")
+    pytest.skip(f"cannot create a network namespace: {attempt.stderr.strip()}")
 
 
 @pytest.fixture

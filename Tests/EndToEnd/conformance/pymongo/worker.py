@@ -83,7 +83,7 @@ def name_of(test):
 
 def select(job, worker):
     """This worker's share of the chosen tests, in the suite's order."""
-    # A text that starts with a module's name saves loading the others.
+    # If the filter starts with a module's name, the other modules do not need to be loaded.
     modules = [module for module in MODULES if job.text.startswith(module + ".")] or MODULES
     suites = [unittest.defaultTestLoader.loadTestsFromModule(importlib.import_module(f"test.{m}")) for m in modules]
     tests = {name_of(test): test for test in flatten(suites)}
@@ -103,7 +103,7 @@ def raise_timeout(*_):
 
 
 def interrupt(servers):
-    """A test may catch the exception; then the worker ends after it, because its servers are gone."""
+    """If a test catches the exception, the worker still exits after that test, because its servers are gone."""
     for server in servers:
         server.kill()
     raise KeyboardInterrupt

@@ -11,7 +11,7 @@ EXTENSION = "https://canvas.instructure.com/lti/"
 
 
 class Canvas(Model):
-    """All hosted sites have the same issuer: `Canvas(issuer=first.issuer)` is a second one."""
+    """All hosted sites have the same issuer: `Canvas(issuer=first.issuer)` creates a second site."""
 
     name = "Canvas"
     has_separate_auth_host = True

@@ -50,7 +50,7 @@ class Page:
 
 class Client:
     def __init__(self):
-        # By host.
+        # The outer key is the host.
         self.cookies: dict[str, dict[str, str]] = {}
 
     def send(self, url: str, fields: dict | None = None, source: str | None = None) -> Page:

@@ -188,9 +188,9 @@ class Launches:
         self.require(claims["nonce"] not in self.nonces, "the nonce was used before")
         self.nonces.add(claims["nonce"])
         items = claims[DEEP + "content_items"]
-        self.require(len(items) <= 1 or settings.get("accept_multiple") is True, "only one item was asked for")
+        self.require(len(items) <= 1 or settings.get("accept_multiple") is True, "only one item was requested")
         for item in items:
-            self.require(item["type"] in settings["accept_types"], f"{item['type']} was not asked for")
+            self.require(item["type"] in settings["accept_types"], f"{item['type']} was not requested")
             self.require(
                 all(isinstance(value, str) for value in item.get("custom", {}).values()),
                 "custom values must be strings",

@@ -96,7 +96,7 @@ class Model(Launches, Services, Registration):
             listener.stop()
 
     def fail(self, pattern: str, response: Response | None = None, **options) -> Fault:
-        """See Fault. Setting the result's `times` to 0 ends it."""
+        """See Fault. Set the result's `times` to 0 to end the fault."""
         fault = Fault(pattern, response, **options)
         for listener in self.listeners:
             listener.faults.append(fault)

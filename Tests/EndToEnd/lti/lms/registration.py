@@ -11,7 +11,7 @@ from .tool import Tool
 
 class Registration:
     def __init__(self):
-        # Brightspace sends none.
+        # Brightspace sends no registration token.
         self.registration_token: str | None = "registration-" + secrets.token_hex(16)
         # Overrides for the OpenID configuration.
         self.configuration: dict = {}

@@ -51,7 +51,7 @@ def test_a_unique_index_ignores_case(models, customer):
         models.Customer(name="SHOP ONE").save()
 
 
-def test_a_path_into_a_reference(models, place_order):
+def test_lookup_by_the_id_of_a_dbref(models, place_order):
     place_order("eu")
     lookup = {"from": "customer", "localField": "customer.$id", "foreignField": "_id", "as": "found"}
     (order,) = models.Order.objects.aggregate([{"$lookup": lookup}])

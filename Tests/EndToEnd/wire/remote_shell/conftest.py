@@ -7,7 +7,7 @@ from .shell import Shell
 
 @pytest.fixture
 def db(database):
-    """Its name is new, because a real cluster's change log keeps the migrations of dropped databases."""
+    """The name is unique, because a real cluster's change log keeps the migrations of dropped databases."""
     return database(f"shell_{uuid.uuid4().hex[:8]}")
 
 
