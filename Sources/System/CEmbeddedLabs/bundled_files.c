@@ -419,6 +419,10 @@ static const unsigned char file_103[] = {
 #embed "released/0.2.0/scale-up/setup.md"
 };
 
+static const unsigned char file_104[] = {
+#embed "released/0.3.0/scale-up/setup.md"
+};
+
 static const struct bundled_file files[] = {
     {"labs/courses/elastic-scaling.md", file_0, sizeof file_0},
     {"labs/courses/mongodb-at-scale.md", file_1, sizeof file_1},
@@ -524,6 +528,7 @@ static const struct bundled_file files[] = {
     {"released/0.2.0/scale-up/execute.md", file_101, sizeof file_101},
     {"released/0.2.0/scale-up/overview.md", file_102, sizeof file_102},
     {"released/0.2.0/scale-up/setup.md", file_103, sizeof file_103},
+    {"released/0.3.0/scale-up/setup.md", file_104, sizeof file_104},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }
