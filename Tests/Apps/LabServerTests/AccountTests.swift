@@ -90,7 +90,9 @@ struct AccountTests {
         #expect(try await site.isSignedIn(["Cookie": "shardlab-8137=\(site.link(of: "Kim"))"]))
     }
 
-    @Test("Without its database the server logs the cause, says one sentence, and reports that it is not healthy")
+    @Test(
+        "Without its database the server logs the cause, says one sentence, and reports that it is not healthy",
+        .disabled(if: TestStore.isPostgres, "It needs the SQLite file."))
     func storageFailure() async throws {
         let site = try Site.shared()
         let kim = try await site.join("Kim")

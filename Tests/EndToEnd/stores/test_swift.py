@@ -30,7 +30,7 @@ def run_swift_tests(url, *selection):
         env=os.environ | {"SHARDLAB_TEST_POSTGRES": url}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
         errors="replace", timeout=TIMEOUT, check=False)
     # pytest shows this if the test fails. The lines about started and passed tests would hide the failures.
-    print(re.sub(r"(?m)^[◇✔] .*\n", "", result.stdout))
+    print(re.sub(r"(?m)^(\x1b\[[\d;]*m)?[◇✔].*\n", "", result.stdout))
     assert result.returncode == 0
     assert re.search(r"Test run with [1-9]", result.stdout), f"{selection} selects no tests"
 
