@@ -47,6 +47,18 @@ import Testing
         }
     }
 
+    /// Their results differ between machines, so work that used them might not replay.
+    @Test func theEngineCallsNoInexactFunctionOfTheCLibrary() throws {
+        let manifest = try Manifest.loaded.get()
+        let call = /(^|[^\w.]|Glibc\.|Foundation\.)(a?(sin|cos|tan)h?|atan2|(exp|log)(2|10|m1|1p)?|pow|cbrt|hypot)f?\(/
+        let engine = manifest.importable(by: "LabEngine").union(["LabEngine"])
+        for module in manifest.modules where engine.contains(module.name) {
+            let folder = Checkout.root.appending(path: module.path).deletingLastPathComponent()
+            let files = try imports(of: module.name).filter { Self.system.contains($0.module) }.map(\.file)
+            #expect(try files.filter { try folder.read($0).contains(call) } == [])
+        }
+    }
+
     @Test func modulesImportOnlyTheirDependencies() throws {
         let manifest = try Manifest.loaded.get()
         for module in manifest.modules.map(\.name) {

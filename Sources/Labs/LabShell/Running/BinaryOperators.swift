@@ -30,7 +30,7 @@ extension Machine {
         case .multiply: .number(a * b)
         case .divide: .number(a / b)
         case .remainder: .number(a.truncatingRemainder(dividingBy: b))
-        case .power: .number(Power.raise(a, b))
+        case .power: .number(PortableMath.pow(a, b))
         case .equal, .strictEqual: .bool(a == b)
         case .notEqual, .strictNotEqual: .bool(a != b)
         case .less: .bool(a < b)

@@ -1,4 +1,3 @@
-import Foundation
 import ShellSyntax
 import SimKernel
 
@@ -47,25 +46,25 @@ let mathNamespace = MemberTable(
         function("trunc", "Rounded towards zero.") { $0.rounded(.towardZero) },
         function("sign", "-1, 0 or 1.") { $0.isNaN || $0 == 0 ? $0 : $0 < 0 ? -1 : 1 },
         function("sqrt", "The square root.") { $0.squareRoot() },
-        function("cbrt", "The cube root.") { cbrt($0) },
-        function("sin", "The sine of an angle in radians.") { sin($0) },
-        function("cos", "The cosine.") { cos($0) },
-        function("tan", "The tangent.") { tan($0) },
-        function("asin", "The angle with this sine.") { asin($0) },
-        function("acos", "The angle with this cosine.") { acos($0) },
-        function("atan", "The angle with this tangent.") { atan($0) },
-        function("sinh", "The hyperbolic sine.") { sinh($0) },
-        function("cosh", "The hyperbolic cosine.") { cosh($0) },
-        function("tanh", "The hyperbolic tangent.") { tanh($0) },
-        function("asinh", "The inverse of sinh.") { asinh($0) },
-        function("acosh", "The inverse of cosh.") { acosh($0) },
-        function("atanh", "The inverse of tanh.") { atanh($0) },
-        function("expm1", "exp(x) - 1, exact near 0.") { expm1($0) },
-        function("log1p", "log(1 + x), exact near 0.") { log1p($0) },
+        function("cbrt", "The cube root.") { PortableMath.cbrt($0) },
+        function("sin", "The sine of an angle in radians.") { PortableMath.sin($0) },
+        function("cos", "The cosine.") { PortableMath.cos($0) },
+        function("tan", "The tangent.") { PortableMath.tan($0) },
+        function("asin", "The angle with this sine.") { PortableMath.asin($0) },
+        function("acos", "The angle with this cosine.") { PortableMath.acos($0) },
+        function("atan", "The angle with this tangent.") { PortableMath.atan($0) },
+        function("sinh", "The hyperbolic sine.") { PortableMath.sinh($0) },
+        function("cosh", "The hyperbolic cosine.") { PortableMath.cosh($0) },
+        function("tanh", "The hyperbolic tangent.") { PortableMath.tanh($0) },
+        function("asinh", "The inverse of sinh.") { PortableMath.asinh($0) },
+        function("acosh", "The inverse of cosh.") { PortableMath.acosh($0) },
+        function("atanh", "The inverse of tanh.") { PortableMath.atanh($0) },
+        function("expm1", "exp(x) - 1, exact near 0.") { PortableMath.expm1($0) },
+        function("log1p", "log(1 + x), exact near 0.") { PortableMath.log1p($0) },
         function("fround", "Rounded to 32 bits.") { Double(Float($0)) },
         Method("atan2", [.any("y"), .any("x")], .computes, "The angle of the point x, y.") {
             (machine, call) throws(Interruption) in
-            .number(atan2(try machine.number(of: call[0]), try machine.number(of: call[1])))
+            .number(PortableMath.atan2(try machine.number(of: call[0]), try machine.number(of: call[1])))
         },
         Method("clz32", [.any("x")], .computes, "The leading zeros of a 32-bit integer.") {
             (machine, call) throws(Interruption) in
@@ -76,13 +75,13 @@ let mathNamespace = MemberTable(
             let left = machine.int32(try machine.number(of: call[0]))
             return .number(Double(left &* machine.int32(try machine.number(of: call[1]))))
         },
-        function("exp", "e to the power of x.") { exp($0) },
-        function("log", "The natural logarithm.") { log($0) },
-        function("log2", "The logarithm to base 2.") { log2($0) },
-        function("log10", "The logarithm to base 10.") { log10($0) },
+        function("exp", "e to the power of x.") { PortableMath.exp($0) },
+        function("log", "The natural logarithm.") { PortableMath.log($0) },
+        function("log2", "The logarithm to base 2.") { PortableMath.log($0, dividedBy: PortableMath.ln2) },
+        function("log10", "The logarithm to base 10.") { PortableMath.log($0, dividedBy: PortableMath.ln10) },
         Method("pow", [.any("base"), .any("exponent")], .computes, "base ** exponent.") {
             (machine, call) throws(Interruption) in
-            .number(Power.raise(try machine.number(of: call[0]), try machine.number(of: call[1])))
+            .number(PortableMath.pow(try machine.number(of: call[0]), try machine.number(of: call[1])))
         },
         extreme("max", "The largest number.", -.infinity) { $0 > $1 },
         extreme("min", "The smallest number.", .infinity) { $0 < $1 },
@@ -101,7 +100,8 @@ let mathNamespace = MemberTable(
         ) {
             (machine, _) throws(Interruption) in .number(machine.state.generator.unit())
         },
-        constant("PI", .pi), constant("E", M_E), constant("LN2", M_LN2), constant("LN10", M_LN10),
-        constant("LOG2E", M_LOG2E), constant("LOG10E", M_LOG10E),
+        constant("PI", .pi), constant("E", PortableMath.exp(1)),
+        constant("LN2", PortableMath.ln2.high), constant("LN10", PortableMath.ln10.high),
+        constant("LOG2E", (1 / PortableMath.ln2).high), constant("LOG10E", (1 / PortableMath.ln10).high),
         constant("SQRT2", 2.0.squareRoot()), constant("SQRT1_2", 0.5.squareRoot()),
     ])
