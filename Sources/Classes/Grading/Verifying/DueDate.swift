@@ -1,3 +1,4 @@
+import Classroom
 package import Foundation
 package import SystemIO
 
@@ -22,23 +23,22 @@ package struct DueDate: Sendable {
         var rest = spaced[date.range.upperBound...]
         guard let time = Self.time(removingFrom: &rest) else { throw invalid("has an invalid time") }
         let zoneName = rest.trimmingCharacters(in: .whitespaces)
-        guard let zone = zoneName.isEmpty ? local : Self.zone(zoneName) else {
+        guard let zone = zoneName.isEmpty ? ZoneRules(local) : Self.zone(zoneName) else {
             let isTime =
                 zoneName.first?.isNumber == true || zoneName.first?.isPunctuation == true && zoneName.first != "-"
             throw invalid(isTime ? "has an invalid time" : "has an unknown time zone")
         }
-        var calendar = Calendar(identifier: .gregorian)
-        calendar.timeZone = zone
-        var components = DateComponents(
-            calendar: calendar, timeZone: zone, year: Int(date.1), month: Int(date.2), day: Int(date.3), hour: 12)
-        guard components.year != nil, components.isValidDate(in: calendar) else { throw invalid("is not a valid date") }
-        (components.hour, components.minute, components.second) = time
-        guard time.hour == 24 || components.isValidDate(in: calendar), let moment = calendar.date(from: components)
-        else {
-            throw invalid("does not exist in \(zone.identifier), where the clocks go forward then")
+        guard let midnight = WallClock.midnight(year: Int(date.1), month: Int(date.2), day: Int(date.3)) else {
+            throw invalid("is not a valid date")
         }
-        seconds = Int64(moment.timeIntervalSince1970)
-        let understood = zoneName.isEmpty ? "local time zone \(zone.identifier)" : "time zone \(zoneName)"
+        let wall: Int64 = midnight + Int64(time.hour * 3_600 + time.minute * 60 + time.second)
+        // The day ends at 24:00 even where the clocks skip midnight.
+        let endOfDay: Int64? = time.hour == 24 ? zone.moments(atWallClock: wall - 1).last.map { $0 + 1 } : nil
+        guard let moment = endOfDay ?? zone.moments(atWallClock: wall).first else {
+            throw invalid("does not exist in \(zone.name), where the clocks go forward then")
+        }
+        seconds = moment
+        let understood = zoneName.isEmpty ? "local time zone \(zone.name)" : "time zone \(zoneName)"
         self.text = "\(DateFormatting.wall(seconds)) (\(understood))"
     }
 
@@ -57,13 +57,17 @@ package struct DueDate: Sendable {
     }
 
     /// `Z`, `UTC`, `+02:00`, `+0200`, `+02`, `Europe/Berlin` or `CEST`.
-    private static func zone(_ text: String) -> TimeZone? {
+    private static func zone(_ text: String) -> ZoneRules? {
+        text.contains("/") ? ZoneRules(named: text) : zone(abbreviation: text).map { ZoneRules($0) }
+    }
+
+    private static func zone(abbreviation text: String) -> TimeZone? {
         if ["Z", "UTC", "GMT"].contains(text.uppercased()) { return TimeZone(secondsFromGMT: 0) }
         if let offset = text.wholeMatch(of: #/(?i:UTC|GMT)?([+-])(\d\d?):?(\d\d)?/#) {
             let (hours, minutes) = (Int(offset.2) ?? 0, offset.3.flatMap { Int($0) } ?? 0)
             guard hours <= 14, minutes < 60 else { return nil }
             return TimeZone(secondsFromGMT: (offset.1 == "-" ? -1 : 1) * (hours * 3_600 + minutes * 60))
         }
-        return text.contains("/") ? TimeZone(identifier: text) : TimeZone(abbreviation: text.uppercased())
+        return TimeZone(abbreviation: text.uppercased())
     }
 }

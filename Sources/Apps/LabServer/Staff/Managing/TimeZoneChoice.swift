@@ -10,7 +10,7 @@ enum TimeZoneChoice {
     /// Browsers also use older names that are not listed, such as Asia/Calcutta.
     static func isValid(_ name: String) -> Bool {
         name.utf8.count <= 64 && name.wholeMatch(of: #/[A-Za-z][A-Za-z0-9_+\/-]*/#) != nil
-            && TimeZone(identifier: name) != nil
+            && ZoneRules(named: name) != nil
     }
 
     static func options(selected: String) -> [Markup] {

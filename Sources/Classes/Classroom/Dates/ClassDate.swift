@@ -2,13 +2,13 @@ import Foundation
 
 /// Dates as the pages of a class show them, in its time zone.
 package struct ClassDate {
-    private(set) var calendar = Calendar(identifier: .gregorian)
+    let zone: ZoneRules
 
     private static let weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"]
     private static let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
 
     package init(timeZone: String) {
-        calendar.timeZone = TimeZone(identifier: timeZone) ?? .gmt
+        zone = ZoneRules(named: timeZone) ?? ZoneRules(.gmt)
     }
 
     /// "10:41"
@@ -31,8 +31,7 @@ package struct ClassDate {
     }
 
     private func components(_ seconds: Int64) -> DateComponents {
-        calendar.dateComponents(
-            [.year, .month, .day, .weekday, .hour, .minute], from: Date(timeIntervalSince1970: Double(seconds)))
+        WallClock.components(seconds, offset: zone.offset(at: seconds))
     }
 
     private static func padded(_ number: Int?) -> String { (number ?? 0 < 10 ? "0" : "") + String(number ?? 0) }
