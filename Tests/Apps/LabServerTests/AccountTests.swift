@@ -36,6 +36,20 @@ struct AccountTests {
         #expect(try await site.get(Self.shop, headers: site.get(link).cookie).version == "1")
     }
 
+    @Test("Somebody else's link only signs a browser in after a confirmation on this site")
+    func foreignLink() async throws {
+        let site = try Site.shared()
+        let (kim, _) = (try await site.join("Kim"), try await site.join("<b>Bo"))
+        let link = "/me/\(try site.link(of: "<b>Bo"))"
+        let asked = try await site.get(link, headers: kim)
+        #expect(asked.body.contains("Switch to &lt;b&gt;Bo") && asked.headers[.setCookie] == nil)
+        let crossSite = kim.merging(["Sec-Fetch-Site": "cross-site"]) { $1 }
+        #expect(try await site.post(link, [:], headers: crossSite).status == 403)
+        let bo = try await site.post(link, [:], headers: kim).cookie
+        #expect(try await site.get("/account", headers: bo).body.contains("value=\"&lt;b&gt;Bo\""))
+        #expect(try await site.get(link, headers: bo).status == 303)
+    }
+
     @Test("A session expires, unless it is used")
     func expiry() async throws {
         let site = try Site.shared()

@@ -47,6 +47,7 @@ enum RouteTable {
             GET /
             POST /name
             GET /me/:token
+            POST /me/:token
             GET /join
             GET /join/:code
             POST /join/:code

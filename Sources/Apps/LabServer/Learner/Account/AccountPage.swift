@@ -2,7 +2,7 @@ import Classroom
 import LabViews
 import Storage
 
-/// A person's name, classes and personal link, and the questions before signing out or replacing the link.
+/// A person's name, classes and personal link, and the confirmations for signing out, switching and replacing links.
 struct AccountPage {
     private let visitor: Visitor
     private let memberships: [Membership]
@@ -79,16 +79,34 @@ struct AccountPage {
             """
     }
 
-    /// It does not show the link, because often it is the next user of the computer who opens it.
-    func signOut(next: ReturnPath?) -> String {
+    /// It does not show the link, because often it is the next user of the computer who opens this page.
+    private var returnAdvice: Markup {
         let byLink: Markup = """
             To come back you need your personal link, so <a href="\(AccountRoutes.path)#personal-link">save it first</a>.
             """
-        let advice: Markup = hasPlatform ? "\(Self.returnByPlatform)" : byLink
-        return question(
+        return hasPlatform ? "\(Self.returnByPlatform)" : byLink
+    }
+
+    /// The form is sent to the link that was opened.
+    func askToSwitch(to person: Person) -> String {
+        question(
+            "Switch accounts?",
+            """
+            <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>, but this link belongs
+              to <b translate="no">\(person.name)</b>. If you switch, your work from now on is saved in that
+              account. \(returnAdvice)</p>
+            <form class="buttons" method="post">
+              <a class="button main" href="/">Stay signed in</a>
+              <button>Switch to \(person.name)</button>
+            </form>
+            """)
+    }
+
+    func signOut(next: ReturnPath?) -> String {
+        question(
             "Sign out?",
             """
-            <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>. All work is saved. \(advice)</p>
+            <p class="lead">You are signed in as <b translate="no">\(visitor.person.name)</b>. All work is saved. \(returnAdvice)</p>
             <form class="buttons" method="post" action="\(AccountRoutes.signOutPath)">
               \(next.hiddenField)
               <button class="main">Sign out</button>

@@ -32,6 +32,7 @@ struct AccountRoutes: Sendable {
     func add(to router: Router<SiteContext>) {
         router.get("\(PersonalLink.route)") { try await signIn($0, $1) }
         guard !authenticator.isSingleUser else { return }
+        router.post("\(PersonalLink.route)") { try await signIn($0, $1) }
         router.get("\(Self.path)") { request, context in
             Response.secretPage(try AccountPage(context).markup(notice: Notice(Outcome.self, in: request)))
         }
@@ -53,6 +54,10 @@ struct AccountRoutes: Sendable {
         }
         guard let person = found, !authenticator.isSingleUser else {
             throw SiteError(.notFound, "This link is not valid. Copy the full link, or ask your instructor for it.")
+        }
+        // Anybody can send a link, and the work that follows would be theirs.
+        if request.isReadOnly, let other = context.knownAccount?.person, other.id != person.id {
+            return .secretPage(try AccountPage(context).askToSwitch(to: person))
         }
         // People use their link as a bookmark.
         let current = context.knownAccount?.person.id == person.id ? SessionCookie.token(in: request, context) : nil
