@@ -18,10 +18,10 @@ struct NameMatchingTests {
         ("Ayşe Yılmaz", "Yilmaz, Ayse"), ("ilkay demir", "Demir, İlkay"), ("Søren Holm", "Holm, Soren"),
         ("Juergen Gross", "Groß, Jürgen"), ("Jörg Müller", "Mueller, Joerg"), ("Lukasz Bialy", "Biały, Łukasz"),
         ("Anna-Lena Koch", "Koch, Anna Lena"), ("Minjun Kim", "Kim, Min-jun"), ("王伟", "王, 伟"), ("박지민", "박, 지민"),
-        ("Maria Garcia", "García López, María"), ("John A. Doe", "Doe, John"), ("Nguyen Van Duc", "Nguyễn, Văn Đức"),
+        ("Nguyen Van Duc", "Nguyễn, Văn Đức"),
     ]
 
-    @Test("Apostrophes, hyphens, special letters, transcriptions, spaces and second surnames do not matter")
+    @Test("Apostrophes, hyphens, special letters, transcriptions and spaces do not matter")
     func folded() throws {
         let roster = try roster(Self.spellings.map(\.1))
         #expect(matches(Self.spellings.map(\.0), in: roster) == roster.entries.map(RosterMatch.folded))
@@ -48,9 +48,10 @@ struct NameMatchingTests {
             ])
     }
 
-    @Test("Part of a name does not take an entry that somebody else may be")
-    func contested() throws {
-        let roster = try roster(["García López, María"])
+    @Test("Part of a name is only a suggestion")
+    func partial() throws {
+        let roster = try roster(["García López, María", "Doe, John"])
+        #expect(matches(["Maria Garcia", "John A. Doe"], in: roster) == roster.entries.map(RosterMatch.suggested))
         let entry = roster.entries[0]
         #expect(matches(["Maria Garcia", "María García López"], in: roster) == [.suggested(entry), .exact(entry)])
         #expect(matches(["Maria Garcia", "Maria Lopez"], in: roster) == [.suggested(entry), .suggested(entry)])
@@ -67,6 +68,10 @@ struct NameMatchingTests {
                 .suggested(entries[0]), .exact(entries[1]), .suggested(entries[1]), .suggested(entries[2]), .missing,
             ])
         #expect(matching.absent == [entries[0], entries[2], entries[3]])
+    }
+
+    @Test func theTestStudentOfCanvasIsNotAbsent() throws {
+        #expect(RosterMatching(try roster(["Student, Test", "Roy, Al"]), people: []).absent.map(\.name) == ["Roy, Al"])
     }
 
     @Test("A roster key wins over the name, unless it is not on the roster")

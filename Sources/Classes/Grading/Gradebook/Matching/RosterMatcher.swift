@@ -25,21 +25,18 @@ final class RosterMatcher: Sendable {
 
     private static func matches(of people: [Person], in roster: Roster, _ index: NameIndex) -> [RosterMatch] {
         var matches = people.map { Self.match($0, in: roster, index) }
-        var taken = Set(matches.compactMap(\.entry))
-        // Part of a name is weak evidence: it only counts for an entry that nobody else may be.
-        let partial = people.indices.filter { matches[$0] == .missing }.map { number in
-            (number: number, entries: index.partial(people[number].name).map { roster.entries[$0] })
-        }
-        let claims = Dictionary(grouping: partial.flatMap(\.entries), by: \.key)
-        for (number, entries) in partial {
-            guard let entry = entries.first else { continue }
-            let isFree = !taken.contains(entry) && claims[entry.key]?.count == 1
-            matches[number] = entries.count > 1 ? .ambiguous(entries) : isFree ? .folded(entry) : .suggested(entry)
-        }
-        taken = Set(matches.compactMap(\.entry))
+        let taken = Set(matches.compactMap(\.entry))
+        let isTaken: (Int) -> Bool = { taken.contains(roster.entries[$0]) }
         for number in people.indices where matches[number] == .missing {
-            let nearest = index.nearestNames.nearest(to: people[number].name) { taken.contains(roster.entries[$0]) }
-            if let nearest { matches[number] = .suggested(roster.entries[nearest]) }
+            let name = people[number].name
+            var similar = index.partial(name)
+            if similar.isEmpty, let nearest = index.nearestNames.nearest(to: name, isTaken: isTaken) {
+                similar = [nearest]
+            }
+            let entries = similar.map { roster.entries[$0] }
+            if let entry = entries.first {
+                matches[number] = entries.count > 1 ? .ambiguous(entries) : .suggested(entry)
+            }
         }
         return matches
     }

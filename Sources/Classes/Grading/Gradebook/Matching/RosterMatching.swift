@@ -7,12 +7,12 @@ package enum RosterMatch: Sendable, Hashable {
     case chosen(Roster.Entry)
     /// By an identifier, or the same name in any order.
     case exact(Roster.Entry)
-    /// By the name in another spelling, or without a middle name or second surname.
+    /// By the name in another spelling.
     case folded(Roster.Entry)
     /// The platform names this entry as the uploader of the person's file.
     case uploader(Roster.Entry)
     case ambiguous([Roster.Entry])
-    /// The nearest name, which somebody has to confirm.
+    /// The nearest name, or one that fits in part. Somebody has to confirm it.
     case suggested(Roster.Entry)
     case missing
     /// The roster key is `Roster.nobody`.
@@ -51,7 +51,7 @@ package struct RosterMatching: Sendable {
 
     /// In the order of the people.
     package let matches: [RosterMatch]
-    /// The entries that nobody matches.
+    /// The entries that nobody matches, except for Canvas's test student.
     package let absent: [Roster.Entry]
 
     package init(_ roster: Roster, members: [Member]) {
@@ -61,6 +61,8 @@ package struct RosterMatching: Sendable {
     package init(_ roster: Roster, people: [Person]) {
         matches = RosterMatcher(roster).matches(of: people)
         let taken = Set(matches.compactMap(\.entry))
-        absent = roster.entries.filter { !taken.contains($0) }
+        absent = roster.entries.filter {
+            !taken.contains($0) && (roster.platform, $0.name) != (.canvas, "Student, Test")
+        }
     }
 }
