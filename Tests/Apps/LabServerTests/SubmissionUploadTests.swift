@@ -40,6 +40,23 @@ import Testing
         #expect(try graded.classes.uploads(in: graded.id).count == 3)
     }
 
+    @Test(arguments: [true, false])
+    func onlyTheIDInAnArchiveTellsNamesakesApart(hasRoster: Bool) async throws {
+        let graded = try await GradedClass()
+        let roster = "Student,ID,Section\n\"Wang, Wei\",3102,A\n\"Wang, Wei\",3103,A"
+        if hasRoster { try await graded.upload([("export.csv", Array(roster.utf8))], to: "grades/roster") }
+        let people = try [("Wei Wang", "3102"), ("Wei Wang 2", "3103")].map { name, key in
+            let person = try graded.site.newMember(name, of: graded.room.labClass).id
+            try graded.classes.setRosterKey(key, of: person, in: graded.id)
+            return person
+        }
+        try await graded.upload([
+            ("wangwei_3103_900002_work.submission", graded.submission(by: "Wei Wang")),
+            ("work.submission", graded.submission(by: "Wei Wang", lab: "sample/two")),
+        ])
+        #expect(try graded.classes.uploads(in: graded.id).map(\.person) == [hasRoster ? people[1] : nil, nil])
+    }
+
     @Test func anAddedLearnerGetsAllTheirFilesAndTakesThemAlongWhenDeleted() async throws {
         let graded = try await GradedClass()
         let file = { (lab: String) in (name: lab, bytes: try graded.submission(by: "laptop", lab: "sample/\(lab)")) }

@@ -12,6 +12,8 @@ struct UploadMatching: Sendable {
     private let recorded: [String: PersonID]
     /// By former names, and by the names in their earlier uploads.
     private let aliases: [String: Set<PersonID>]
+    /// The keys of the names that learners have with a number added, as in "Wei Wang 2".
+    private let numberedNames: Set<String>
     /// By the key of their entry on the roster.
     private let enrolled: [String: Set<PersonID>]
 
@@ -22,6 +24,9 @@ struct UploadMatching: Sendable {
         self.roster = roster.map(RosterMatcher.init)
         members = RosterMatcher(Roster(members: learners))
         recorded = Dictionary(uniqueKeysWithValues: learners.map { ($0.person.learner, $0.person.id) })
+        let numbered = #/(.+) \(?[0-9]+\)?/#
+        let stems: [Substring] = learners.compactMap { $0.person.name.wholeMatch(of: numbered)?.1 }
+        numberedNames = Set(stems.map { LearnerName.key(String($0)) })
 
         var names = try classes.progress.formerNames(inClass: labClass.id)
         for upload in try classes.uploads(in: labClass.id) {
@@ -37,17 +42,21 @@ struct UploadMatching: Sendable {
         (self.aliases, self.enrolled) = (aliases, enrolled)
     }
 
-    /// Nil unless exactly one learner fits. The name in the file wins over the uploader in the file's name.
+    /// Nil unless exactly one learner fits. The name in the file wins over the uploader in the file's name, unless
+    /// several people have that name.
     func person(of work: Verification, fileName: String) -> PersonID? {
         if work.wasStarted(in: labClass), let person = recorded[work.recordedLearner] { return person }
         let name = work.learner.flatMap { LearnerName.isReserved($0) ? nil : LearnerName.normalized($0) } ?? ""
         let unique = { (people: Set<PersonID>?) -> PersonID? in people?.count == 1 ? people?.first : nil }
         let submitter = RosterMatching.Person(name: name, uploader: Uploader(path: fileName))
+        let onRoster: PersonID? = roster?.match(submitter).entry.flatMap { unique(enrolled[$0.key]) }
+        if case .ambiguous = roster?.match(RosterMatching.Person(name: name)) { return onRoster }
+        if numberedNames.contains(LearnerName.key(name)) { return nil }
         let member = members.match(submitter)
         if case .exact(let entry) = member { return PersonID(entry.key) }
         if let person = unique(aliases[LearnerName.key(name)]) { return person }
         // The roster may have somebody with this name who has not joined.
-        if let entry = roster?.match(submitter).entry { return unique(enrolled[entry.key]) }
+        if roster?.match(submitter).entry != nil { return onRoster }
         return member.entry.flatMap { PersonID($0.key) }
     }
 }
