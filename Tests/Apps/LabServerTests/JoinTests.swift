@@ -15,6 +15,7 @@ struct JoinTests {
         "Lee, Kim",102,s102,klee1,A
         "Lee, Kim",103,s103,klee2,A
         "Müller, Zoë",104,s104,zmueller,A
+        "Santos, Maria Elena",105,s105,msantos,A
         """
 
     private func members(of labClass: LabClass, on site: Site) throws -> [String] {
@@ -72,29 +73,79 @@ struct JoinTests {
         #expect(try members(of: site.changeFirstClass(), on: site) == ["Ann", "Bo", "Cy"])
     }
 
-    @Test("With the code, a name is matched to the roster or chosen from it")
-    func roster() async throws {
+    /// The site and the path of its join link.
+    private func withRoster() throws -> (Site, String) {
         let site = try Site.shared()
         let labClass = try site.changeFirstClass()
         let file = RosterFile(name: "export.csv", bytes: Array(Self.roster.utf8), uploaded: 0)
         try site.classStore.setRoster(file, of: labClass.id)
-        let path = "/join/\(labClass.code)"
+        return (site, "/join/\(labClass.code)")
+    }
+
+    /// The roster key of each member, by name.
+    private func keys(on site: Site) throws -> [String: String] {
+        let members = try site.classStore.members(of: site.changeFirstClass().id)
+        return Dictionary(uniqueKeysWithValues: members.map { ($0.person.name, $0.rosterKey ?? "none") })
+    }
+
+    @Test("With the code, a name is matched to the roster or chosen from it")
+    func roster() async throws {
+        let (site, path) = try withRoster()
         #expect(try await !site.get(path).body.contains("Smith"))
-        #expect(try await site.post(path, ["name": "muller zoe"]).status == 303)
-        #expect(try await site.post(path, ["name": "zmueller"]).status == 409)
+        #expect(try await site.post(path, ["name": "müller zoë"]).status == 303)
+        #expect(try await site.post(path, ["name": "Zoe Muller"]).status == 409)
         let asked = try await site.post(path, ["name": "Bob Smith"])
         #expect(asked.body.contains("value=\"0\">I am Robert Smith") && !asked.body.contains("Kim"))
         // Only an entry that was offered can be chosen.
-        #expect(try await site.post(path, ["name": "Bob Smith", "listed": "1"]).status == 200)
+        for listed in ["1", "99"] {
+            #expect(try await site.post(path, ["name": "Bob Smith", "listed": listed]).status == 200)
+        }
         for (name, listed) in [("Bob Smith", "0"), ("Kim Lee", "2"), ("Kim Lee", "1"), ("Guest", "no")] {
             #expect(try await site.post(path, ["name": name, "listed": listed]).status == 303, "\(name)")
         }
-        let members = try site.classStore.members(of: labClass.id)
-        #expect(members.map(\.person.name) == ["Guest", "Kim Lee", "Kim Lee 2", "Robert Smith", "Zoë Müller"])
-        #expect(Set(members.compactMap(\.rosterKey)).count == 4)
+        #expect(
+            try keys(on: site)
+                == ["Guest": "none", "Kim Lee": "103", "Kim Lee 2": "102", "Bob Smith": "101", "Zoë Müller": "104"])
         // Without the code, the roster makes no difference.
         let open = try await site.post("/name", ["name": "rsmith"])
         #expect(try await !site.get("/account", headers: open.cookie).body.contains("Robert") && open.status == 303)
+    }
+
+    @Test(
+        "A match that is not exact needs a confirmation, and declining it leaves the entry to its owner",
+        arguments: [("Maria Santos", "Maria Elena Santos"), ("Zoe Muller", "Zoë Müller")])
+    func similarName(typed: String, listed: String) async throws {
+        let (site, path) = try withRoster()
+        #expect(try await site.post(path, ["name": typed]).body.contains("I am \(listed)<"))
+        #expect(try await site.post(path, ["name": typed, "listed": "no"]).status == 303)
+        #expect(try await site.post(path, ["name": listed]).status == 303)
+        #expect(try keys(on: site).count == 2 && keys(on: site)[typed] != keys(on: site)[listed])
+    }
+
+    @Test("Namesakes type an identifier, and are shown none")
+    func namesakes() async throws {
+        let (site, path) = try withRoster()
+        for identifier in [nil, "rsmith"] {
+            var fields = ["name": "Kim Lee"]
+            fields["identifier"] = identifier
+            let page = try await site.post(path, fields).body
+            #expect(page.contains("name=\"identifier\"") && !page.contains(/klee|s10[23]|I am/))
+            #expect(page.contains("does not match the roster") == (identifier != nil))
+        }
+        #expect(try await site.post(path, ["name": "Kim Lee", "identifier": " KLEE2 "]).status == 303)
+        #expect(try await site.post(path, ["name": "Kim Lee", "identifier": "klee2"]).status == 200)
+        #expect(try await site.post(path, ["name": "Kim Lee", "identifier": "s102"]).status == 303)
+        #expect(try keys(on: site) == ["Kim Lee": "103", "Kim Lee 2": "102"])
+    }
+
+    @Test("An identifier in place of a name reveals nothing, and does not keep its owner from joining")
+    func identifierAsName() async throws {
+        let (site, path) = try withRoster()
+        let (known, unknown) = (try await site.post(path, ["name": "s101"]), try await site.post(path, ["name": "s999"]))
+        #expect(known.status == 200 && known.body.replacing("s101", with: "s999") == unknown.body)
+        #expect(try await site.post(path, ["name": "s101", "listed": "no"]).status == 303)
+        #expect(try await site.post(path, ["name": "Robert Smith"]).status == 303)
+        #expect(try keys(on: site) == ["s101": "none", "Robert Smith": "101"])
     }
 
     @Test("A link to a lab leads there after joining")

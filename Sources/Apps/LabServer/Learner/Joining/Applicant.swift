@@ -1,4 +1,5 @@
 import Classroom
+import Foundation
 import Grading
 import Hummingbird
 import Storage
@@ -9,19 +10,28 @@ struct Applicant: Sendable {
     enum Choice: Sendable, Equatable {
         /// A position in the roster. Its keys are student numbers, which do not belong in a page.
         case entry(Int)
+        /// A student number, a login or an e-mail address.
+        case identifier(String)
         case notListed
     }
 
     struct Candidate: Sendable {
         let position: Int
-        let label: String
+        let name: String
+    }
+
+    /// Asks who somebody is on the roster.
+    struct Question: Sendable {
+        /// The entries with a similar name that nobody else has.
+        var candidates: [Candidate] = []
+        /// Whether several entries share a similar name, so that only an identifier tells them apart.
+        var hasNamesakes = false
     }
 
     enum Outcome: Sendable {
         /// With the token of a newcomer's session.
         case joined(session: String?)
-        /// The name is not on the roster. These entries are similar.
-        case unlisted([Candidate])
+        case undecided(Question)
     }
 
     /// Nil for a newcomer.
@@ -41,23 +51,44 @@ struct Applicant: Sendable {
         }
         let learners = try classes.members(of: labClass.id).filter { $0.role == .learner }
         let people = learners.map { RosterMatching.Person(name: $0.person.name, rosterKey: $0.rosterKey) }
-        var matches = RosterMatching(roster, people: people + [RosterMatching.Person(name: name)]).matches
+        let applicant = RosterMatching.Person(name: name)
+        var matches = RosterMatching(roster.withoutIdentifiers, people: people + [applicant]).matches
         let match = matches.removeLast()
         let taken = Set(matches.compactMap(\.entry))
-        let candidates = match.candidates.filter { !taken.contains($0) }.prefix(Self.maxCandidates).map { entry in
-            // Namesakes need more than their name.
-            let label = match.candidates.count > 1 ? entry.label : entry.displayName
-            return Candidate(position: roster.entries.firstIndex(of: entry) ?? 0, label: label)
+        if let entry = match.entry, taken.contains(entry) { throw Self.nameTaken(name, advice: "") }
+        let offered: [Roster.Entry] = (match.entry.map { [$0] } ?? match.candidates)
+            .filter { !taken.contains($0) }.compactMap { roster.entry(key: $0.key) }
+        if let entry = entry(for: match, among: offered, in: roster) {
+            let base = entry.hasName(name) ? LearnerName.normalized(entry.displayName) ?? name : name
+            let numbered = (2...Self.maxCandidates).compactMap { LearnerName.normalized("\(base) \($0)") }
+            return try add(names: [base] + numbered, rosterKey: entry.key, to: labClass, in: classes)
         }
-        let chosen = candidates.first { choice == .entry($0.position) }.map { roster.entries[$0.position] }
-        guard let entry = match.entry ?? chosen else {
-            guard choice == .notListed else { return .unlisted(candidates) }
-            return try add(names: [name], rosterKey: nil, to: labClass, in: classes)
+        guard choice == .notListed else { return .undecided(Self.question(about: offered, in: roster)) }
+        // Otherwise their name would still match the entry that they have declined.
+        return try add(names: [name], rosterKey: match.entry == nil ? nil : Roster.nobody, to: labClass, in: classes)
+    }
+
+    /// Only an exact match needs no confirmation.
+    private func entry(for match: RosterMatch, among offered: [Roster.Entry], in roster: Roster) -> Roster.Entry? {
+        if case .exact(let entry) = match { return entry }
+        switch choice {
+        case .entry(let position):
+            return offered.first { roster.entries.indices.contains(position) && roster.entries[position] == $0 }
+        case .identifier(let text): return offered.first { $0.hasIdentifier(text) }
+        case .notListed, nil: return nil
         }
-        guard !taken.contains(entry) else { throw Self.nameTaken(name, advice: "") }
-        let listed = LearnerName.normalized(entry.displayName) ?? name
-        let numbered = (2...Self.maxCandidates).compactMap { LearnerName.normalized("\(listed) \($0)") }
-        return try add(names: [listed] + numbered, rosterKey: entry.key, to: labClass, in: classes)
+    }
+
+    private static func question(about entries: [Roster.Entry], in roster: Roster) -> Question {
+        var question = Question()
+        for entry in entries.prefix(maxCandidates) {
+            if roster.entries.contains(where: { $0.name == entry.name && $0 != entry }) {
+                question.hasNamesakes = true
+            } else if let position = roster.entries.firstIndex(of: entry) {
+                question.candidates.append(Candidate(position: position, name: entry.displayName))
+            }
+        }
+        return question
     }
 
     static func validName(_ text: String) throws -> String {
@@ -99,6 +130,7 @@ struct Applicant: Sendable {
 
 extension Applicant.Choice {
     static let field = "listed"
+    static let identifierField = "identifier"
     static let notListedValue = "no"
 
     init?(in fields: FormFields) {
@@ -106,6 +138,8 @@ extension Applicant.Choice {
             self = .entry(position)
         } else if fields[Self.field] == Self.notListedValue {
             self = .notListed
+        } else if let text = fields[Self.identifierField] {
+            self = .identifier(text.trimmingCharacters(in: .whitespaces))
         } else {
             return nil
         }

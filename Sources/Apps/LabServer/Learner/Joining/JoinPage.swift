@@ -14,7 +14,7 @@ struct JoinPage: Sendable {
         case code(openClasses: [LabClass])
         /// The code was right.
         case invitation(LabClass)
-        case roster(LabClass, [Applicant.Candidate])
+        case roster(LabClass, Applicant.Question)
         /// The visitor has joined before.
         case member(LabClass)
     }
@@ -53,7 +53,8 @@ struct JoinPage: Sendable {
         case .owner, .name, .code: "Welcome to ShardLab"
         case .invitation(let labClass): "Join \(labClass.name)"
         case .member(let labClass): labClass.name
-        case .roster(_, let candidates): candidates.isEmpty ? "Check your name" : "Is this you?"
+        case .roster(_, let question):
+            !question.candidates.isEmpty ? "Is this you?" : question.hasNamesakes ? "Confirm who you are" : "Check your name"
         }
     }
 
@@ -63,8 +64,9 @@ struct JoinPage: Sendable {
                 + (lab.map { "Join to open \u{201C}\($0)\u{201D}." } ?? "Join to continue.")
         }
         switch step {
-        case .roster(_, let candidates):
-            guard candidates.isEmpty else { return "Choose your name on the class roster." }
+        case .roster(_, let question):
+            guard question.candidates.isEmpty else { return "Choose your name on the class roster." }
+            if question.hasNamesakes { return "Several people on the class roster have this name." }
             return "\u{201C}\(text)\u{201D} is not on the class roster. Use the name in your learning platform."
         case .member: return "You have already joined this class."
         case .code where visitor != nil, .invitation where visitor != nil:
@@ -87,7 +89,7 @@ struct JoinPage: Sendable {
             """
         case .code(let classes): "\(codeForm)\(alternatives(withoutCode(classes)))"
         case .invitation(let labClass): invitation(to: labClass)
-        case .roster(let labClass, let candidates): roster(of: labClass, candidates)
+        case .roster(let labClass, let question): roster(of: labClass, question)
         case .member(let labClass):
             """
             <p class="buttons"><a class="button main" href="\(next.pathOrHome)">Continue as \(visitor?.person.name ?? "")</a>
@@ -173,20 +175,33 @@ struct JoinPage: Sendable {
         return "<a class=\"button\" href=\"\(path)\">Join as somebody else</a>"
     }
 
-    private func roster(of labClass: LabClass, _ candidates: [Applicant.Candidate]) -> Markup {
+    private func roster(of labClass: LabClass, _ question: Applicant.Question) -> Markup {
         let (action, field) = (Self.path(of: labClass), Applicant.Choice.field)
-        let buttons: [Markup] = candidates.map {
-            "<button class=\"main\" name=\"\(field)\" value=\"\($0.position)\">I am \($0.label)</button>"
+        let buttons: [Markup] = question.candidates.map {
+            "<button class=\"main\" name=\"\(field)\" value=\"\($0.position)\">I am \($0.name)</button>"
         }
-        let retry: Markup? = visitor == nil ? nameForm(action, button: "Try again", isMain: buttons.isEmpty) : nil
+        let isUnknown: Bool = buttons.isEmpty && !question.hasNamesakes
+        let retry: Markup? = visitor == nil ? nameForm(action, button: "Try again", isMain: isUnknown) : nil
         return """
-            \(buttons.isEmpty ? retry : nil)
+            \(isUnknown ? retry : nil)\(if: question.hasNamesakes, identifierForm(action))
             <form class="choices" method="post" action="\(action)">
               \(next.hiddenField)\(Markup.hidden("name", text))\(buttons)
               <button name="\(field)" value="\(Applicant.Choice.notListedValue)">Join as \(text) anyway</button>
             </form>
-            \(buttons.isEmpty ? nil : retry)
+            \(isUnknown ? nil : retry)
             \(Self.hint("If you are not on the roster, your instructor can match you later."))
             """
+    }
+
+    private func identifierForm(_ action: String) -> Markup {
+        """
+        <form class="join" method="post" action="\(action)">
+          \(next.hiddenField)\(Markup.hidden("name", text))
+          <label for="identifier">Your student ID, login or e-mail address</label>
+          <input id="identifier" name="\(Applicant.Choice.identifierField)" required maxlength="200"
+            autocapitalize="none" spellcheck="false">
+          <button class="main">Join</button>
+        </form>
+        """
     }
 }

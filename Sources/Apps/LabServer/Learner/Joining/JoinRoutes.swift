@@ -143,9 +143,12 @@ struct JoinRoutes: Sendable {
             response.setCookie(SessionCookie.holding(session, request, context))
             if page.next != nil { response.setCookie(LinkReminder.cookie(context)) }
             return response
-        case .unlisted(let candidates):
+        case .undecided(let question):
             var page = page
-            page.step = .roster(labClass, candidates)
+            page.step = .roster(labClass, question)
+            if case .identifier = applicant.choice {
+                page.problem = "That does not match the roster. Check it, or try your e-mail address."
+            }
             return await respond(page)
         }
     }

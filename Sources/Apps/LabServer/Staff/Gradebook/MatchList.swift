@@ -14,14 +14,14 @@ struct MatchList {
     var markup: Markup {
         let learners = platform.learners.filter(\.hasWork)
         let shared = Set(platform.plan.combined.map(\.entry))
-        let rows = learners.map { (learner: $0, remark: remark(on: $0.match, shared: shared)) }
+        let rows = learners.map { (learner: $0, remark: remark(on: $0, shared: shared)) }
         let (open, settled) = (rows.filter { $0.remark != nil }, rows.filter { $0.remark == nil })
         let matched = learners.count { $0.match.entry?.identifiers.isEmpty == false }
         let tag: Markup = """
             <span class="tag \(matched == learners.count ? "good" : "warn")">\(matched) of \(learners.count) match</span>
             """
         let folded: Markup = """
-            <details><summary>\(counted(settled.count, "learner")) with the same name, or chosen by you</summary>
+            <details><summary>\(counted(settled.count, "learner")) with the same name or ID</summary>
               \(table(settled.map(row), label: "Matched names"))</details>
             """
         return """
@@ -35,7 +35,8 @@ struct MatchList {
     }
 
     /// Nil if there is nothing to check.
-    private func remark(on match: RosterMatch, shared: Set<Roster.Entry>) -> Markup? {
+    private func remark(on learner: ClassImport.Learner, shared: Set<Roster.Entry>) -> Markup? {
+        let match: RosterMatch = learner.match
         guard let entry = match.entry else {
             return match == .excluded
                 ? "<span class=\"tag\">Left out</span>" : "<span class=\"tag warn\">No match: left out</span>"
@@ -43,6 +44,9 @@ struct MatchList {
         if entry.identifiers.isEmpty { return "<span class=\"tag warn\">Left out: the export has no ID</span>" }
         if shared.contains(entry) { return "<span class=\"tag warn\">Matched twice: the best points count</span>" }
         if case .folded = match { return "<span class=\"tag\">Similar name</span>" }
+        if case .chosen = match, !entry.hasName(learner.person.name) {
+            return "<span class=\"tag\">Different name</span>"
+        }
         return nil
     }
 

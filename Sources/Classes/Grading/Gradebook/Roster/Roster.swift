@@ -28,10 +28,21 @@ package struct Roster: Sendable {
             nameParts.isEmpty ? identifiers.first ?? "" : nameParts.joined(separator: " ")
         }
 
-        /// The name with an identifier, to tell namesakes apart.
+        /// The name with an identifier, to tell namesakes apart. It is only for staff.
         package var label: String {
             let readable = identifiers.first { $0.utf8.contains(UInt8(ascii: "@")) } ?? identifiers.last
             return readable.map { "\(displayName) (\($0))" } ?? displayName
+        }
+
+        package func hasIdentifier(_ text: String) -> Bool {
+            identifiers.map(NameWords.identifier).contains(NameWords.identifier(text))
+        }
+
+        /// Whether it is the same name, apart from a number or an identifier that tells namesakes apart.
+        package func hasName(_ text: String) -> Bool {
+            let words = Set(NameWords.exact(text))
+            return words.isSuperset(of: NameWords.exact(name))
+                && words.subtracting(NameWords.exact(label)).allSatisfy { $0.allSatisfy(\.isNumber) }
         }
 
         package static func == (first: Entry, second: Entry) -> Bool { first.key == second.key }
@@ -70,6 +81,14 @@ package struct Roster: Sendable {
             return Entry(key: String(member.person.id), name: name, identifiers: [], nameParts: [name], cells: [])
         }
         self.init(platform: .moodle, entries: entries, identityColumns: [], grades: GradeColumns())
+    }
+
+    /// For matching what a learner types, who must not learn whose ID something is.
+    package var withoutIdentifiers: Roster {
+        let entries = entries.map {
+            Entry(key: $0.key, name: $0.name, identifiers: [], nameParts: $0.nameParts, cells: [])
+        }
+        return Roster(platform: platform, entries: entries, identityColumns: [], grades: GradeColumns())
     }
 
     /// The columns that can hold points.
