@@ -141,11 +141,27 @@ struct JoinTests {
     @Test("An identifier in place of a name reveals nothing, and does not keep its owner from joining")
     func identifierAsName() async throws {
         let (site, path) = try withRoster()
-        let (known, unknown) = (try await site.post(path, ["name": "s101"]), try await site.post(path, ["name": "s999"]))
+        let (known, unknown) = (
+            try await site.post(path, ["name": "s101"]), try await site.post(path, ["name": "s999"])
+        )
         #expect(known.status == 200 && known.body.replacing("s101", with: "s999") == unknown.body)
         #expect(try await site.post(path, ["name": "s101", "listed": "no"]).status == 303)
         #expect(try await site.post(path, ["name": "Robert Smith"]).status == 303)
         #expect(try keys(on: site) == ["s101": "none", "Robert Smith": "101"])
+    }
+
+    @Test("A learner on the roster cannot take the name of a classmate who has not joined")
+    func renaming() async throws {
+        let (site, path) = try withRoster()
+        let robert = try await site.post(path, ["name": "Robert Smith"]).cookie
+        let guest = try await site.post(path, ["name": "Guest", "listed": "no"]).cookie
+        let cases = [
+            (robert, "Zoe Muller", 409), (robert, "Kim Lee", 409), (robert, "Bob", 303), (robert, "Robert Smith", 303),
+            (guest, "Zoë Müller", 303),
+        ]
+        for (cookie, name, status) in cases {
+            #expect(try await site.post("/account", ["do": "rename", "name": name], headers: cookie).status == status)
+        }
     }
 
     @Test("A link to a lab leads there after joining")

@@ -106,7 +106,13 @@ struct AccountRoutes: Sendable {
 
     private func rename(_ person: PersonID, to name: String, _ context: SiteContext) async throws -> Response {
         do {
-            try await services.query { try $0.progress.rename(person: person, to: name) }
+            let current: Person = try context.account.person
+            try await services.query { classes in
+                if let valid = LearnerName.normalized(name), try classes.isOtherRosterName(valid, for: current) {
+                    throw ProgressError.rejected("The roster has somebody else with this name.")
+                }
+                try classes.progress.rename(person: person, to: name)
+            }
             return .seeOther(Self.path, notice: Outcome.renamed)
         } catch ProgressError.rejected {
             // The store's message is meant for the staff.
