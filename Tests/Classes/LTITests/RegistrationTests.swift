@@ -17,10 +17,10 @@ struct RegistrationTests {
         var received: JSON?
         var authorization: String?
 
-        func register(token: String? = "t") throws -> LearningPlatform {
+        func register(token: String? = "t", host: String = "lms.example.org") throws -> LearningPlatform {
             let urls = ToolURLs(base: "https://example.org/labs/")
             return try DynamicRegistration(
-                configurationURL: "https://lms.example.org/config?a=1", token: token, urls: urls
+                configurationURL: "https://\(host)/config?a=1", token: token, urls: urls
             )
             .perform { origins, url, headers, body in
                 guard Origin(url).map(origins.contains) == true else { throw LTIError("Not a registered address.") }
@@ -65,6 +65,16 @@ struct RegistrationTests {
             #expect(throws: LTIError.self) { try peer.register() }?.description.contains("scope is invalid") == true)
     }
 
+    @Test func aHostedCanvasHasThreeHosts() throws {
+        let (sso, school) = ("https://sso.canvaslms.com", "https://school.instructure.com")
+        peer.configuration = [
+            "issuer": "https://canvas.instructure.com", "authorization_endpoint": .string(sso + "/auth"),
+            "token_endpoint": .string(sso + "/token"), "jwks_uri": .string(sso + "/keys"),
+            "registration_endpoint": .string(school + "/api/lti/registrations"),
+        ]
+        #expect(try peer.register(host: "canvas.instructure.com").serviceOrigins == [school])
+    }
+
     @Test func brightspaceHasNoTokenAndItsOwnAudience() throws {
         peer.configuration["authorization_server"] = "https://api.example.org/auth/token"
         #expect(try peer.register(token: nil).audience == "https://api.example.org/auth/token")
@@ -74,7 +84,7 @@ struct RegistrationTests {
     @Test(
         arguments: [
             ["issuer": "https://other.example.org"], ["issuer": "https://lms.example.org.example.com"],
-            ["registration_endpoint": "https://other.example.org/register"],
+            ["registration_endpoint": "https://localhost/register"], ["registration_endpoint": .null],
             ["jwks_uri": "http://lms.example.org/keys"],
             ["token_endpoint": "http://localhost/token"], ["authorization_endpoint": .null],
         ] as [[String: JSON]])

@@ -15,13 +15,6 @@ def invitation(server: ShardLab) -> str:
     return json.loads(server.lti("invite", "--public-url", server.url, "--json"))["url"]
 
 
-def self_hosted(world: World, kind: type[Model]) -> Model:
-    """A platform that is its own issuer. Hosted Canvas has a public issuer, which only unit tests use."""
-    platform = world.start(kind())
-    platform.issuer = platform.site.address
-    return platform
-
-
 def assert_working(platform: Model):
     course = platform.add_course()
     link, user = course.add_link(LAB), course.enrol("Learner 01")
@@ -33,7 +26,7 @@ def assert_working(platform: Model):
 
 def test_code_registers_one_platform(world, kind):
     """A code registers one platform, which then works."""
-    server, platform, late = world.server, self_hosted(world, kind), world.start(Moodle())
+    server, platform, late = world.server, world.start(kind()), world.start(Moodle())
     url = invitation(server)
     page = Client().open(platform.registration_url(url))
     assert page.status == 200
@@ -57,7 +50,7 @@ def test_no_code(world):
 
 def test_failures(world):
     """A failure is explained, and does not use up the code."""
-    server, platform, stranger = world.server, self_hosted(world, Canvas), world.stranger()
+    server, platform, stranger = world.server, world.start(Canvas()), world.stranger()
     # Brightspace sends no token.
     platform.registration_token = None
     url = platform.registration_url(invitation(server))
@@ -66,7 +59,7 @@ def test_failures(world):
         "307": lambda: platform.redirect("/openid-configuration", stranger, times=1),
         "larger than": lambda: platform.flood("/openid-configuration", times=1),
         "another issuer": lambda: platform.configuration.update(issuer=stranger.address),
-        "not a registered address": lambda: platform.configuration.update(registration_endpoint=stranger.address),
+        "registration endpoint": lambda: platform.configuration.update(registration_endpoint="ftp://localhost/"),
     }
     for reason, start_fault in cases.items():
         start_fault()

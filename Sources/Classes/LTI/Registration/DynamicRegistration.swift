@@ -63,7 +63,13 @@ package struct DynamicRegistration: Sendable {
             name: account.string.flatMap { $0.isPlainLine(maxBytes: 200) ? $0 : nil } ?? origin.host, issuer: issuer,
             clientID: "-", authURL: text("authorization_endpoint"), tokenURL: text("token_endpoint"),
             jwksURL: text("jwks_uri"), deployments: [],
-            serviceOrigins: Origin(issuer) == origin ? [] : [origin.description])
+            serviceOrigins: [])
+        guard let endpoint = Origin(text("registration_endpoint")) else {
+            throw LTIError(
+                "The registration endpoint \(text("registration_endpoint").quoted) is not a valid HTTPS URL.")
+        }
+        // A hosted Canvas has its registration endpoint, like its services, on the school's own host.
+        platform.serviceOrigins = [origin, endpoint].filter { $0 != Origin(issuer) }.map(\.description)
         // Canvas has only a host name here, and accepts its token URL.
         if Origin(text("authorization_server")) != nil { platform.audience = text("authorization_server") }
         guard origin.isLoopback || !platform.origins.contains(where: \.isLoopback) else {

@@ -14,7 +14,7 @@ class Canvas(Model):
     """All hosted sites have the same issuer: `Canvas(issuer=first.issuer)` creates a second site."""
 
     name = "Canvas"
-    has_separate_auth_host = True
+    has_separate_hosts = True
     login_method = "post"
     # An assignment accepts only one item. A module accepts several.
     accepts_multiple = False

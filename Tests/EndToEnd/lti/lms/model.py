@@ -17,15 +17,22 @@ from .tool import Tool
 
 
 class Model(Launches, Services, Registration):
-    """Use it in a `with` statement. `auth` serves login, keys and tokens, and `site` everything else."""
+    """Use it in a `with` statement.
+
+    `issuer_host` serves the configuration for dynamic registration, `auth` login, keys and tokens, and `site`
+    everything else.
+    """
 
     name: str
-    has_separate_auth_host: bool
+    has_separate_hosts: bool
 
     def __init__(self, issuer: str | None = None):
         self.site = Listener(self.handle)
-        self.auth = Listener(self.handle) if self.has_separate_auth_host else self.site
-        self.listeners = [self.site, self.auth] if self.has_separate_auth_host else [self.site]
+        self.listeners = [self.site]
+        self.auth = self.issuer_host = self.site
+        if self.has_separate_hosts:
+            self.auth, self.issuer_host = Listener(self.handle), Listener(self.handle)
+            self.listeners += [self.auth, self.issuer_host]
         self.issuer, self.client_id, self.deployments = issuer, str(10_000 + next(NUMBERS)), [opaque_id()]
         self.tool: Tool | None = None
         self.courses: dict[str, Course] = {}
@@ -39,7 +46,7 @@ class Model(Launches, Services, Registration):
 
     def __enter__(self) -> Self:
         self.switch_on()
-        self.issuer = self.issuer or self.auth.address
+        self.issuer = self.issuer or self.issuer_host.address
         self.auth_url, self.token_url, self.jwks_url = (
             f"{self.auth.address}/{name}" for name in ("auth", "token", "jwks")
         )
@@ -55,7 +62,7 @@ class Model(Launches, Services, Registration):
     @property
     def options(self) -> list[str]:
         """The options for `shardlab lti add`."""
-        services = ["--service-origin", self.site.address] if self.has_separate_auth_host else []
+        services = ["--service-origin", self.site.address] if self.has_separate_hosts else []
         return [
             "--name",
             self.name,

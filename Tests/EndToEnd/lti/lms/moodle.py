@@ -10,7 +10,7 @@ from .names import LIS
 
 class Moodle(Model):
     name = "Moodle"
-    has_separate_auth_host = False
+    has_separate_hosts = False
     login_method = "get"
     accepts_multiple = True
     service_query = {"type_id": "7"}

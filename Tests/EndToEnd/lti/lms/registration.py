@@ -21,7 +21,7 @@ class Registration:
 
     def registration_url(self, tool_url: str, in_frame: bool = False) -> str:
         """What the administrator's browser opens after they have entered the tool's address."""
-        fields = {"openid_configuration": f"{self.site.address}/openid-configuration"}
+        fields = {"openid_configuration": f"{self.issuer_host.address}/openid-configuration"}
         if self.registration_token:
             fields["registration_token"] = self.registration_token
         url = tool_url + ("&" if "?" in tool_url else "?") + urlencode(fields)
