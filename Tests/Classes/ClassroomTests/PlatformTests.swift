@@ -143,6 +143,19 @@ struct PlatformTests {
         #expect(throws: ProgressError.self) { try classes.register(other, clock: 2) }
     }
 
+    @Test func onlyThePlatformItselfCanRepeatARegistration() throws {
+        let stored: LearningPlatform = try #require(try classes.platform(id: platform)).platform
+        var (repeated, otherKeys, otherHost) = (stored, stored, stored)
+        repeated.deployments = ["new"]
+        otherKeys.jwksURL += "/other"
+        otherHost.serviceOrigins = ["https://other.example.org"]
+        for other in [otherKeys, otherHost] {
+            #expect(throws: ProgressError.self) { try classes.registerOrUpdate(other, clock: 2) }
+        }
+        let updated: RegisteredPlatform = try classes.registerOrUpdate(repeated, clock: 2)
+        #expect(updated.id == platform && updated.platform.deployments == stored.deployments + ["new"])
+    }
+
     @Test func rotationKeepsOnePreviousKey() throws {
         let first: String = try classes.signingKey(clock: 5).id
         let second: String = try classes.rotateKey(clock: 5).id

@@ -8,7 +8,6 @@ from .lms import Canvas, Client, Moodle, names
 from .lms.model import Model
 from .people import Visitor, assert_refused
 from .servers import LAB, ShardLab
-from .world import World
 
 
 def invitation(server: ShardLab) -> str:
@@ -34,6 +33,15 @@ def test_code_registers_one_platform(world, kind):
     assert_working(platform)
     assert_refused(world, Client().open(late.registration_url(url)), "not valid")
     assert late.requests("") == []
+
+
+def test_update(world):
+    """Moodle offers to update a tool that it already has, and then sends the same client ID."""
+    platform, server = world.connect(Moodle())
+    number = server.platform_number(platform.client_id)
+    assert "ShardLab is registered" in Client().open(platform.registration_url(invitation(server))).text
+    assert server.platform_number(platform.client_id) == number
+    assert_working(platform)
 
 
 def test_no_code(world):

@@ -46,7 +46,7 @@ struct RegistrationRoutes: Sendable {
             try registration.perform()
         }
         do {
-            return try await services.query { try $0.register(platform, clock: WallTime.now()).platform }
+            return try await services.query { try $0.registerOrUpdate(platform, clock: WallTime.now()).platform }
         } catch ProgressError.rejected(let reason) {
             throw LTIError(reason)
         }
@@ -58,7 +58,7 @@ struct RegistrationRoutes: Sendable {
               ShardLab's "Learning platforms" page. Launches are refused until then.</p>
             """
         let content: Markup = """
-            <p class="lead"><b>\(platform.name)</b> was added. Finish here, and then enable the tool in
+            <p class="lead"><b>\(platform.name)</b> is registered. Finish here, and then enable the tool in
               the platform.</p>
             \(if: platform.deployments.isEmpty, deployment)
             <p class="buttons"><button class="main" id="close" type="button">Finish</button></p>

@@ -83,6 +83,20 @@ extension ClassStore {
         }
     }
 
+    /// Stores the result of a dynamic registration. A platform may repeat it, as Moodle's Update button does, but only
+    /// from its registered addresses: anybody with a registration link could claim its issuer and client id.
+    package func registerOrUpdate(_ platform: LearningPlatform, clock: Int64) throws(ProgressError)
+        -> RegisteredPlatform
+    {
+        let identity: (LearningPlatform) -> [String] = {
+            [$0.issuer, $0.clientID, $0.authURL, $0.tokenURL, $0.jwksURL]
+        }
+        guard let stored = try platforms().first(where: { identity($0.platform) == identity(platform) }),
+            Set(platform.origins).isSubset(of: stored.platform.origins)
+        else { return try register(platform, clock: clock) }
+        return try changePlatform(stored.id) { $0.deployments += platform.deployments }
+    }
+
     /// Changes any setting except the issuer and the client id, which people's identities depend on.
     @discardableResult
     package func changePlatform(
