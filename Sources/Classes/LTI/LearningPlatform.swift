@@ -14,6 +14,8 @@ package struct LearningPlatform: Sendable, Hashable {
     /// What requests for access tokens name as their audience, if it is not `tokenURL`. Brightspace has its own.
     package var audience: String?
 
+    /// The wildcard in `deployments` that accepts every deployment.
+    package static let allDeployments = "*"
     package static let maxFieldBytes = 1_000
     package static let maxListLength = 1_000
 
@@ -27,6 +29,11 @@ package struct LearningPlatform: Sendable, Hashable {
     }
 
     package var origins: [Origin] { ([issuer, authURL, tokenURL, jwksURL] + serviceOrigins).compactMap(Origin.init) }
+
+    package func accepts(deployment: String) -> Bool {
+        deployments.contains(deployment)
+            || deployments.contains(Self.allDeployments) && deployment.isPlainLine(maxBytes: Launch.maxIDBytes)
+    }
 
     /// A client that calls only this platform's addresses.
     package var client: HTTPClient { HTTPClient(origins: Set(origins)) }

@@ -60,6 +60,16 @@ struct LaunchTests {
         #expect(try refusal(token(changes), key: Self.key.get().jwk)?.contains(reason) == true)
     }
 
+    @Test func aWildcardAcceptsEveryValidDeployment() throws {
+        var platform = LearningPlatform.sample
+        platform.deployments = ["*"]
+        let isAccepted = try (["3", "", .null, "a\nb"] as [JSON]).map { deployment in
+            let text = try token([Self.core + "deployment_id": deployment])
+            return (try? Launch(JWT(text), key: Self.key.get().jwk, from: platform, nonce: "n", clock: 10_000)) != nil
+        }
+        #expect(isAccepted == [true, false, false, false])
+    }
+
     @Test func refusesOtherKeysAndAlgorithms() throws {
         let (text, key): (String, JSON) = (try token(), try Self.key.get().jwk)
         #expect(refusal(text, key: nil)?.contains("has no key") == true)

@@ -61,7 +61,11 @@ struct LoginRoutes: Sendable {
             let detail: String = client.map { " with the client ID \($0.quoted)" } ?? ""
             throw LTIError("The issuer \(issuer.quoted)\(detail) is not registered.")
         }
-        if found.count > 1 { found.removeAll { !$0.platform.deployments.contains(deployment ?? "") } }
+        if found.count > 1 {
+            // A registration that lists the deployment wins over one that accepts all.
+            let listing: [RegisteredPlatform] = found.filter { $0.platform.deployments.contains(deployment ?? "") }
+            found = listing.isEmpty ? found.filter { $0.platform.accepts(deployment: deployment ?? "") } : listing
+        }
         guard found.count == 1 else {
             throw LTIError("The issuer \(issuer.quoted) has several registrations, and the login has no client_id.")
         }

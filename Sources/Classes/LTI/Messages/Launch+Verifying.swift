@@ -38,7 +38,7 @@ extension Launch {
         guard !needsParty || claims["azp"].identifier == platform.clientID else {
             throw LTIError("The token's audience has an authorized party (azp) other than \(platform.clientID.quoted).")
         }
-        guard platform.deployments.contains(deployment) else {
+        guard platform.accepts(deployment: deployment) else {
             throw LTIError("The deployment \(deployment.quoted) is not registered for \(platform.name.quoted).")
         }
     }

@@ -34,7 +34,7 @@ enum PlatformField: String, CaseIterable {
     /// Only optional fields have one.
     private var hint: String? {
         switch self {
-        case .deployments: "One per line. You can add them later."
+        case .deployments: "One per line, or \(LearningPlatform.allDeployments) for all. You can add them later."
         case .serviceOrigins: "For a hosted Canvas, your own site's address."
         case .audience: "Only for Brightspace."
         default: nil

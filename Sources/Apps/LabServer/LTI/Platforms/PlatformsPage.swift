@@ -37,6 +37,8 @@ struct PlatformsPage {
         let inputs: [Markup] = PlatformField.changeable.map {
             $0.input(isRefused ? request.fields[$0.rawValue] ?? "" : $0.value(in: platform))
         }
+        let acceptsAll: Bool = platform.deployments.contains(LearningPlatform.allDeployments)
+        let deployments: String = acceptsAll ? "all" : platform.deployments.joined(separator: ", ")
         let warning: Markup = "<p class=\"notice\">Launches are refused until you add a deployment ID.</p>"
         return .box(
             platform.name, id: "platform-\(stored.id)",
@@ -45,7 +47,7 @@ struct PlatformsPage {
             <dl class="platform-facts">
               <dt>Issuer</dt><dd>\(platform.issuer)</dd>
               <dt>Client ID</dt><dd>\(platform.clientID)</dd>
-              <dt>Deployments</dt><dd>\(platform.deployments.count)</dd>
+              <dt>Deployments</dt><dd>\(platform.deployments.isEmpty ? "none" : deployments)</dd>
               <dt>Classes</dt><dd>\(classCount)</dd>
             </dl>
             <details\(if: isRefused || platform.deployments.isEmpty, " open")><summary>Settings</summary>

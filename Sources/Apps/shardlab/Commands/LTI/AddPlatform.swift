@@ -85,7 +85,7 @@ struct PlatformOptions: ParsableArguments {
 
     @Option(
         name: .customLong("deployment"),
-        help: ArgumentHelp("A deployment that may launch. Repeatable.", valueName: "id"))
+        help: ArgumentHelp("A deployment that may launch, or '*' for all. Repeatable.", valueName: "id"))
     var deployments: [String] = []
 
     @Option(
