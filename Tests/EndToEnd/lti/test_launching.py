@@ -20,6 +20,13 @@ def test_launch_opens_the_lab(world, kind):
     assert "Databases" in page.text, "The class does not have the course's title."
 
 
+def test_address_without_session(world):
+    """A learner who opens a lab's address without a session is sent to their course."""
+    _, server = world.connect(Canvas())
+    page = Client().open(f"{server.url}/labs/{LAB}")
+    assert page.status == 401 and "learning platform" in page.text
+
+
 def test_tolerances(world):
     """Launches work in several tabs, with clock skew, and after a key rotation."""
     lesson = Class(world, Canvas())

@@ -36,8 +36,8 @@ enum LTIPage {
               <p class="buttons">
                 <a class="button main" id="new-window" href="\(login)" target="_blank" rel="noopener">Open in a new window</a>
               </p>
-              <p class="alternatives"><span>Adding labs to your course?</span>
-                <a id="this-frame" href="\(inFrame)">Continue here</a></p>
+              <details class="for-staff"><summary>For instructors</summary>
+                <a id="this-frame" href="\(inFrame)">Choose labs for this course</a></details>
             </div>
             <p class="lead" id="after" role="status" hidden>ShardLab is open in another window. To open it again, reload
               this page.</p>

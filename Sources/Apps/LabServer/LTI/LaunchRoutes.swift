@@ -55,7 +55,9 @@ struct LaunchRoutes: Sendable {
         // Deep linking starts no session, so it needs no cookie and can stay in the platform's frame.
         if launch.message == .resourceLink {
             guard !request.isFramed else {
-                throw LTIError("Labs cannot run inside the platform's page. Choose \"Open in a new window\".")
+                throw LTIError(
+                    "Labs cannot run inside the platform's page. Reload the page, then choose \"Open in a new window\"."
+                )
             }
             guard cookie.isIn(request) else {
                 // Without HTTPS, browsers send the cookie only with a form from this site.

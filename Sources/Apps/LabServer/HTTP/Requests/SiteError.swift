@@ -12,7 +12,8 @@ struct SiteError: Error {
     let cause: String?
 
     static let notSignedIn = SiteError(
-        .unauthorized, "You are not signed in. Open your personal link, or join on the home page.")
+        .unauthorized,
+        "You are not signed in. Open ShardLab from your course, open your personal link, or join on the home page.")
 
     init(_ status: HTTPResponse.Status, _ message: String, cause: String? = nil) {
         self.status = status

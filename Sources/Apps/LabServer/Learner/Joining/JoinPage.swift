@@ -28,6 +28,8 @@ struct JoinPage: Sendable {
     var problem: String?
     /// Whether this page is shown instead of the one that was asked for.
     var isInterruption = false
+    /// Whether the visitor may be a learner from a platform, whose work would not be graded if they joined here.
+    var hasPlatform = false
 
     func markup(_ catalogue: Catalogue) -> String {
         let wanted = next?.lab.flatMap { catalogue.labs[$0]?.id }
@@ -54,11 +56,17 @@ struct JoinPage: Sendable {
         case .invitation(let labClass): "Join \(labClass.name)"
         case .member(let labClass): labClass.name
         case .roster(_, let question):
-            !question.candidates.isEmpty ? "Is this you?" : question.hasNamesakes ? "Confirm who you are" : "Check your name"
+            !question.candidates.isEmpty
+                ? "Is this you?" : question.hasNamesakes ? "Confirm who you are" : "Check your name"
         }
     }
 
     private func lead(lab: String?) -> String {
+        if hasPlatform {
+            let target: String = lab.map { "\u{201C}\($0)\u{201D}" } ?? "ShardLab"
+            return "If your course is on a learning platform such as Canvas or Moodle, open \(target) from there, "
+                + "so that your work is graded. Otherwise, join below."
+        }
         if isInterruption {
             return "You are not signed in. "
                 + (lab.map { "Join to open \u{201C}\($0)\u{201D}." } ?? "Join to continue.")

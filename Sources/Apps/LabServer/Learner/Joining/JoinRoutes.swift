@@ -31,6 +31,7 @@ struct JoinRoutes: Sendable {
     func welcome(returningTo next: ReturnPath?, status: HTTPResponse.Status = .ok) async throws -> Response {
         var page = JoinPage(step: firstStep(try await openClasses()), next: next)
         page.isInterruption = status == .unauthorized
+        page.hasPlatform = try await services.query { try !$0.platforms().isEmpty } && !authenticator.isSingleUser
         return await respond(page, status: status)
     }
 
