@@ -75,6 +75,18 @@ def test_refusals(world):
     lesson.wait_for_grade(learner, 25)
 
 
+def test_locked_column(world):
+    """Moodle's errors for a locked column are not taken for an outage."""
+    lesson = Class(world, Moodle())
+    lesson.column.is_locked = True
+    learner = lesson.learner()
+    learner.solve_steps()
+    lesson.instructor.wait_for_text("is locked")
+    assert "problem" not in lesson.instructor.queue
+    lesson.column.is_locked = False
+    lesson.send_again_until(learner, 25)
+
+
 def test_withheld_scope(world, kind):
     """A missing scope is reported, and does not block requests that use other scopes."""
     lesson = Class(world, kind())

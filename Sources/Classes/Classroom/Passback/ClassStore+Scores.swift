@@ -25,14 +25,16 @@ extension ClassStore {
         case .sent: state = .sent
         case .kept(let reason): (state, problem) = (.kept, reason)
         case .failed(let reason): problem = reason
-        case .refused(let reason): (state, problem) = (.refused, reason)
+        case .refused(let reason), .keepsFailing(let reason): (state, problem) = (.refused, reason)
         case .needsLaterTimestamp:
             (stamp, problem) = (max(now, stamp + 1), "The platform asked for a later timestamp.")
         }
         let failures: Int = state == score.state ? score.failures + 1 : 1
         if state == .waiting { delay = Backoff.seconds(after: failures) }
-        if state == .refused, failures < Self.maxRefusals {
-            delay = Backoff.seconds(after: failures + 11, limit: 86_400)
+        // After server errors the delay starts at about a minute.
+        let refusals: Int = if case .keepsFailing = outcome { failures - 6 } else { failures }
+        if state == .refused, refusals < Self.maxRefusals {
+            delay = Backoff.seconds(after: refusals + 11, limit: 86_400)
         }
         let values: StatementArguments = [
             "item": score.lineItem, "subject": score.subject, "stamp": score.stamp, "next": stamp,

@@ -34,7 +34,8 @@ package struct QueuedScore: Sendable {
     package let replaces: Bool
     package let state: ScoreState
     package let problem: String?
-    let failures: Int
+    /// The number of consecutive attempts that ended in the current state.
+    package let failures: Int
 
     package var score: Score { Score(Double(points), of: Double(maxPoints)) }
 
@@ -71,6 +72,8 @@ package enum ScoreOutcome: Sendable, Hashable {
     case sent
     case failed(String)
     case refused(String)
+    /// Repeated server errors for this score. It counts as refused, but is retried sooner because they may be temporary.
+    case keepsFailing(String)
     case kept(String)
     /// The platform has one of our earlier scores or none, but with a later timestamp.
     case needsLaterTimestamp

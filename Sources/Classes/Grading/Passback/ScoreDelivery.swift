@@ -14,6 +14,9 @@ final class ScoreDelivery: Sendable {
         case grade(Score)
     }
 
+    /// After this many retries, a server error counts as a refusal, which is retried less often.
+    private static let maxQuickRetries = 2
+
     private let client: ServiceClient
     /// By line item, from a platform that answers with the grades of all learners.
     private let wholeColumns = Mutex<[Int64: [String: Score]]>([:])
@@ -51,7 +54,17 @@ final class ScoreDelivery: Sendable {
             return Self.outcome(of: queued, given: existing) ?? .needsLaterTimestamp
         } catch let error as ServiceError where error.isRefusal {
             return .refused(Self.explanation(of: error))
+        } catch let error as ServiceError where error.kind == .failed {
+            if case .unreadable = existing { throw error }
+            return Self.outcome(of: queued, afterServerError: error)
         }
+    }
+
+    /// The platform has just listed its grades, so it is not down. Moodle returns HTTP 500 for a locked column.
+    private static func outcome(of queued: QueuedScore, afterServerError error: ServiceError) -> ScoreOutcome {
+        let isRepeated: Bool = queued.failures >= maxQuickRetries && queued.problem == error.description
+        guard isRepeated || queued.state == .refused else { return .failed(error.description) }
+        return .keepsFailing("\(error.description) Check whether this grade or its column is locked, then send again.")
     }
 
     /// Nil if the score has to be sent.

@@ -80,6 +80,21 @@ struct DeliveryTests {
         #expect(try course.log == [state, .sent, .sent])
     }
 
+    @Test func aLockedColumnIsNotAnOutage() throws {
+        let course = try PlatformCourse(.moodle)
+        course.platform.setFault { $0.isScore ? Platform.reply(500) : $1() }
+        for number in 1...10 { try course.solve(as: course.launch("u\(number)")) }
+        for _ in 1...36 {
+            try course.run(after: 10)
+            try #require(try course.report.outage == nil)
+        }
+        #expect(try course.report.count(.refused) == 10 && course.platform.scores.count == 50)
+        #expect(try course.report.unsent.first?.problem?.contains("is locked") == true)
+        course.platform.setFault(nil)
+        try course.run(after: 300)
+        #expect(try course.report.count(.sent) == 10)
+    }
+
     @Test(arguments: Platform.Product.allCases)
     func aScoreThatArrivedDespiteATimeoutIsRecognised(on product: Platform.Product) throws {
         let course = try PlatformCourse(product)

@@ -40,6 +40,7 @@ class LineItem:
     tag: str | None = None
     link_id: str | None = None
     is_published: bool = True
+    is_locked: bool = False
     allowed_attempts: int | None = None
     id: int = field(default_factory=lambda: next(NUMBERS))
     results: dict[str, Result] = field(default_factory=dict)

@@ -34,6 +34,8 @@ class Moodle(Model):
     def record(self, score: dict, item: LineItem, result: Result, timestamp: datetime, value: float | None) -> Response:
         if result.timestamp and int(timestamp.timestamp()) <= int(result.timestamp.timestamp()):
             raise self.error(409, "Refusing score with an earlier timestamp")
+        if item.is_locked:
+            raise self.error(500, "Internal Server Error")
         if not result.is_manual:
             result.score = value
         return Response()
