@@ -15,6 +15,7 @@ package enum EnvironmentVariable: String, CaseIterable, Sendable, CustomStringCo
     case certificates = "SSL_CERT_FILE"
     case notifySocket = "NOTIFY_SOCKET"
     case gitHubWorkspace = "GITHUB_WORKSPACE"
+    case timeZones = "TZDIR"
 
     package var description: String { rawValue }
 
@@ -41,6 +42,7 @@ package enum EnvironmentVariable: String, CaseIterable, Sendable, CustomStringCo
         case .certificates: "The certificate authorities to trust for learning platforms, instead of the system's."
         case .notifySocket: "Set by systemd. The server reports there when it is ready."
         case .gitHubWorkspace: "The root of the paths in --format github, in a checkout without .git."
+        case .timeZones: "The folder of time zone files for deadlines, instead of the system's."
         }
     }
 }

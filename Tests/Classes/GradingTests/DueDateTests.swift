@@ -21,6 +21,13 @@ struct DueDateTests {
         for (text, value) in expected { #expect(try minutes(text) == value, "\(text)") }
     }
 
+    @Test("Handles a clock change at midnight")
+    func endOfDay() throws {
+        #expect(try minutes("2026-03-28 America/Nuuk") == minutes("2026-03-28 22:59:59 -02:00"))
+        #expect(try minutes("2026-04-04 America/Santiago") == minutes("2026-04-04 -04:00"))
+        #expect(try minutes("2026-09-05 24:00 America/Santiago") == minutes("2026-09-06 00:00 -04:00"))
+    }
+
     @Test("A refusal names its cause")
     func refused() {
         let causes = [

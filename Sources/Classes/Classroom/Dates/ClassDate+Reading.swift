@@ -16,7 +16,7 @@ extension ClassDate {
             let midnight = WallClock.midnight(year: year, month: Int(match.2), day: Int(match.3)),
             let hour = Int64(match.4), hour < 24, let minute = Int64(match.5), minute < 60
         else { throw Problem.invalid }
-        guard let seconds = zone.moments(atWallClock: midnight + hour * 3_600 + minute * 60).last else {
+        guard let seconds = zone.instants(atWallClock: midnight + hour * 3_600 + minute * 60).last else {
             throw Problem.skipped
         }
         return seconds
@@ -25,6 +25,6 @@ extension ClassDate {
     /// The same time of day, some days later. If the clocks skip it, the time is as much later as they jump.
     package func adding(days: Int, to seconds: Int64) -> Int64 {
         let wall = seconds + zone.offset(at: seconds) + Int64(days) * WallClock.day
-        return zone.moments(atWallClock: wall).last ?? wall - zone.offset(at: wall - WallClock.day)
+        return zone.instants(atWallClock: wall).last ?? wall - zone.offset(at: wall - WallClock.day)
     }
 }

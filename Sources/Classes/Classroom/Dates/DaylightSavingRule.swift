@@ -3,7 +3,7 @@ import Foundation
 /// The yearly clock changes of a time zone, in the notation of the TZ variable: `CET-1CEST,M3.5.0,M10.5.0/3`.
 struct DaylightSavingRule: Sendable {
     private struct Change: Sendable {
-        /// `Mmonth.week.weekday`, `Jday` without leap days, or a day that counts from 0.
+        /// `M` for `Mmonth.week.weekday`, `J` for a day that ignores 29 February, or the first digit of a zero-based day.
         let notation: Character?
         let numbers: [Int]
         let timeOfDay: Int64

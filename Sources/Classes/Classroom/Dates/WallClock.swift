@@ -3,7 +3,7 @@ import Foundation
 /// Converts between dates and wall clock times. A wall clock time is a local time in seconds since 1970, counted as if
 /// it were UTC.
 package enum WallClock {
-    static let day: Int64 = 24 * 60 * 60
+    package static let day: Int64 = 24 * 60 * 60
 
     private static let calendar: Calendar = {
         var calendar = Calendar(identifier: .gregorian)

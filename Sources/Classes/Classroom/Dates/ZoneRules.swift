@@ -1,4 +1,5 @@
 package import Foundation
+import SystemIO
 
 /// A time zone's offsets from UTC.
 ///
@@ -9,7 +10,7 @@ package struct ZoneRules: Sendable {
     private let file: ZoneFile?
     private let builtIn: TimeZone?
 
-    private static let folder: String = ProcessInfo.processInfo.environment["TZDIR"] ?? "/usr/share/zoneinfo"
+    private static let folder: String = EnvironmentVariable.timeZones.value ?? "/usr/share/zoneinfo"
 
     /// For a name such as `Europe/Berlin`; nil if it is unknown.
     package init?(named name: String) {
@@ -28,8 +29,8 @@ package struct ZoneRules: Sendable {
             ?? Int64(builtIn?.secondsFromGMT(for: Date(timeIntervalSince1970: Double(seconds))) ?? 0)
     }
 
-    /// When clocks show a wall clock time, in order. There is no such moment if they skip it, and two if they go back.
-    package func moments(atWallClock wall: Int64) -> [Int64] {
+    /// The instants at which clocks show this time, sorted: none if it is skipped, two if it is repeated.
+    package func instants(atWallClock wall: Int64) -> [Int64] {
         let offsets: Set<Int64> = [offset(at: wall - WallClock.day), offset(at: wall + WallClock.day)]
         return offsets.filter { offset(at: wall - $0) == $0 }.map { wall - $0 }.sorted()
     }

@@ -32,12 +32,15 @@ package struct DueDate: Sendable {
             throw invalid("is not a valid date")
         }
         let wall: Int64 = midnight + Int64(time.hour * 3_600 + time.minute * 60 + time.second)
-        // The day ends at 24:00 even where the clocks skip midnight.
-        let endOfDay: Int64? = time.hour == 24 ? zone.moments(atWallClock: wall - 1).last.map { $0 + 1 } : nil
-        guard let moment = endOfDay ?? zone.moments(atWallClock: wall).first else {
+        // Some zones skip or repeat the hour before or after midnight.
+        let next: Int64 = midnight + WallClock.day
+        let dayEnd: Int64? =
+            zone.instants(atWallClock: next - 1).last.map { $0 + 1 } ?? zone.instants(atWallClock: next).first
+        let nearDayEnd: Int64? = dayEnd.map { $0 + wall - next }
+        guard let instant = wall >= next - 1 ? nearDayEnd : zone.instants(atWallClock: wall).first else {
             throw invalid("does not exist in \(zone.name), where the clocks go forward then")
         }
-        seconds = moment
+        seconds = instant
         let understood = zoneName.isEmpty ? "local time zone \(zone.name)" : "time zone \(zoneName)"
         self.text = "\(DateFormatting.wall(seconds)) (\(understood))"
     }
