@@ -153,10 +153,11 @@ struct JoinTests {
     @Test("A learner on the roster cannot take the name of a classmate who has not joined")
     func renaming() async throws {
         let (site, path) = try withRoster()
-        let robert = try await site.post(path, ["name": "Robert Smith"]).cookie
+        let robert = try await site.join("Robert Smith")
         let guest = try await site.post(path, ["name": "Guest", "listed": "no"]).cookie
         let cases = [
-            (robert, "Zoe Muller", 409), (robert, "Kim Lee", 409), (robert, "Bob", 303), (robert, "Robert Smith", 303),
+            (robert, "Zoe Muller", 409), (robert, "Kim Lee", 409), (robert, "s104", 303), (robert, "Zoë Müller", 409),
+            (robert, "Robert Smith", 303),
             (guest, "Zoë Müller", 303),
         ]
         for (cookie, name, status) in cases {

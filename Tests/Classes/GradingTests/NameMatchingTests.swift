@@ -70,7 +70,7 @@ struct NameMatchingTests {
         #expect(matching.absent == [entries[0], entries[2], entries[3]])
     }
 
-    @Test func theTestStudentOfCanvasIsNotAbsent() throws {
+    @Test func ignoresCanvasTestStudent() throws {
         #expect(RosterMatching(try roster(["Student, Test", "Roy, Al"]), people: []).absent.map(\.name) == ["Roy, Al"])
     }
 

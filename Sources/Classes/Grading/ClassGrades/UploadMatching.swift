@@ -42,21 +42,24 @@ struct UploadMatching: Sendable {
         (self.aliases, self.enrolled) = (aliases, enrolled)
     }
 
-    /// Nil unless exactly one learner fits. The name in the file wins over the uploader in the file's name, unless
-    /// several people have that name.
+    /// Nil unless exactly one learner fits. If the name in the file fits the uploader in the file's name, it is
+    /// theirs. Otherwise the name in the file wins.
     func person(of work: Verification, fileName: String) -> PersonID? {
         if work.wasStarted(in: labClass), let person = recorded[work.recordedLearner] { return person }
         let name = work.learner.flatMap { LearnerName.isReserved($0) ? nil : LearnerName.normalized($0) } ?? ""
         let unique = { (people: Set<PersonID>?) -> PersonID? in people?.count == 1 ? people?.first : nil }
-        let submitter = RosterMatching.Person(name: name, uploader: Uploader(path: fileName))
-        let onRoster: PersonID? = roster?.match(submitter).entry.flatMap { unique(enrolled[$0.key]) }
-        if case .ambiguous = roster?.match(RosterMatching.Person(name: name)) { return onRoster }
-        if numberedNames.contains(LearnerName.key(name)) { return nil }
+        let uploader = Uploader(path: fileName)
+        if let entry = uploader.flatMap({ roster?.entry(of: $0, named: name) }) { return unique(enrolled[entry.key]) }
+        let submitter = RosterMatching.Person(name: name, uploader: uploader)
+        let onRoster: RosterMatch? = roster?.match(submitter)
+        if case .ambiguous = onRoster { return nil }
         let member = members.match(submitter)
-        if case .exact(let entry) = member { return PersonID(entry.key) }
+        if case .exact(let entry) = member {
+            return numberedNames.contains(LearnerName.key(name)) ? nil : PersonID(entry.key)
+        }
         if let person = unique(aliases[LearnerName.key(name)]) { return person }
         // The roster may have somebody with this name who has not joined.
-        if roster?.match(submitter).entry != nil { return onRoster }
+        if let entry = onRoster?.entry { return unique(enrolled[entry.key]) }
         return member.entry.flatMap { PersonID($0.key) }
     }
 }

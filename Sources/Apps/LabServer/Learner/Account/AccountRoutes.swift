@@ -55,7 +55,7 @@ struct AccountRoutes: Sendable {
         guard let person = found, !authenticator.isSingleUser else {
             throw SiteError(.notFound, "This link is not valid. Copy the full link, or ask your instructor for it.")
         }
-        // Anybody can send a link, and the work that follows would be theirs.
+        // Ask first: otherwise a link from somebody else would silently save this learner's work in the sender's account.
         if request.isReadOnly, let other = context.knownAccount?.person, other.id != person.id {
             return .secretPage(try AccountPage(context).askToSwitch(to: person))
         }
@@ -82,7 +82,7 @@ struct AccountRoutes: Sendable {
     private func change(_ request: Request, _ context: SiteContext) async throws -> Response {
         let (fields, person) = (try await services.forms.fields(of: request), try context.account.person.id)
         switch fields["do"].flatMap(Action.init) {
-        case .rename: return try await rename(person, to: fields["name"] ?? "", context)
+        case .rename: return try await rename(context.account.person, to: fields["name"] ?? "", context)
         case .link:
             let token = SessionCookie.token(in: request, context) ?? ""
             try await services.query { try $0.progress.addLink(toSession: token, clock: WallTime.now()) }
@@ -104,15 +104,9 @@ struct AccountRoutes: Sendable {
         }
     }
 
-    private func rename(_ person: PersonID, to name: String, _ context: SiteContext) async throws -> Response {
+    private func rename(_ person: Person, to name: String, _ context: SiteContext) async throws -> Response {
         do {
-            let current: Person = try context.account.person
-            try await services.query { classes in
-                if let valid = LearnerName.normalized(name), try classes.isOtherRosterName(valid, for: current) {
-                    throw ProgressError.rejected("The roster has somebody else with this name.")
-                }
-                try classes.progress.rename(person: person, to: name)
-            }
+            try await services.query { try $0.changeOwnName(of: person, to: name) }
             return .seeOther(Self.path, notice: Outcome.renamed)
         } catch ProgressError.rejected {
             // The store's message is meant for the staff.

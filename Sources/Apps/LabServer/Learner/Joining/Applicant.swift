@@ -22,7 +22,7 @@ struct Applicant: Sendable {
 
     /// Asks who somebody is on the roster.
     struct Question: Sendable {
-        /// The entries with a similar name that nobody else has.
+        /// Entries with a similar name that is unique on the roster.
         var candidates: [Candidate] = []
         /// Whether several entries share a similar name, so that only an identifier tells them apart.
         var hasNamesakes = false
@@ -64,8 +64,7 @@ struct Applicant: Sendable {
             return try add(names: [base] + numbered, rosterKey: entry.key, to: labClass, in: classes)
         }
         guard choice == .notListed else { return .undecided(Self.question(about: offered, in: roster)) }
-        // Otherwise their name would still match the entry that they have declined.
-        return try add(names: [name], rosterKey: match.entry == nil ? nil : Roster.nobody, to: labClass, in: classes)
+        return try add(names: [name], rosterKey: match.entry == nil ? nil : Roster.declined, to: labClass, in: classes)
     }
 
     /// Only an exact match needs no confirmation.
@@ -74,7 +73,7 @@ struct Applicant: Sendable {
         switch choice {
         case .entry(let position):
             return offered.first { roster.entries.indices.contains(position) && roster.entries[position] == $0 }
-        case .identifier(let text): return offered.first { $0.hasIdentifier(text) }
+        case .identifier(let text): return offered.first { $0.hasIdentifier(text) && roster.hasNamesake(of: $0) }
         case .notListed, nil: return nil
         }
     }
@@ -82,7 +81,7 @@ struct Applicant: Sendable {
     private static func question(about entries: [Roster.Entry], in roster: Roster) -> Question {
         var question = Question()
         for entry in entries.prefix(maxCandidates) {
-            if roster.entries.contains(where: { $0.name == entry.name && $0 != entry }) {
+            if roster.hasNamesake(of: entry) {
                 question.hasNamesakes = true
             } else if let position = roster.entries.firstIndex(of: entry) {
                 question.candidates.append(Candidate(position: position, name: entry.displayName))
@@ -125,6 +124,13 @@ struct Applicant: Sendable {
             .conflict,
             "The name \(name) is already taken. If that is you, open your personal link or ask your instructor for it."
                 + advice)
+    }
+}
+
+extension Roster {
+    fileprivate func hasNamesake(of entry: Entry) -> Bool {
+        let name: String = entry.displayName.lowercased()
+        return entries.contains { $0 != entry && $0.displayName.lowercased() == name }
     }
 }
 

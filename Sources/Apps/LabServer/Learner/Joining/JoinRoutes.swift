@@ -148,7 +148,7 @@ struct JoinRoutes: Sendable {
             var page = page
             page.step = .roster(labClass, question)
             if case .identifier = applicant.choice {
-                page.problem = "That does not match the roster. Check it, or try your e-mail address."
+                page.problem = "That does not match the roster. If you have joined before, open your personal link."
             }
             return await respond(page)
         }

@@ -23,6 +23,15 @@ final class RosterMatcher: Sendable {
         index.withLock { uploader.positions(in: roster, $0) }.map { roster.entries[$0] }
     }
 
+    /// The uploader's entry, if the name fits it at least in part.
+    func entry(of uploader: Uploader, named name: String) -> Roster.Entry? {
+        index.withLock { index in
+            let positions: [Int] = uploader.positions(in: roster, index)
+            let named: [Int] = index.exact(name) + index.folded(name) + index.partial(name)
+            return positions.count == 1 && named.contains(positions[0]) ? roster.entries[positions[0]] : nil
+        }
+    }
+
     private static func matches(of people: [Person], in roster: Roster, _ index: NameIndex) -> [RosterMatch] {
         var matches = people.map { Self.match($0, in: roster, index) }
         let taken = Set(matches.compactMap(\.entry))
@@ -47,6 +56,7 @@ final class RosterMatcher: Sendable {
         if let entry = person.rosterKey.flatMap(roster.entry) { return .chosen(entry) }
         let exact = index.exact(person.name)
         if exact.count == 1 { return .exact(roster.entries[exact[0]]) }
+        if person.rosterKey == Roster.declined { return .missing }
         let named = exact.isEmpty ? index.folded(person.name) : exact
         if named.count == 1 { return .folded(roster.entries[named[0]]) }
         let uploaders = person.uploader?.positions(in: roster, index) ?? []

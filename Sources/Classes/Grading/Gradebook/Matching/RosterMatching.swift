@@ -61,8 +61,6 @@ package struct RosterMatching: Sendable {
     package init(_ roster: Roster, people: [Person]) {
         matches = RosterMatcher(roster).matches(of: people)
         let taken = Set(matches.compactMap(\.entry))
-        absent = roster.entries.filter {
-            !taken.contains($0) && (roster.platform, $0.name) != (.canvas, "Student, Test")
-        }
+        absent = roster.entries.filter { !taken.contains($0) && !$0.isTestStudent }
     }
 }

@@ -34,11 +34,14 @@ package struct Roster: Sendable {
             return readable.map { "\(displayName) (\($0))" } ?? displayName
         }
 
+        /// Canvas adds this student to a course for its Student View.
+        package var isTestStudent: Bool { name == "Student, Test" }
+
         package func hasIdentifier(_ text: String) -> Bool {
             identifiers.map(NameWords.identifier).contains(NameWords.identifier(text))
         }
 
-        /// Whether it is the same name, apart from a number or an identifier that tells namesakes apart.
+        /// Whether `text` is this entry's name, ignoring an added number or identifier.
         package func hasName(_ text: String) -> Bool {
             let words = Set(NameWords.exact(text))
             return words.isSuperset(of: NameWords.exact(name))
@@ -59,6 +62,8 @@ package struct Roster: Sendable {
 
     /// The roster key of somebody who is not on the roster, whatever their name.
     package static let nobody = "-"
+    /// The roster key of somebody who has said that a similar name is not theirs. Only an exact name matches them.
+    package static let declined = "?"
 
     package let platform: Platform
     package let entries: [Entry]
@@ -83,7 +88,7 @@ package struct Roster: Sendable {
         self.init(platform: .moodle, entries: entries, identityColumns: [], grades: GradeColumns())
     }
 
-    /// For matching what a learner types, who must not learn whose ID something is.
+    /// A copy for matching a learner's input, so that an ID cannot be resolved to a name.
     package var withoutIdentifiers: Roster {
         let entries = entries.map {
             Entry(key: $0.key, name: $0.name, identifiers: [], nameParts: $0.nameParts, cells: [])

@@ -71,7 +71,9 @@ struct PersonBoxes {
         let all: [Markup] = [
             .option(byName, value: ""),
             .option("Not on the roster", value: Roster.nobody, isSelected: member.rosterKey == Roster.nobody),
-            options("Not joined", stored.absent), options("Joined", roster.entries.filter { !absent.contains($0) }),
+            options("Not joined", stored.absent),
+            options(
+                "Joined", roster.entries.filter { !absent.contains($0) && (!$0.isTestStudent || $0 == match.entry) }),
         ]
         return form(select("On the roster as", name: "entry", all), .match, "Save")
     }
