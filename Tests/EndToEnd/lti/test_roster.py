@@ -41,6 +41,18 @@ def test_pagination(world, model):
     assert ["Learner 000" in listed, "Learner 001" in listed] == [True, False]
 
 
+def test_roles_in_moodle(world):
+    """A non-editing teacher stays an assistant, and a teacher who switches to the student role an instructor."""
+    lesson = idle_class(world, Moodle())
+    assistant, teacher = lesson.course.enrol("Non-editing teacher"), lesson.instructor.user
+    lesson.course.launch_roles = {assistant: names.INSTRUCTOR, teacher: names.LEARNER}
+    for _ in range(2):
+        visitors = [Visitor(lesson.platform, lesson.link, user) for user in (assistant, teacher)]
+        update(lesson, 2)
+        pages = [f"{lesson.instructor.path}/{page}" for page in ("people", "settings")]
+        assert [[visitor.get(page).status for page in pages] for visitor in visitors] == [[200, 403], [200, 200]]
+
+
 def test_foreign_page(world):
     """A next page on another origin is not fetched, and removes nobody."""
     lesson = idle_class(world, Canvas())

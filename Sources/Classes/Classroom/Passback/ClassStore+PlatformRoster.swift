@@ -75,6 +75,7 @@ extension ClassStore {
                 INSERT INTO roster_entry (class, person, has_left) SELECT class, person, TRUE FROM member WHERE \(member)
                     ON CONFLICT (class, person) DO UPDATE SET has_left = TRUE;
                 UPDATE member SET role = '\(Role.learner.rawValue)' WHERE \(member);
+                UPDATE platform_member SET launch_role = NULL, roster_role = NULL WHERE \(member);
                 DELETE FROM member WHERE \(member) AND \(noAttempts) AND \(noRows.joined(separator: " AND "));
                 DELETE FROM learner WHERE person = :person AND NOT administrator AND \(noAttempts)
                     AND NOT EXISTS (SELECT 1 FROM member WHERE person = :person)

@@ -18,7 +18,8 @@ extension ClassStore {
             }
             return try members.map { member -> Person? in
                 guard member.hasValidSubject, let role = Role(platformRoles: member.roles) else { return nil }
-                return try Self.enrol(member, as: role, from: platform, in: classID, clock: clock, db)
+                return try Self.enrol(member, as: role, by: .roster, from: platform, in: classID, clock: clock, db)
+                    .person
             }
         }
     }
@@ -30,9 +31,12 @@ extension ClassStore {
     }
 
     static func enrol(
-        _ member: PlatformMember, as role: Role, from platform: Int64, in classID: ClassID, clock: Int64, _ db: Database
-    ) throws -> Person {
+        _ member: PlatformMember, as sentRole: Role, by source: PlatformRoles.Source, from platform: Int64,
+        in classID: ClassID, clock: Int64, _ db: Database
+    ) throws -> (person: Person, role: Role) {
         var person: Person = try self.person(for: member, of: platform, clock: clock, db)
+        var roles = try PlatformRoles(of: person.id, in: classID, db)
+        let role: Role = try roles.add(sentRole, from: source, in: classID, db)
         let key: StatementArguments = [classID, person.id]
         let former: Role? = try String.fetchOne(
             db, sql: "SELECT role FROM member WHERE class = ? AND person = ?", arguments: key
@@ -44,11 +48,12 @@ extension ClassStore {
         if former != role { try set(role, of: person.id, in: classID, clock: clock, db) }
         try db.execute(
             sql: """
-                INSERT INTO platform_member (class, person, subject) VALUES (?, ?, ?)
-                ON CONFLICT (class, person) DO UPDATE SET subject = excluded.subject
+                INSERT INTO platform_member (class, person, subject, launch_role, roster_role) VALUES (?, ?, ?, ?, ?)
+                ON CONFLICT (class, person) DO UPDATE SET subject = excluded.subject,
+                    launch_role = excluded.launch_role, roster_role = excluded.roster_role
                 """,
-            arguments: [classID, person.id, member.subject])
-        return person
+            arguments: [classID, person.id, member.subject, roles.launch?.rawValue, roles.roster?.rawValue])
+        return (person, role)
     }
 
     /// A name that was changed here stays until the platform's name changes.

@@ -30,6 +30,8 @@ package struct Launch: Sendable {
         ["title", "label"].compactMap { self[core: "context"][$0].string }.first { !$0.isEmpty }
     }
 
+    package var isFromMoodle: Bool { self[core: "tool_platform"]["product_family_code"].string == "moodle" }
+
     package var member: PlatformMember {
         PlatformMember(subject: claims["sub"].identifier ?? "", fields: claims, roles: self[core: "roles"])
     }

@@ -20,7 +20,8 @@ enum Schema {
         Migration(
             name: "platforms and several servers",
             sql: [platforms, passback, servers, indexes].joined(separator: "\n"),
-            triggers: membershipTriggers, backfill: NameIndex.addEverybody)
+            triggers: membershipTriggers, backfill: NameIndex.addEverybody),
+        Migration(name: "grades", sql: grades),
     ]
 }
 

@@ -110,6 +110,7 @@ final class PlatformCourse: Sendable {
             "sub": .string(subject), "name": .string(subject.capitalized), "nonce": .string(UUID().uuidString),
             "\(core)/claim/message_type": "LtiResourceLinkRequest", "\(core)/claim/deployment_id": "1",
             "\(core)/claim/roles": Self.roles(role),
+            "\(core)/claim/tool_platform": ["product_family_code": .string("\(platform.product)")],
             "\(core)/claim/context": ["id": "course", "title": .string(origin)],
             "\(core)-ags/claim/endpoint": [
                 "scope": .array(platform.state.withLock { $0.scopes }.map { .string($0.rawValue) }),

@@ -63,6 +63,46 @@ struct PlatformRosterTests {
         #expect(course.platform.percent(of: "ada") == 50)
     }
 
+    @Test(
+        "Moodle's launch and roster are combined, and a change of enrolment still takes effect",
+        arguments: [
+            // A non-editing teacher, who later becomes a student.
+            (
+                ["launch Instructor", "roster Learner", "launch Instructor", "roster Learner", "launch Learner"],
+                "iaaal"
+            ),
+            // A teacher uses "Switch role to Student".
+            (["roster Instructor", "launch Learner", "roster Instructor", "launch Instructor"], "iiii"),
+            // A teacher becomes a student, and then a teacher again.
+            (["launch Instructor", "roster Instructor", "roster Learner", "roster Learner"], "iill"),
+            (["roster Learner", "launch Learner", "launch Instructor", "roster Instructor"], "llai"),
+            (["roster Instructor", "roster fails", "launch Learner"], "iil"),
+        ])
+    func moodleRoles(events: [String], initials: String) throws {
+        let moodle = try PlatformCourse(.moodle)
+        try moodle.launch("grace", as: "Instructor")
+        let roles: [Role?] = try events.map { event in
+            let role = String(event.dropFirst("launch ".count))
+            if event.hasPrefix("launch") {
+                try moodle.launch("ada", as: role)
+            } else {
+                moodle.platform.state.withLock { $0.members = role == "fails" ? [] : [member("ada", as: role)] }
+                try moodle.classes.request(.roster, of: moodle.id)
+                try moodle.run()
+            }
+            return try moodle.classes.members(of: moodle.id).first?.role
+        }
+        #expect(String(roles.compactMap { $0?.rawValue.first }) == initials)
+    }
+
+    @Test func onOtherPlatformsTheLatestRoleCounts() throws {
+        try course.launch("ada", as: "Instructor")
+        try update([member("ada")])
+        #expect(try roles == ["Ada": .learner])
+        try course.launch("ada", as: "Instructor")
+        #expect(try roles == ["Ada": .instructor])
+    }
+
     @Test func anEmptyOrIncompleteAnswerRemovesNobody() throws {
         try course.launch("grace", as: "Instructor")
         let members: [JSON] = (1...60).map { member("u\($0)") }

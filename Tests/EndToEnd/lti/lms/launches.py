@@ -134,7 +134,7 @@ class Launches:
             CORE + "version": "1.3.0",
             CORE + "deployment_id": course.deployment,
             CORE + "target_link_uri": self.target(launch),
-            CORE + "roles": course.roles.get(launch.user, []),
+            CORE + "roles": course.launch_roles.get(launch.user) or course.roles.get(launch.user, []),
             CORE + "context": {"id": course.id, "title": course.title},
             CORE + "tool_platform": {"guid": self.site.address, "product_family_code": self.name.lower()},
         }

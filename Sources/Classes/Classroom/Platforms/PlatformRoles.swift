@@ -1,0 +1,41 @@
+import SQLDatabase
+import Storage
+
+/// The roles that a platform's launch and its roster have given a member.
+///
+/// Normally the latest one counts. Moodle's disagree all the time, so they are combined: a non-editing teacher is an
+/// instructor in the launch and a learner in the roster, and "Switch role to Student" only changes the launch.
+struct PlatformRoles {
+    enum Source {
+        case launch(isMoodle: Bool)
+        case roster
+    }
+
+    private(set) var launch: Role?
+    private(set) var roster: Role?
+
+    init(of person: PersonID, in classID: ClassID, _ db: Database) throws {
+        let query = "SELECT launch_role, roster_role FROM platform_member WHERE class = ? AND person = ?"
+        guard let row = try Row.fetchOne(db, sql: query, arguments: [classID, person]) else { return }
+        launch = try row.decode(String?.self, atIndex: 0).flatMap(Role.init)
+        roster = try row.decode(String?.self, atIndex: 1).flatMap(Role.init)
+    }
+
+    /// Records a role, and returns the one that the member has now.
+    mutating func add(_ role: Role, from source: Source, in classID: ClassID, _ db: Database) throws -> Role {
+        switch source {
+        case .launch(let isMoodle):
+            launch = isMoodle ? role : nil
+            // A roster that cannot be updated must not keep a former instructor in their role.
+            let failed = "SELECT 1 FROM platform_list WHERE class = ? AND kind = ? AND problem IS NOT NULL"
+            let key: StatementArguments = [classID, PlatformList.Kind.roster.rawValue]
+            if role == .learner, try Int.fetchOne(db, sql: failed, arguments: key) != nil { roster = nil }
+        case .roster:
+            // The enrolment has changed since the last launch.
+            if roster ?? role != role { launch = nil }
+            roster = role
+        }
+        guard let launch, let roster else { return role }
+        return launch > .learner && roster == .learner ? .assistant : max(launch, roster)
+    }
+}
