@@ -40,11 +40,36 @@ def test_manual_grade(world, kind):
     learner = lesson.learner()
     learner.solve_steps()
     lesson.wait_for_grade(learner, 25)
+    lesson.instructor.wait_until_idle()
     lesson.column.grade_manually(learner.user, 90)
     learner.solve_steps()
     eventually(lambda: lesson.instructor.queue["kept"] == 1, "a kept grade", interval=0.1)
     lesson.instructor.wait_for_text("90 of 100")
     assert lesson.column.grade(learner.user) == 90
+
+
+def test_override_in_moodle(world):
+    """A score that Moodle accepts but hides behind an override is not counted as sent."""
+    lesson = Class(world, Moodle())
+    learner = lesson.learner()
+    lesson.column.grade_manually(learner.user, 20)
+    learner.solve_steps()
+    lesson.instructor.wait_for_text("entered there")
+    lesson.instructor.wait_until_idle()
+    lesson.instructor.press("replace-all")
+    lesson.instructor.wait_for_text("override")
+    assert [lesson.instructor.queue[state] for state in ("sent", "kept")] == [0, 1]
+
+
+def test_multiplier(world):
+    """A grade that Moodle has multiplied is still updated."""
+    lesson = Class(world, Moodle())
+    lesson.column.multiplier = 0.8
+    learner = lesson.learner()
+    for grade in (20, 40):
+        learner.solve_steps()
+        lesson.wait_for_grade(learner, grade)
+    lesson.instructor.wait_for_text("shows it as 40 of 100")
 
 
 def test_later_timestamp(world, kind):

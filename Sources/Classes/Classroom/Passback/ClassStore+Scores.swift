@@ -1,3 +1,4 @@
+import LTI
 import SQLDatabase
 package import Storage
 
@@ -20,9 +21,11 @@ extension ClassStore {
     /// Stores and logs the outcome. If a newer score was queued in the meantime, that one stays waiting.
     package func record(_ outcome: ScoreOutcome, of score: QueuedScore, now: Int64) throws(ProgressError) {
         var (state, problem, delay): (ScoreState, String?, Int64?) = (.waiting, nil, nil)
-        var stamp: Int64 = score.stamp
+        var (stamp, shown): (Int64, String?) = (score.stamp, nil)
         switch outcome {
+        case .accepted(let previous): return try recordAcceptance(of: score, previous: previous, now: now)
         case .sent: state = .sent
+        case .adjusted(let grade, let note): (state, problem, shown) = (.sent, note, Self.text(grade))
         case .kept(let reason): (state, problem) = (.kept, reason)
         case .failed(let reason): problem = reason
         case .refused(let reason), .keepsFailing(let reason): (state, problem) = (.refused, reason)
@@ -40,12 +43,14 @@ extension ClassStore {
             "item": score.lineItem, "subject": score.subject, "stamp": score.stamp, "next": stamp,
             "state": state.rawValue, "problem": problem, "due": delay.map { now + $0 }, "failures": failures,
             "offered": QueuedScore.entry(score.points, of: score.maxPoints), "lab": score.lab, "now": now,
-            "points": score.points, "max": score.maxPoints,
+            "points": score.points, "max": score.maxPoints, "shown": shown,
         ]
-        let isRepeated: Bool = state == .sent ? score.isConfirmed : state == score.state && problem == score.problem
+        let isRepeated: Bool =
+            state == .sent
+            ? score.isConfirmed && !score.needsReadBack : state == score.state && problem == score.problem
         let row = "line_item = :item AND subject = :subject"
         let confirm = """
-            UPDATE score SET was_sent = TRUE WHERE \(row) AND NOT was_sent;
+            UPDATE score SET was_sent = TRUE, shown = :shown WHERE \(row);
             UPDATE score SET offered = :offered, replaces = FALSE WHERE \(row) AND stamp = :stamp
             """
         let update = """
@@ -58,10 +63,34 @@ extension ClassStore {
             """
         try progress.write(.concurrent) { db in
             if state == .sent { try db.execute(sql: confirm, arguments: values) }
+            if state == .sent || state == .kept {
+                try db.execute(sql: "UPDATE score SET previous = NULL WHERE \(row)", arguments: values)
+            }
             try db.execute(sql: update, arguments: values)
             if !isRepeated { try db.execute(sql: log, arguments: values) }
         }
     }
+
+    /// The score stays waiting, behind the new ones.
+    private func recordAcceptance(of score: QueuedScore, previous: Score?, now: Int64) throws(ProgressError) {
+        let row = "line_item = :item AND subject = :subject"
+        try progress.write(.concurrent) { db in
+            try db.execute(
+                sql: """
+                    UPDATE score SET was_sent = TRUE, previous = :previous WHERE \(row);
+                    UPDATE score SET offered = :offered, replaces = FALSE, state = 'waiting', problem = NULL, failures = 0,
+                        due = :now
+                    WHERE \(row) AND stamp = :stamp
+                    """,
+                arguments: [
+                    "item": score.lineItem, "subject": score.subject, "stamp": score.stamp, "now": now,
+                    "previous": previous.map(Self.text) ?? "",
+                    "offered": QueuedScore.entry(score.points, of: score.maxPoints),
+                ])
+        }
+    }
+
+    private static func text(_ grade: Score) -> String { "\(grade.given)/\(grade.maximum)" }
 
     package func trimScoreLog(of classID: ClassID) throws(ProgressError) {
         try progress.write(.concurrent) { db in

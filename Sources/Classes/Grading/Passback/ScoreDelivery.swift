@@ -7,15 +7,22 @@ import Synchronization
 /// Canvas's `prioritize_non_tool_grade` cannot do that alone, because it also protects our own earlier score. So the
 /// platform's grade is read first. That also finds a score that arrived although its request timed out, and one that
 /// is newer than a restored backup.
+///
+/// An accepted score stays in the queue until a later batch has read it back, because Moodle may adjust it or hide it
+/// behind an override.
 final class ScoreDelivery: Sendable {
     private enum Existing {
         case unreadable
         case nothing
         case grade(Score)
+
+        var score: Score? { if case .grade(let score) = self { score } else { nil } }
     }
 
     /// After this many retries, a server error counts as a refusal, which is retried less often.
     private static let maxQuickRetries = 2
+    /// For a platform that takes a while to show a score.
+    private static let maxReadBackRetries = 6
 
     private let client: ServiceClient
     /// By line item, from a platform that answers with the grades of all learners.
@@ -33,6 +40,7 @@ final class ScoreDelivery: Sendable {
         let outcome: ScoreOutcome? = Self.outcome(of: queued, given: existing)
         if let outcome, outcome != .sent || queued.offered.count == 1 { return outcome }
         if case .unreadable = existing, queued.isConfirmed { return .sent }
+        if queued.needsReadBack, queued.isConfirmed { return Self.notShown(queued, but: existing.score) }
         let isFirst: Bool =
             switch existing {
             case .nothing: !queued.wasSent
@@ -45,7 +53,8 @@ final class ScoreDelivery: Sendable {
             keepsExistingGrade: isFirst && !queued.replaces)
         do {
             try client.send(message, to: queued.lineItemURL)
-            return .sent
+            if case .unreadable = existing { return .sent }
+            return .accepted(previous: existing.score)
         } catch let error as ServiceError where error.isOutdatedScore {
             let existing: Existing = try existingGrade(for: queued, mayBeCached: false)
             if case .unreadable = existing, !queued.replaces {
@@ -73,9 +82,24 @@ final class ScoreDelivery: Sendable {
         // A difference of one point is never rounding, even in a column with a small maximum.
         let scaled: Double = grade.given / grade.maximum * Double(queued.maxPoints)
         if grade.matches(queued.score), abs(scaled - Double(queued.points)) < 0.5 { return .sent }
+        // Elsewhere the change may be a manual grade, which the next score would replace. Moodle protects those.
+        let isAdjusted: Bool = queued.isForMoodle && queued.needsReadBack && grade != queued.previous
+        if isAdjusted || queued.shown.map(grade.matches) == true {
+            return queued.isConfirmed ? .adjusted(grade, note: "The platform shows it as \(text(grade)).") : nil
+        }
+        if queued.needsReadBack, queued.isConfirmed, grade == queued.previous { return notShown(queued, but: grade) }
         if queued.replaces || queued.offered.contains(where: grade.matches) { return nil }
-        let points = "\(Points.text(grade.given)) of \(Points.text(grade.maximum))"
-        return .kept("The platform has \(points), which was entered there or is newer.")
+        return .kept("The platform has \(text(grade)), which was entered there or is newer.")
+    }
+
+    private static func notShown(_ queued: QueuedScore, but grade: Score?) -> ScoreOutcome {
+        let problem = "The platform accepted the score, but still shows \(grade.map(text) ?? "no grade")."
+        if queued.isForMoodle { return .kept("\(problem) If that is an override, clear it there, then send again.") }
+        return queued.failures < maxReadBackRetries ? .failed(problem) : .kept(problem)
+    }
+
+    private static func text(_ grade: Score) -> String {
+        "\(Points.text(grade.given)) of \(Points.text(grade.maximum))"
     }
 
     private func existingGrade(for queued: QueuedScore, mayBeCached: Bool) throws -> Existing {

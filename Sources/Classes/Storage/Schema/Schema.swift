@@ -21,7 +21,7 @@ enum Schema {
             name: "platforms and several servers",
             sql: [platforms, passback, servers, indexes].joined(separator: "\n"),
             triggers: membershipTriggers, backfill: NameIndex.addEverybody),
-        Migration(name: "grades", sql: grades),
+        Migration(name: "platform roles and reported grades", sql: platformReplies),
     ]
 }
 

@@ -172,6 +172,86 @@ struct DeliveryTests {
         #expect(course.platform.percent(of: "ada") == 50)
     }
 
+    @Test(arguments: [(20, "shows 20 of 100."), (nil, "shows no grade.")] as [(Double?, String)])
+    func aScoreThatAnOverrideHidesIsNotReportedAsSent(override: Double?, text: String) throws {
+        let course = try PlatformCourse(.moodle)
+        let ada: Person = try course.launch("ada")
+        course.platform.enter(0, for: "ada")
+        course.platform.state.withLock { $0.overrides["ada"] = .some(override) }
+        try course.solve(as: ada)
+        try course.run()
+        try course.classes.replaceKeptGrades(in: course.id, only: nil, now: course.platform.now)
+        try course.run()
+        #expect(try course.report.count(.sent) == 0 && course.report.unsent.first?.problem?.contains(text) == true)
+        course.platform.state.withLock { $0.overrides = [:] }
+        try course.classes.sendAgain(in: course.id, now: course.platform.now)
+        try course.run()
+        #expect(try course.report.count(.sent) == 1 && course.platform.percent(of: "ada") == 25)
+    }
+
+    @Test func aMultiplierIsNotTakenForAManualGrade() throws {
+        let course = try PlatformCourse(.moodle)
+        let ada: Person = try course.launch("ada")
+        course.platform.state.withLock { $0.multiplier = 0.8 }
+        for _ in 1...3 {
+            try course.solve(as: ada)
+            try course.run()
+            try course.classes.sendAgain(in: course.id, now: course.platform.now)
+            try course.run()
+        }
+        #expect(try course.log == [.sent, .sent, .sent] && course.platform.percent(of: "ada") == 75)
+        let entry = try course.classes.scoreLog(of: course.id, before: nil, limit: 1).first
+        #expect(entry?.problem == "The platform shows it as 60 of 100.")
+        course.platform.enter(10, for: "ada")
+        try course.solve(as: ada)
+        try course.run()
+        #expect(try course.report.count(.kept) == 1 && course.platform.percent(of: "ada") == 10)
+    }
+
+    @Test func aGradeEnteredBeforeTheReadBackIsKept() throws {
+        let course = try PlatformCourse()
+        let ada: Person = try course.launch("ada")
+        course.platform.setFault { [platform = course.platform] request, handle in
+            defer { if request.isScore { platform.enter(90, for: "ada") } }
+            return handle()
+        }
+        for _ in 1...2 {
+            try course.solve(as: ada)
+            try course.run()
+        }
+        #expect(try course.report.count(.kept) == 1 && course.platform.scores.count == 1)
+    }
+
+    @Test(arguments: [Platform.Product.canvas, .moodle])
+    func throttlingOnlyDelaysTheReadBack(on product: Platform.Product) throws {
+        let course = try PlatformCourse(product)
+        course.platform.state.withLock { $0.multiplier = product == .moodle ? 0.8 : 1 }
+        let people: [Person] = try (1...8).map { try course.launch("u\($0)") }
+        course.platform.setFault { [platform = course.platform] in
+            platform.requests.count > 10 ? Platform.reply(429) : $1()
+        }
+        for _ in 1...2 {
+            for person in people { try course.solve(as: person) }
+            for _ in 1...12 {
+                course.platform.state.withLock { $0.requests = [] }
+                try course.run(after: 60)
+            }
+            #expect(try course.report.count(.sent) == 8)
+        }
+    }
+
+    @Test func aWholeColumnIsNotReadBackForEachLearner() throws {
+        let course = try PlatformCourse(.openEdX)
+        let people: [Person] = try (1...20).map { try course.launch("u\($0)") }
+        for _ in 1...2 {
+            course.platform.state.withLock { $0.requests = [] }
+            for person in people { try course.solve(as: person) }
+            try course.run()
+        }
+        #expect(try course.report.count(.sent) == 20)
+        #expect(course.platform.requests.count { $0.url.contains("/results") } <= 8)
+    }
+
     @Test(arguments: Platform.Product.allCases)
     func aPlatformWithALaterTimestampStillGetsTheScore(on product: Platform.Product) throws {
         let course = try PlatformCourse(product)

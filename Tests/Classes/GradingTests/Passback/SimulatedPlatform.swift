@@ -36,6 +36,9 @@ final class SimulatedPlatform: Sendable {
         /// By the line item's number and the subject, such as `0 ada`.
         var grades: [String: Grade] = [:]
         var attemptLimit = Int.max
+        /// Moodle accepts scores for these subjects, and keeps reporting the override, which may be empty.
+        var overrides: [String: Double?] = [:]
+        var multiplier: Double = 1
         var tokens: [String: (scope: String, expires: Int64)] = [:]
         var requests: [Request] = []
     }
@@ -101,9 +104,8 @@ final class SimulatedPlatform: Sendable {
             let results: [JSON] = state.grades.compactMap { key, grade in
                 let (item, subject) = (key.prefix { $0 != " " }, String(key.drop { $0 != " " }.dropFirst()))
                 guard item == path[1], product == .openEdX || subject == parameter("user_id") else { return nil }
-                return [
-                    "userId": .string(subject), "resultScore": .number(grade.result), "resultMaximum": .number(100),
-                ]
+                guard let shown = state.overrides[subject] ?? grade.result * state.multiplier else { return nil }
+                return ["userId": .string(subject), "resultScore": .number(shown), "resultMaximum": .number(100)]
             }
             return Self.reply(200, .array(results))
         case (3, "scores", .scores): return take(request, item: Int(path[1]) ?? 0, &state)

@@ -41,6 +41,7 @@ class LineItem:
     link_id: str | None = None
     is_published: bool = True
     is_locked: bool = False
+    multiplier: float = 1
     allowed_attempts: int | None = None
     id: int = field(default_factory=lambda: next(NUMBERS))
     results: dict[str, Result] = field(default_factory=dict)

@@ -37,5 +37,5 @@ class Moodle(Model):
         if item.is_locked:
             raise self.error(500, "Internal Server Error")
         if not result.is_manual:
-            result.score = value
+            result.score = value and value * item.multiplier
         return Response()

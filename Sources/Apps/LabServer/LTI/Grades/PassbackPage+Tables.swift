@@ -62,7 +62,7 @@ extension PassbackPage {
         let rows: [Markup] = page.map { entry in
             let result: Markup =
                 switch entry.state {
-                case .sent: "<b class=\"done\">Sent</b>"
+                case .sent: "<b class=\"done\">Sent\(if: entry.problem != nil, ".")</b>"
                 case .refused: "<b class=\"error\">Refused.</b>"
                 case .kept: "<b>Not sent.</b>"
                 case .waiting, .suspended: "<b>Delayed.</b>"
