@@ -45,6 +45,22 @@ struct PassbackPageTests {
         #expect(try await !graded.get("gradebook").body.contains("/platform"))
     }
 
+    @Test("The download warns before a column that receives scores is imported")
+    func importingASentColumn() async throws {
+        let graded = try await GradedClass()
+        try await graded.site.type("1 + 1", at: "/labs/sample/shop", headers: graded.room.second.headers)
+        let export = "First name,Last name,Email address,sample/shop (Real)\nLearner,08,l8@example.org,-"
+        try await graded.upload([("export.csv", Array(export.utf8))], to: "grades/roster")
+        try connect(graded)
+        #expect(try await !graded.get("grades").body.contains("already sends"))
+        try graded.classes.progress.write { db in
+            try db.execute(sql: "UPDATE line_item SET label = 'sample/shop'")
+            try db.execute(sql: "UPDATE platform_service SET scopes = ?", arguments: [ServiceScope.scores.rawValue])
+        }
+        #expect(try await graded.get("grades").body.contains("already sends"))
+        #expect(try await !graded.get("grades?form=plain").body.contains("already sends"))
+    }
+
     @Test("It shows the platform's words as text, pages the log, and replaces a grade")
     func withPlatform() async throws {
         let graded = try await GradedClass()

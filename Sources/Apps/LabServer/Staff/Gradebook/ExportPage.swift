@@ -22,12 +22,20 @@ struct ExportPage {
             """
             \(address.backLink())
             <div class="page-head"><h1>Download grades</h1>\(forms)\(if: hasWork, "<p class=\"buttons\">\(button)</p>")</div>
-            \(GradeWarnings(grades: export.grades, labClass: membership.labClass).markup)
+            \(GradeWarnings(grades: export.grades, labClass: membership.labClass).markup)\(passbackWarning)
             <div class="columns">
               <div class="stack">\(hasWork ? "\(export.platform.map(corrections))\(export.table.map(file))" : empty)</div>
               \(rosterCard)
             </div>
             """)
+    }
+
+    private var passbackWarning: Markup? {
+        guard !export.passbackColumns.isEmpty else { return nil }
+        return """
+            <p class="notice bad">ShardLab already sends scores to these columns: \(export.passbackColumns.joined(separator: ", ")).
+              Do not import them. Moodle stores imported cells as overrides, even empty ones, and then ignores later scores.</p>
+            """
     }
 
     private var forms: Markup? {
