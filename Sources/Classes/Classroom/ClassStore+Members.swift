@@ -121,6 +121,10 @@ extension ClassStore {
                 ON CONFLICT (class, person) DO UPDATE SET role = excluded.role
                 """,
             arguments: [classID, person, min(role, .instructor).rawValue, clock])
+        // Otherwise a platform's next roster update would restore the role of their last launch.
+        try db.execute(
+            sql: "UPDATE platform_member SET launch_role = NULL WHERE class = ? AND person = ?",
+            arguments: [classID, person])
         try ProgressStore.recordGradeChange(of: person, in: classID, db)
     }
 }

@@ -42,7 +42,7 @@ def test_pagination(world, model):
 
 
 def test_roles_in_moodle(world):
-    """A non-editing teacher stays an assistant, and a teacher who switches to the student role an instructor."""
+    """A non-editing teacher stays an assistant, and a teacher who switches to Student stays an instructor."""
     lesson = idle_class(world, Moodle())
     assistant, teacher = lesson.course.enrol("Non-editing teacher"), lesson.instructor.user
     lesson.course.launch_roles = {assistant: names.INSTRUCTOR, teacher: names.LEARNER}

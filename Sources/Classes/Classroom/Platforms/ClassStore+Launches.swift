@@ -17,7 +17,7 @@ extension ClassStore {
     /// - Parameter expires: When the login that the nonce belongs to expires.
     /// - Throws: `LTIError` if the nonce has been used, or the person has no role in the course.
     package func accept(_ launch: Launch, from platform: Int64, expires: Int64, clock: Int64) throws -> AcceptedLaunch {
-        guard let sentRole = Role(platformRoles: launch.member.roles) else {
+        guard let platformRole = Role(platformRoles: launch.member.roles) else {
             throw LTIError("The user has no role as a learner, assistant or instructor in this course.")
         }
         let accepted: AcceptedLaunch? = try progress.write { db in
@@ -26,7 +26,7 @@ extension ClassStore {
             }
             let labClass: LabClass = try Self.labClass(for: launch, from: platform, clock: clock, db)
             let (person, role): (Person, Role) = try Self.enrol(
-                launch.member, as: sentRole, by: .launch(isMoodle: launch.isFromMoodle), from: platform,
+                launch.member, as: platformRole, by: .launch(isMoodle: launch.isFromMoodle), from: platform,
                 in: labClass.id, clock: clock, db)
             try Self.recordLaunch(by: person.id, in: labClass.id, clock: clock, db)
             return AcceptedLaunch(person: person, labClass: labClass, role: role)

@@ -31,12 +31,12 @@ extension ClassStore {
     }
 
     static func enrol(
-        _ member: PlatformMember, as sentRole: Role, by source: PlatformRoles.Source, from platform: Int64,
+        _ member: PlatformMember, as platformRole: Role, by source: PlatformRoles.Source, from platform: Int64,
         in classID: ClassID, clock: Int64, _ db: Database
     ) throws -> (person: Person, role: Role) {
         var person: Person = try self.person(for: member, of: platform, clock: clock, db)
         var roles = try PlatformRoles(of: person.id, in: classID, db)
-        let role: Role = try roles.add(sentRole, from: source, in: classID, db)
+        let role: Role = try roles.update(platformRole, from: source, in: classID, clock: clock, db)
         let key: StatementArguments = [classID, person.id]
         let former: Role? = try String.fetchOne(
             db, sql: "SELECT role FROM member WHERE class = ? AND person = ?", arguments: key

@@ -3,7 +3,7 @@ import Storage
 
 /// The roles that a platform's launch and its roster have given a member.
 ///
-/// Normally the latest one counts. Moodle's disagree all the time, so they are combined: a non-editing teacher is an
+/// Normally the latest role applies. In Moodle the two can differ, so they are combined: a non-editing teacher is an
 /// instructor in the launch and a learner in the roster, and "Switch role to Student" only changes the launch.
 struct PlatformRoles {
     enum Source {
@@ -22,14 +22,14 @@ struct PlatformRoles {
     }
 
     /// Records a role, and returns the one that the member has now.
-    mutating func add(_ role: Role, from source: Source, in classID: ClassID, _ db: Database) throws -> Role {
+    mutating func update(_ role: Role, from source: Source, in classID: ClassID, clock: Int64, _ db: Database) throws
+        -> Role
+    {
         switch source {
         case .launch(let isMoodle):
             launch = isMoodle ? role : nil
-            // A roster that cannot be updated must not keep a former instructor in their role.
-            let failed = "SELECT 1 FROM platform_list WHERE class = ? AND kind = ? AND problem IS NOT NULL"
-            let key: StatementArguments = [classID, PlatformList.Kind.roster.rawValue]
-            if role == .learner, try Int.fetchOne(db, sql: failed, arguments: key) != nil { roster = nil }
+            // An outdated roster must not keep a former instructor in their role.
+            if roster ?? role > role, try !Self.isRosterCurrent(of: classID, clock: clock, db) { roster = nil }
         case .roster:
             // The enrolment has changed since the last launch.
             if roster ?? role != role { launch = nil }
@@ -37,5 +37,12 @@ struct PlatformRoles {
         }
         guard let launch, let roster else { return role }
         return launch > .learner && roster == .learner ? .assistant : max(launch, roster)
+    }
+
+    private static func isRosterCurrent(of classID: ClassID, clock: Int64, _ db: Database) throws -> Bool {
+        let kind = PlatformList.Kind.roster
+        let query = "SELECT 1 FROM platform_list WHERE class = ? AND kind = ? AND problem IS NULL AND fetched > ?"
+        return try Int.fetchOne(db, sql: query, arguments: [classID, kind.rawValue, clock - 2 * kind.intervalSeconds])
+            != nil
     }
 }

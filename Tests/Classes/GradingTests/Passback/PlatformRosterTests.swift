@@ -77,6 +77,7 @@ struct PlatformRosterTests {
             (["launch Instructor", "roster Instructor", "roster Learner", "roster Learner"], "iill"),
             (["roster Learner", "launch Learner", "launch Instructor", "roster Instructor"], "llai"),
             (["roster Instructor", "roster fails", "launch Learner"], "iil"),
+            (["roster Learner", "launch Instructor", "demote", "roster Learner"], "lall"),
         ])
     func moodleRoles(events: [String], initials: String) throws {
         let moodle = try PlatformCourse(.moodle)
@@ -85,6 +86,9 @@ struct PlatformRosterTests {
             let role = String(event.dropFirst("launch ".count))
             if event.hasPrefix("launch") {
                 try moodle.launch("ada", as: role)
+            } else if event == "demote" {
+                try moodle.classes.set(
+                    .learner, of: moodle.classes.members(of: moodle.id)[0].person.id, in: moodle.id, clock: 0)
             } else {
                 moodle.platform.state.withLock { $0.members = role == "fails" ? [] : [member("ada", as: role)] }
                 try moodle.classes.request(.roster, of: moodle.id)

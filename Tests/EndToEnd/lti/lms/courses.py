@@ -72,7 +72,7 @@ class Course:
     deployment: str
     id: str = field(default_factory=opaque_id)
     roles: dict[User, list[str]] = field(default_factory=dict)
-    # Where they differ from `roles`, which the roster lists.
+    # Overrides `roles` in launches. The roster always lists `roles`.
     launch_roles: dict[User, list[str]] = field(default_factory=dict)
     links: list[Link] = field(default_factory=list)
     line_items: list[LineItem] = field(default_factory=list)
