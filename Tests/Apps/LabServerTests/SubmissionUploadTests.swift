@@ -57,15 +57,17 @@ import Testing
         #expect(try graded.classes.uploads(in: graded.id).map(\.person) == [hasRoster ? people[1] : nil, nil])
     }
 
-    @Test func theUploaderWinsOverAGuestWithPartOfTheirName() async throws {
+    @Test(arguments: [true, false])
+    func partOfTheUploadersNameCountsUnlessItIsAClassmates(isClassmate: Bool) async throws {
         let graded = try await GradedClass()
-        let roster = "Student,ID,Section\n\"Santos, Maria Elena\",105,A"
+        let roster =
+            "Student,ID,Section\n\"Santos, Maria Elena\",105,A" + (isClassmate ? "\n\"Santos, Maria\",104,A" : "")
         try await graded.upload([("export.csv", Array(roster.utf8))], to: "grades/roster")
         let people = try ["Maria Elena Santos", "Maria Santos"].map {
             try graded.site.newMember($0, of: graded.room.labClass).id
         }
         try await graded.upload([("santosmariaelena_105_1_work.submission", graded.submission(by: "Maria Santos"))])
-        #expect(try graded.classes.uploads(in: graded.id).map(\.person) == [people[0]])
+        #expect(try graded.classes.uploads(in: graded.id).map(\.person) == [people[isClassmate ? 1 : 0]])
     }
 
     @Test func anAddedLearnerGetsAllTheirFilesAndTakesThemAlongWhenDeleted() async throws {

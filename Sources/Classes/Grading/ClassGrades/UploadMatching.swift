@@ -42,8 +42,8 @@ struct UploadMatching: Sendable {
         (self.aliases, self.enrolled) = (aliases, enrolled)
     }
 
-    /// Nil unless exactly one learner fits. If the name in the file fits the uploader in the file's name, it is
-    /// theirs. Otherwise the name in the file wins.
+    /// Nil unless exactly one learner matches. The uploader is used if the name in the file matches their roster entry;
+    /// otherwise that name is used.
     func person(of work: Verification, fileName: String) -> PersonID? {
         if work.wasStarted(in: labClass), let person = recorded[work.recordedLearner] { return person }
         let name = work.learner.flatMap { LearnerName.isReserved($0) ? nil : LearnerName.normalized($0) } ?? ""
@@ -53,10 +53,13 @@ struct UploadMatching: Sendable {
         let submitter = RosterMatching.Person(name: name, uploader: uploader)
         let onRoster: RosterMatch? = roster?.match(submitter)
         if case .ambiguous = onRoster { return nil }
-        let member = members.match(submitter)
-        if case .exact(let entry) = member {
-            return numberedNames.contains(LearnerName.key(name)) ? nil : PersonID(entry.key)
+        if numberedNames.contains(LearnerName.key(name)) {
+            // The name says nothing, but the uploader may.
+            guard case .uploader(let entry) = onRoster else { return nil }
+            return unique(enrolled[entry.key])
         }
+        let member = members.match(submitter)
+        if case .exact(let entry) = member { return PersonID(entry.key) }
         if let person = unique(aliases[LearnerName.key(name)]) { return person }
         // The roster may have somebody with this name who has not joined.
         if let entry = onRoster?.entry { return unique(enrolled[entry.key]) }

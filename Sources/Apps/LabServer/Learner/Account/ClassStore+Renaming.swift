@@ -4,7 +4,7 @@ import Storage
 
 extension ClassStore {
     /// Renames somebody at their own request. A learner keeps their roster entries, and cannot take the name of another
-    /// entry, even if that person has not joined. One without an entry may correct their name to get one.
+    /// entry, even if that person has not joined. A learner without an entry can correct their name to match one.
     func changeOwnName(of person: Person, to name: String) throws {
         var matchedByName: [ClassID: Roster.Entry] = [:]
         for classID in try memberships(of: person).filter({ $0.role == .learner }).map(\.labClass.id) {
@@ -18,8 +18,8 @@ extension ClassStore {
             }
             if own.entry?.key != key { matchedByName[classID] = own.entry }
         }
-        try progress.rename(person: person.id, to: name)
         for (classID, entry) in matchedByName { try setRosterKey(entry.key, of: person.id, in: classID) }
+        try progress.rename(person: person.id, to: name)
     }
 }
 

@@ -23,11 +23,11 @@ final class RosterMatcher: Sendable {
         index.withLock { uploader.positions(in: roster, $0) }.map { roster.entries[$0] }
     }
 
-    /// The uploader's entry, if the name fits it at least in part.
+    /// The uploader's entry, if `name` matches it, and no other entry more closely.
     func entry(of uploader: Uploader, named name: String) -> Roster.Entry? {
         index.withLock { index in
             let positions: [Int] = uploader.positions(in: roster, index)
-            let named: [Int] = index.exact(name) + index.folded(name) + index.partial(name)
+            let named: [Int] = [index.exact(name), index.folded(name), index.partial(name)].first { !$0.isEmpty } ?? []
             return positions.count == 1 && named.contains(positions[0]) ? roster.entries[positions[0]] : nil
         }
     }

@@ -70,6 +70,8 @@ struct PersonBoxes {
             member.rosterKey == nil ? match.entry.map { "\($0.label), by name" } ?? "No match" : "Match by name"
         let all: [Markup] = [
             .option(byName, value: ""),
+            member.rosterKey == Roster.declined
+                ? .option("Declined a similar name", value: Roster.declined, isSelected: true) : "",
             .option("Not on the roster", value: Roster.nobody, isSelected: member.rosterKey == Roster.nobody),
             options("Not joined", stored.absent),
             options(

@@ -62,7 +62,7 @@ struct PersonForm {
 
     private func match() throws -> Response {
         let key: String = request.fields["entry"] ?? ""
-        if !key.isEmpty && key != Roster.nobody { _ = try request.rosterEntry() }
+        if !["", Roster.nobody, Roster.declined].contains(key) { _ = try request.rosterEntry() }
         try classes.setRosterKey(key.isEmpty ? nil : key, of: person.id, in: classID)
         return .seeOther(path, notice: Change.matched)
     }
