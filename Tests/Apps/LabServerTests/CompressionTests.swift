@@ -25,14 +25,15 @@ struct CompressionTests {
     func roundTrip() async throws {
         let site = try Site()
         try await site.type("for (let i = 0; i < 900; i++) { print('x'.repeat(90), i) }", at: Self.shop)
-        _ = try await site.thumbnail("shop")
         let output = Self.shop + "/output?n=1"
         #expect(try await site.get(output).bytes.count > 64 << 10)
-        for path in ["/", Self.shop, output, PageFiles.address("site.css"), Self.shop + "/thumbnail.svg"] {
+        for path in ["/", Self.shop, output, PageFiles.address("site.css")] {
             let plain = try await site.get(path)
             #expect(plain.headers[.contentEncoding] == nil)
             #expect(try gunzip(await site.get(path, headers: Self.gzip), on: site) == plain.body, "\(path)")
         }
+        let picture = try await site.thumbnail("shop")
+        #expect(try gunzip(await site.thumbnail("shop", headers: Self.gzip), on: site) == picture.body)
     }
 
     @Test(

@@ -51,12 +51,12 @@ extension Site {
     }
 
     /// Follows the redirects with which a thumbnail waits, and starts again if they end with the placeholder.
-    func thumbnail(_ name: String) async throws -> Answer {
+    func thumbnail(_ name: String, headers: [String: String] = [:]) async throws -> Answer {
         let path = "/labs/sample/\(name)/thumbnail.svg"
-        var answer = try await get(path)
+        var answer = try await get(path, headers: headers)
         try await eventually("the thumbnail") {
             if answer.headers[.cacheControl]?.contains("max-age") == true { return true }
-            answer = try await get(answer.headers[.location] ?? path)
+            answer = try await get(answer.headers[.location] ?? path, headers: headers)
             return false
         }
         return answer
