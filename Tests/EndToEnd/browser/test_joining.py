@@ -1,0 +1,42 @@
+"""Joining a class that has a roster, and opening somebody else's link."""
+
+import re
+
+from support.accessibility import findings
+
+from .test_sharing import own_link
+
+ROSTER = b'Student,ID,SIS Login ID,Section\n"Learner, 07",101,login101,A\n"Learner, 07",102,login102,A\n'
+
+
+def test_namesakes(browser, shared_site, screenshot):
+    """A learner who has a namesake on the roster types an identifier, and is shown none."""
+    instructor, learner = browser.person(shared_site.address), browser.person(shared_site.address, height=700)
+    instructor.open(shared_site.instructor_link)
+    code = re.search(r"\b[A-Z0-9]{3}-[A-Z0-9]{3}\b", instructor.text)[0]
+    file = {"name": "export.csv", "mimeType": "text/csv", "buffer": ROSTER}
+    assert instructor.context.request.post("/classes/1/roster", multipart={"roster": file}).ok
+    learner.open(f"/join/{code}")
+    learner.field("Name").fill("Learner 07")
+    learner.press("Join")
+    assert "login10" not in learner.page.content() and findings(learner) == []
+    for identifier in ("login103", "login102"):
+        screenshot(learner, f"join-{identifier}")
+        learner.field("Your student ID, login or e-mail address").fill(identifier)
+        learner.press("Join")
+    instructor.open("/classes/1/people")
+    assert "login102" in instructor.page.get_by_role("table").inner_text()
+
+
+def test_foreign_link(browser, shared_site, screenshot):
+    """Somebody else's link asks before it replaces the session."""
+    sender, learner = (browser.person(shared_site.address, name, height=500) for name in ("Learner 07", "Learner 08"))
+    link = own_link(sender)
+    for role, choice, name in (("link", "Stay signed in", "Learner 08"), ("button", "Switch to", "Learner 07")):
+        learner.open(link)
+        assert findings(learner) == []
+        screenshot(learner, "switch-accounts")
+        learner.page.get_by_role(role, name=choice).click()
+        learner.wait()
+        learner.open("/account")
+        assert learner.field("Name").input_value() == name
