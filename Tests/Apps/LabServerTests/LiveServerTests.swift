@@ -28,4 +28,23 @@ struct LiveServerTests {
         try? await running.value
         #expect(try await Background { try idle.read() }.value() == "")
     }
+
+    @Test("It closes a connection that it accepted while stopping")
+    func acceptsWhileStopping() async throws {
+        let site = try Site()
+        let server = SiteServer(router: site.site.router(), address: "127.0.0.1")
+        let (connections, accepted) = AsyncStream.makeStream(of: LoopbackConnection.self)
+        let running = Task {
+            defer { accepted.finish() }
+            // The server accepts connections during this callback, but handles them only afterwards.
+            try await server.serve(port: 0, orAnyFree: false) { port in
+                if let connection = try? LoopbackConnection(port: port) { accepted.yield(connection) }
+                _ = try? LoopbackConnection(port: port, timeoutMs: 200).read()
+                withUnsafeCurrentTask { $0?.cancel() }
+            }
+        }
+        let connection = try #require(await connections.first { _ in true })
+        try? await running.value
+        #expect(try await Background { try connection.read() }.value() == "")
+    }
 }

@@ -1,6 +1,7 @@
 import Dispatch
 import Foundation
 package import Hummingbird
+import HummingbirdCore
 import Logging
 import NIOCore
 import NIOPosix
@@ -104,8 +105,12 @@ package struct SiteServer: Sendable {
         logger.logLevel = max(logger.logLevel, .warning)
         let connections = Self.raiseFileLimit() - Self.reservedFiles
         let running = Mutex<ServiceGroup?>(nil)
+        let server = HTTPServerBuilder { responder in
+            SiteChannel(
+                http: HTTP1Channel(responder: responder, configuration: .init(idleTimeout: .seconds(Self.idleSeconds))))
+        }
         let application = Application(
-            responder: responder, server: .http1(configuration: .init(idleTimeout: .seconds(Self.idleSeconds))),
+            responder: responder, server: server,
             configuration: .init(
                 address: .hostname(address, port: port),
                 availableConnectionsDelegate: .maximum(max(connections, 16), logger: logger)),

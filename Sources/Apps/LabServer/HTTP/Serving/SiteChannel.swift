@@ -1,0 +1,32 @@
+import HummingbirdCore
+import Logging
+import NIOCore
+
+/// HTTP/1 that also closes a connection which was accepted while the server stopped.
+///
+/// SwiftNIO drops such a connection without handing it to `handle`, and traps if it is released while still open.
+struct SiteChannel: ServerChildChannel {
+    final class Connection: ServerChildChannelValue {
+        let stream: HTTP1Channel.Value
+
+        var channel: any Channel { stream.channel }
+
+        init(_ stream: HTTP1Channel.Value) { self.stream = stream }
+
+        /// Closing it a second time has no effect.
+        deinit {
+            Task { [stream] in try? await stream.executeThenClose { _, _ in } }
+        }
+    }
+
+    let http: HTTP1Channel
+
+    func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<Connection> {
+        http.setup(channel: channel, logger: logger).map { Connection($0) }
+    }
+
+    func handle(value connection: Connection, logger: Logger) async {
+        await http.handle(value: connection.stream, logger: logger)
+        withExtendedLifetime(connection) {}
+    }
+}
