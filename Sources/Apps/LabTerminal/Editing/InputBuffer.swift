@@ -11,6 +11,8 @@ final class InputBuffer {
 
     /// Nil to wait indefinitely.
     var timeoutMs: Int32?
+    /// A descriptor that ends the wait when it can be read; -1 for none.
+    var wakeup: Int32 = -1
 
     private let descriptor: Int32
     private var bytes: [UInt8] = []
@@ -25,13 +27,23 @@ final class InputBuffer {
     /// Waits for a byte.
     func next() -> Reading {
         if position == bytes.count {
-            if let timeoutMs, !hasByte(withinMs: timeoutMs) { return .interrupted }
+            guard waitForInput() else { return .interrupted }
             let count = fill()
             if count == 0 { return .end }
             if count < 0 { return errno == EINTR ? .interrupted : .end }
         }
         position += 1
         return .byte(bytes[position - 1])
+    }
+
+    /// False after a signal or the timeout.
+    private func waitForInput() -> Bool {
+        var sources: [pollfd] = [descriptor, wakeup].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+        guard poll(&sources, nfds_t(sources.count), timeoutMs ?? -1) > 0 else { return false }
+        guard sources[1].revents & Int16(POLLIN) != 0 else { return true }
+        var discarded: UInt64 = 0
+        _ = read(wakeup, &discarded, MemoryLayout<UInt64>.size)
+        return false
     }
 
     /// Everything up to the end of the input.

@@ -88,7 +88,7 @@ final class LineEditor: LineSource {
 
     func next(prompt: String) throws -> InputLine {
         setPrompt(prompt)
-        let signals = SignalWatch(size: true)
+        let signals = SignalWatch(for: keys.bytes, size: true)
         self.signals = signals
         defer { signals.end() }
         el_resize(editor)

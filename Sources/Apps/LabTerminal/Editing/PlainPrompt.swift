@@ -10,9 +10,9 @@ final class PlainPrompt: LineSource {
 
     func next(prompt: String) throws -> InputLine {
         var prompt: String = prompt
-        try Console.write(prompt)
-        let signals = SignalWatch()
+        let signals = SignalWatch(for: bytes)
         defer { signals.end() }
+        try Console.write(prompt)
         let line = try bytes.line {
             if signals.wasInterrupted { return false }
             if signals.takeResumed() { try Console.write(prompt) }
