@@ -61,18 +61,16 @@ package struct ClassStore: Sendable {
         }
     }
 
-    static func update(_ labClass: LabClass, _ db: Database) throws {
+    private static func update(_ labClass: LabClass, _ db: Database) throws {
         try db.execute(
             sql: """
-                UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?,
-                    ended = ?
+                UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?
                 WHERE id = ?
                 """,
             arguments: [
                 labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
-                labClass.countsHomeWork, labClass.timeZone, labClass.ended, labClass.id,
+                labClass.countsHomeWork, labClass.timeZone, labClass.id,
             ])
-        try ProgressStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
         try ProgressStore.recordGradeChange(in: labClass.id, db)
     }
 

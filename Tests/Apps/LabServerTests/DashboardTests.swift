@@ -4,7 +4,6 @@ import LabFormat
 import LabHosting
 import SQLDatabase
 import Storage
-import TestSupport
 import Testing
 
 @testable import LabServer

@@ -1,7 +1,6 @@
 import Classroom
 import HTTPTypes
 import Storage
-import TestSupport
 import Testing
 
 @testable import LabServer

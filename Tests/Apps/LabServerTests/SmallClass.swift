@@ -2,7 +2,6 @@ import Classroom
 import HTTPTypes
 import LabHosting
 import Storage
-import TestSupport
 import Testing
 
 @testable import LabServer

@@ -9,15 +9,14 @@ struct ScoreUpdate {
     }
 
     private struct Queued {
-        let points: Double
-        let maxPoints: Double
+        let points: Int
+        let maxPoints: Int
         let state: ScoreState
     }
 
     private let key: Key
     private let person: PersonID
-    /// Nil if the score must not be sent after all: its learner has left or is staff now, its column is gone, or
-    /// its class has ended.
+    /// Nil if the score must not be sent after all: its learner has left or is staff now, or its column is gone.
     private let grade: GradeToSend?
 
     static func all(
@@ -35,9 +34,7 @@ struct ScoreUpdate {
         let items: [(id: Int64, lab: String)] = try rows(
             "SELECT id, lab FROM line_item WHERE class = ? AND NOT is_deleted"
         )
-        .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }.filter {
-            schedule.isGraded($0.lab) && schedule.labClass.ended == nil
-        }
+        .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }.filter { schedule.contains($0.lab) }
         let learners = """
             SELECT person, subject FROM platform_member JOIN member USING (class, person)
                 LEFT JOIN roster_entry USING (class, person)

@@ -1,6 +1,5 @@
 import Classroom
 import LabEngine
-import LabFormat
 
 extension UploadResult {
     init(_ file: VerifiedFile, in labClass: LabClass) {
@@ -12,7 +11,7 @@ extension UploadResult {
             Attempt(
                 maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
                 history: attempt.activity?.history ?? [],
-                isFromHome: !attempt.wasStarted(in: labClass), mode: attempt.mode.flatMap(Mode.init))
+                isFromHome: !attempt.wasStarted(in: labClass))
         }
         help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
             .filter { !$0.isEmpty }

@@ -8,7 +8,7 @@ struct StoredClass: WorkSource {
     private let labClass: LabClass
     private let store: ClassStore
     private let location: StoreLocation
-    private let grader: ClassGrader
+    private let rules: CourseRules
     private let schedule: Schedule
     private let names: [PersonID: String]
     /// The attempts, and the uploads that count.
@@ -19,8 +19,7 @@ struct StoredClass: WorkSource {
 
     init(_ labClass: LabClass, in store: ClassStore, at location: StoreLocation, library: LabSearchPath) throws {
         (self.labClass, self.store, self.location) = (labClass, store, location)
-        let library: LabSearchPath = try store.library(library, withPacksOf: labClass.id)
-        grader = ClassGrader(store, rules: CourseRules(store: store.progress, library: library))
+        rules = CourseRules(store: store.progress, library: try store.library(library, withPacksOf: labClass.id))
         let schedule = try store.schedule(of: labClass)
         self.schedule = schedule
         rosterFile = try store.roster(of: labClass.id)
@@ -29,7 +28,7 @@ struct StoredClass: WorkSource {
         names = Dictionary(uniqueKeysWithValues: members.map { ($0.person.id, $0.person.name) })
         var (items, skipped) = ([ReplayItem](), [String]())
         for item in try ReplayItem.all(of: labClass, in: store) {
-            if case .upload(let upload) = item, !Self.counts(upload, in: schedule) {
+            if case .upload(let upload) = item, !Self.counts(upload, in: labClass, schedule) {
                 skipped.append(upload.fileName)
             } else {
                 items.append(item)
@@ -44,11 +43,11 @@ struct StoredClass: WorkSource {
             + remark("Skipped, not in any class", try Self.outsiders(in: store))
     }
 
-    private static func counts(_ upload: Upload, in schedule: Schedule) -> Bool {
+    private static func counts(_ upload: Upload, in labClass: LabClass, _ schedule: Schedule) -> Bool {
         guard upload.person != nil, let result = upload.result, result.lab.map(schedule.contains) == true else {
             return false
         }
-        return result.attempts.contains { upload.counts($0, in: schedule) }
+        return result.attempts.contains { upload.counts($0, in: labClass) }
     }
 
     /// Learners who have only worked in a terminal.
@@ -66,7 +65,6 @@ struct StoredClass: WorkSource {
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
     ) -> VerifiedBatch {
         let chosen = items.filter { lab == nil || Self.lab(of: $0) == lab }
-        let schedule: Schedule = schedule(with: deadlines)
         let grader = grader.includingPacks(of: labClass.id, in: store)
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
@@ -75,7 +73,7 @@ struct StoredClass: WorkSource {
                 result = context.completing(result, of: stored.attempt)
                 result.file = location.description
             }
-            return schedule.deadline(of: Self.lab(of: item), for: person).map(result.applying) ?? result
+            return deadline(of: Self.lab(of: item), person: person, deadlines).map(result.applying) ?? result
         }
         return VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)
     }
@@ -87,34 +85,15 @@ struct StoredClass: WorkSource {
         }
     }
 
-    /// `--due` replaces the class's due date, and extensions still apply.
-    private func schedule(with deadlines: Deadlines) -> Schedule {
-        var changed: Schedule = schedule
-        for lab in Set(items.map(Self.lab(of:))).union(schedule.labs) {
-            guard var assignment = schedule.assignment(of: lab) else { continue }
-            if let due = deadlines.due(of: lab) {
-                (assignment.due, assignment.followsPlatform) = (due, false)
-                changed.assignments[lab] = assignment
-            }
-            for (person, name) in names {
-                guard let date = deadlines.latestExtension(of: lab, for: name) else { continue }
-                changed.extensions[person, default: [:]][lab] = max(date, schedule.extensions[person]?[lab] ?? date)
-            }
-        }
-        return changed
+    /// `--due` replaces the class's deadline, and extensions still apply.
+    private func deadline(of lab: String, person: PersonID, _ deadlines: Deadlines) -> Int64? {
+        let due = deadlines.deadline(of: lab, for: names[person] ?? "", scheduled: schedule.deadlines[lab])
+        return due.map { max($0, schedule.extensions[person]?[lab] ?? $0) }
     }
 
     private func grades(_ deadlines: Deadlines) throws -> ClassGrades {
-        try ClassGrades(
-            StoredWork(of: labClass.id, in: store), in: schedule(with: deadlines), by: grader, now: WallTime.now())
-    }
-
-    func gradeLines(_ batch: VerifiedBatch) throws -> [String] {
-        try grades(batch.deadlines).rows.flatMap { row in
-            row.grades.filter { $0.key == batch.lab ?? $0.key && $0.value.text != LabGrade.noGrade }
-                .sorted { $0.key < $1.key }.map { lab, grade in
-                    "Grade of \(row.member.person.name) in \(lab): \(grade.text)\(grade.override == nil ? "" : ", set by an instructor")."
-                }
+        try ClassGrades(of: labClass, in: store, rules: rules) { lab, member, _ in
+            deadline(of: lab, person: member.person.id, deadlines)
         }
     }
 
@@ -137,7 +116,7 @@ struct StoredClass: WorkSource {
 
     private static func remarks(on grades: ClassGrades, _ batch: VerifiedBatch) -> [String] {
         let modified = grades.rows.flatMap { row in
-            row.grades.filter { $0.value.hasModifiedCopy }
+            row.grades.filter { $0.value.omissions.contains { if case .modifiedCopy = $0 { true } else { false } } }
                 .keys.sorted().map { "\(row.member.person.name) (\($0))" }
         }
         let refused = "The gradebook has the recorded points, even where the replay was refused."

@@ -22,7 +22,6 @@ enum Schema {
             sql: [platforms, passback, servers, indexes].joined(separator: "\n"),
             triggers: membershipTriggers, backfill: NameIndex.addEverybody),
         Migration(name: "platform roles and reported grades", sql: platformReplies),
-        Migration(name: "assignments", sql: assignments),
     ]
 }
 

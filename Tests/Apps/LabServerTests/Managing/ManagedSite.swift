@@ -27,9 +27,8 @@ final class ManagedSite {
     let administrator: User
     let instructor: User
 
-    /// - Parameter files: More labs and courses.
-    init(files: [String: String] = [:]) throws {
-        site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []), adding: files)
+    init() throws {
+        site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
         classes = ClassStore(site.host.store)
         classID = try #require(try classes.classes().first).id
         try classes.changeClass(classID) { $0.timeZone = "Europe/Berlin" }

@@ -2,7 +2,6 @@ import Classroom
 import Grading
 import HTTPTypes
 import Storage
-import TestSupport
 import Testing
 
 @testable import LabServer

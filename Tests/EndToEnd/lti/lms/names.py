@@ -31,5 +31,3 @@ INSTITUTION = [
     LIS + "institution/person#Administrator",
     LIS + "system/person#User",
 ]
-
-DUE_VARIABLE = "$ResourceLink.submission.endDateTime"

@@ -2,12 +2,10 @@ import Classroom
 import LabFormat
 import LabHosting
 import LabLibrary
-import Storage
 
 /// Provides the URLs of a lab's or course's images. Most pages have none, so it looks them up on first use.
 final class PageImages {
     private let folder: String
-    private var query = ""
     private let load: () -> LabImages
     private lazy var images = load()
 
@@ -16,8 +14,7 @@ final class PageImages {
         (folder, load) = ("", LabImages.init)
     }
 
-    init(ofLab id: String, in classID: ClassID? = nil, from source: ImageSource, packs: [ClassPacks]) {
-        query = classID.map { "?class=\($0)" } ?? ""
+    init(ofLab id: String, from source: ImageSource, packs: [ClassPacks]) {
         folder = LabAddress(lab: id).path(ImageRoutes.folder)
         load = { source.images(ofLab: id, packs: packs) }
     }
@@ -30,7 +27,7 @@ final class PageImages {
     /// For `ProseMarkup.image`, in the text of the lab or course, or of an enhancement.
     func lookup(enhancement: String? = nil) -> (String) -> (address: String, info: ImageInfo)? {
         { [self] destination in
-            images.file(destination, enhancement: enhancement).map { ("\(folder)/\($0.name)\(query)", $0.info) }
+            images.file(destination, enhancement: enhancement).map { ("\(folder)/\($0.name)", $0.info) }
         }
     }
 }

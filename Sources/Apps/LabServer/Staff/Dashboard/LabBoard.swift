@@ -1,5 +1,4 @@
 import Classroom
-import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
@@ -17,8 +16,7 @@ struct LabBoard {
     ///   - requests: The open help requests of the class, on any lab.
     ///   - played: The lab as an attempt plays it; nil if its text is lost.
     init(
-        _ lab: Lab, people: ClassPeople, attempts: [MemberAttempt], grades: [PersonID: [String: LabGrade]],
-        requests: [HelpRequest],
+        _ lab: Lab, people: ClassPeople, attempts: [MemberAttempt], requests: [HelpRequest], schedule: Schedule,
         now: Int64, played: (JournalHeader) -> Lab?
     ) {
         self.lab = lab
@@ -37,7 +35,7 @@ struct LabBoard {
         let joined = people.sorted.map { id, name in
             LearnerRow(
                 person: id, name: name, attempts: works[id] ?? [], request: asked[id],
-                grade: grades[id]?[lab.id], now: now)
+                deadline: schedule.deadline(of: lab.id, for: id), now: now)
         }
         let all = joined + people.notJoined.map(LearnerRow.init(notJoined:))
         let ranks: [(LearnerRow.State, Int64, Int)] = all.indices.map { (all[$0].state, all[$0].request?.id ?? 0, $0) }

@@ -1,5 +1,4 @@
 import Classroom
-import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
@@ -60,7 +59,7 @@ struct LearnerTable {
               \(cells)
               \(task(row))
               <td class="remarks">\(remarks(row).joined(separator: ", "))</td>
-              <td class="number">\(row.grade?.isExcused == true ? "excused" : Points.text(row.grade?.points ?? 0))</td>
+              <td class="number">\(row.points)</td>
             </tr>
             """
     }
@@ -115,8 +114,7 @@ struct LearnerTable {
         if row.help.solutions > 0 { remarks.append("saw \(counted(row.help.solutions, "solution"))") }
         if row.help.hints > 0 { remarks.append(counted(row.help.hints, "hint")) }
         if row.help.revealedBlanks > 0 { remarks.append(counted(row.help.revealedBlanks, "revealed blank")) }
-        if row.grade?.help.hasOpenedDemo == true { remarks.append("opened the demo") }
-        if let late = row.grade?.latePoints, late > 0 { remarks.append("\(counted(late, "point")) late") }
+        if row.latePoints > 0 { remarks.append("\(counted(row.latePoints, "point")) late") }
         let header = work.stored.attempt.header
         if header.practice {
             remarks.append("practice")

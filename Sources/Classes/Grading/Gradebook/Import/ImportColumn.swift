@@ -1,5 +1,3 @@
-import Classroom
-
 /// Where a lab's points go in an import, and at which scale.
 package struct ImportColumn: Sendable {
     package enum Target: Sendable, Hashable {
@@ -31,7 +29,7 @@ package struct ImportColumn: Sendable {
             if value == nil { problem = .invalidMaximum(existing, cell: exported) }
             (maximum, possible) = (value.flatMap { $0 > 0 ? $0 : nil }, exported)
         } else {
-            possible = Points.text(lab.maxPoints, decimalComma: roster.grades.usesDecimalComma)
+            possible = String(lab.maxPoints)
         }
     }
 

@@ -1,4 +1,3 @@
-import Classroom
 import Foundation
 
 /// The header row of an export, and which of its columns identify people.

@@ -29,7 +29,7 @@ package enum Points {
     }
 
     /// A single comma before three digits separates thousands: the platforms export two decimals.
-    package static func hasDecimalComma(_ cell: String) -> Bool {
+    static func hasDecimalComma(_ cell: String) -> Bool {
         var (hasPoint, digitsAfterComma): (Bool, Int?) = (false, nil)
         for byte in cell.utf8 {
             if byte == UInt8(ascii: ".") {
@@ -44,10 +44,7 @@ package enum Points {
     }
 
     /// To the two decimals that the platforms keep.
-    package static func rounded(_ value: Double) -> Double { (value * 100).rounded() / 100 }
-
-    /// Such as "8.5 points".
-    package static func counted(_ value: Double) -> String { "\(text(value)) \(value == 1 ? "point" : "points")" }
+    static func rounded(_ value: Double) -> Double { (value * 100).rounded() / 100 }
 
     /// With at most two decimals, and without trailing zeros.
     package static func text(_ value: Double, decimalComma: Bool = false) -> String {
