@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import os
+import re
 import signal
 from pathlib import Path
 
@@ -11,7 +12,8 @@ from support.processes import is_running
 from support.waiting import eventually
 
 TRAP = 'db.kept.insertOne({ item: "trap" })'
-MEMORY_MIB = 512
+# Workers poll their memory use. The quarter above their budget must cover what inputs allocate between two polls.
+MEMORY_MIB = 1024
 PAUSE_SECONDS = 0.02
 # With one worker, everybody shares the culprit's process.
 ONE_WORKER = ["--workers", "1"]
@@ -58,25 +60,44 @@ def test_crashing_replay_is_isolated(serve):
         assert 'data-attempt="2"' in culprit.page()
 
 
+def fill(count):
+    """Returns an input that allocates and retains `count` strings of 4 MB each."""
+    return f'const a = []; for (let i = 0; i < {count}; i++) a.push("x".repeat(4000000) + i)'
+
+
 def test_full_sandboxes_stay_within_the_memory_limit(serve):
     """Together the shells' values would take twice the server's memory."""
-    def fill(count):
-        return f'const a = []; for (let i = 0; i < {count}; i++) a.push("x".repeat(4000000) + i)'
-
     with serve("--memory", MEMORY_MIB) as server:
         fillers = [Learner(f"filler {number}").enter(server) for number in range(10)]
         with working(others(server), PAUSE_SECONDS):
             with concurrent.futures.ThreadPoolExecutor(len(fillers)) as pool:
-                list(pool.map(lambda filler: filler.type(fill(25)), fillers))
-            assert fillers[0].evaluate("a.length") == "25"
+                list(pool.map(lambda filler: filler.type(fill(50)), fillers))
+            assert fillers[0].evaluate("a.length") == "50"
             greedy = Learner("greedy").enter(server)
-            assert "enough memory" in greedy.press("line", status=503, line=fill(200)).message
+            assert "enough memory" in greedy.press("line", status=503, line=fill(300)).message
             greedy.assert_items_are_stored_once()
         assert max(peak_mib(worker) for worker in server.workers()) < MEMORY_MIB
 
 
 def peak_mib(pid):
-    return int(Path(f"/proc/{pid}/status").read_text().partition("VmHWM:")[2].split()[0]) >> 10
+    """Peak resident memory, excluding mapped files as the server does. Returns 0 if the worker has exited."""
+    try:
+        sizes = dict(re.findall(r"(VmHWM|RssFile):\s+(\d+)", Path(f"/proc/{pid}/status").read_text()))
+    except OSError:
+        return 0
+    return (int(sizes["VmHWM"]) - int(sizes["RssFile"])) >> 10 if sizes else 0
+
+
+def test_inputs_that_exceed_the_memory_cap_together_are_retried(serve):
+    """Each input fits in the server's memory, but four of them do not."""
+    with serve("--memory", 512, trap=TRAP) as server:
+        fillers = [Learner(f"filler {number}").enter(server) for number in range(6)]
+        for filler in fillers:
+            filler.press("line", status=500, line=TRAP)
+        with concurrent.futures.ThreadPoolExecutor(len(fillers)) as pool:
+            list(pool.map(lambda filler: filler.type(fill(35)), fillers))
+        eventually(lambda: "memory ran out" in server.log, "a worker to be killed")
+        assert [filler.evaluate("a.length") for filler in fillers] == ["35"] * len(fillers)
 
 
 @pytest.mark.quick

@@ -21,6 +21,6 @@ package struct WorkerPlan: Sendable {
     /// The limit that each worker enforces itself.
     package var workerBudget: MemoryBudget { MemoryBudget(sharing: memoryBytes, among: count) }
 
-    /// The server kills the largest worker when all of them together take more.
+    /// The server kills a worker when all of them together take more.
     var capBytes: Int { memoryBytes / 8 * 7 }
 }

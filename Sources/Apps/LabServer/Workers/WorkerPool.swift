@@ -175,11 +175,10 @@ package final class WorkerPool: Sendable {
     /// Workers enforce their own budgets, but cannot interrupt a single database command.
     private func watchMemory() {
         queue.asyncAfter(deadline: .now() + .milliseconds(Self.memoryCheckMs)) { [self] in
-            let processes: [ChildProcess] = state.withLock { $0.workers.values.map(\.process) }
-            let sizes: [Int] = processes.map(\.memoryBytes)
-            if sizes.reduce(0, +) > plan.capBytes {
-                zip(processes, sizes).max { $0.1 < $1.1 }?.0.kill(forMemory: true)
-            }
+            let processes: [Int: ChildProcess] = state.withLock { $0.workers.mapValues(\.process) }
+            let sizes: [Int: Int] = processes.mapValues(\.memoryBytes)
+            let worker: Int? = state.withLock { $0.schedule.workerToKill(sizes: sizes, cap: plan.capBytes) }
+            if let worker { processes[worker]?.kill(forMemory: true) }
             watchMemory()
         }
     }

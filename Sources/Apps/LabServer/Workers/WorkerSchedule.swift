@@ -5,6 +5,10 @@ import Storage
 /// A person's requests go to the same shared worker. When that ends, everybody with a request in it is a suspect, and
 /// their requests are repeated in isolated workers, which serve one person at a time. A request that ends such a worker
 /// fails, and its sender stays out of the shared workers for a while.
+///
+/// The memory cap applies to all workers together, so an isolated worker that is killed to enforce it may not be at
+/// fault. Its requests are postponed and then repeated in a new, exclusive worker. Only one worker is exclusive at a
+/// time, and the other isolated workers are killed first if that frees enough memory.
 struct WorkerSchedule {
     enum Action: Equatable {
         case start(worker: Int)
@@ -18,7 +22,9 @@ struct WorkerSchedule {
         /// Nil while it waits.
         var worker: Int?
         var isRepeated = false
-        /// How many isolated workers have ended while they had it.
+        /// Whether it needs an exclusive worker.
+        var isPostponed = false
+        /// How many isolated workers ended while running this request, excluding the kill that postponed it.
         var strikes = 0
     }
 
@@ -27,6 +33,8 @@ struct WorkerSchedule {
         /// The person it is serving, or served last.
         var person: PersonID
         var isBusy = true
+        /// Whether it is running postponed requests.
+        var isExclusive = false
     }
 
     static let maxIsolatedWorkers = 4
@@ -88,10 +96,24 @@ struct WorkerSchedule {
             shared[index] = nil
             for (request, job) in lost { isolate(request, of: job.person) }
         } else if let index = isolated.firstIndex(where: { $0.id == worker }) {
-            let person = isolated.remove(at: index).person
-            if !lost.isEmpty { strike(lost.map(\.key), of: person, failure, now: now) }
+            let ended: IsolatedWorker = isolated.remove(at: index)
+            if !lost.isEmpty, failure == .outOfMemory, !ended.isExclusive {
+                for (request, _) in lost { jobs[request]?.isPostponed = true }
+                queue.append(ended.person)
+            } else if !lost.isEmpty {
+                strike(lost.map(\.key), of: ended.person, failure, now: now)
+            }
         }
         advance()
+    }
+
+    /// Nil if the workers are within the memory cap. `sizes` has the bytes that each worker uses.
+    func workerToKill(sizes: [Int: Int], cap: Int) -> Int? {
+        let excess: Int = sizes.values.reduce(0, +) - cap
+        guard excess > 0, let largest = sizes.max(by: { $0.value < $1.value })?.key else { return nil }
+        guard isolated.contains(where: { $0.id == largest && $0.isExclusive }) else { return largest }
+        let others: [Int: Int] = sizes.filter { $0.key != largest && !shared.contains($0.key) }
+        return others.values.reduce(0, +) < excess ? largest : others.max { $0.value < $1.value }?.key
     }
 
     private mutating func strike(
@@ -121,23 +143,37 @@ struct WorkerSchedule {
             isolatedJobs[worker.person] = nil
             isolated[index].isBusy = false
         }
-        while let person = queue.first, assignWorker(to: person) { queue.removeFirst() }
+        for (index, worker) in isolated.enumerated() where worker.isExclusive && !isPostponed(worker.person) {
+            isolated[index].isExclusive = false
+        }
+        for person in exchange(&queue, with: []) where !assignWorker(to: person) { queue.append(person) }
         for worker in isolated where worker.isBusy { sendWaitingRequests(to: worker) }
         let unneeded = isolated.filter { !$0.isBusy && culprits[$0.person] == nil }.map(\.id)
         isolated.removeAll { unneeded.contains($0.id) }
         actions += unneeded.map { .retire(worker: $0) }
     }
 
+    private func isPostponed(_ person: PersonID) -> Bool {
+        isolatedJobs[person, default: []].contains { jobs[$0]?.isPostponed == true }
+    }
+
     private mutating func assignWorker(to person: PersonID) -> Bool {
+        let isExclusive: Bool = isPostponed(person)
+        if isExclusive, isolated.contains(where: \.isExclusive) { return false }
         // A culprit's worker has their attempts in memory, so others get it last.
         let free = isolated.indices.filter { !isolated[$0].isBusy }
         let own = free.first { isolated[$0].person == person } ?? free.first { culprits[isolated[$0].person] == nil }
         if own == nil, isolated.count < Self.maxIsolatedWorkers {
             let id = startWorker()
-            isolated.append(IsolatedWorker(id: id, person: person))
+            isolated.append(IsolatedWorker(id: id, person: person, isExclusive: isExclusive))
             return true
         }
         guard let index = own ?? free.first else { return false }
+        if isExclusive {
+            // Start a new worker, because the attempts cached in the old one would count against the cap.
+            actions.append(.retire(worker: isolated[index].id))
+            isolated[index] = IsolatedWorker(id: startWorker(), person: person, isExclusive: true)
+        }
         isolated[index].person = person
         isolated[index].isBusy = true
         return true
