@@ -93,7 +93,10 @@ extension CommandLineTests {
         @Test("Control-C stops a command, and what it did is undone")
         func stop() throws {
             try withTerminal { terminal in
-                terminal.type("db.items.insertOne({ _id: 1 }); for (;;) db.items.countDocuments()\r")
+                // Simulating traffic takes several times as long as an endless loop to reach the step limit.
+                terminal.type(
+                    "db.items.insertOne({ _id: 1 }); traffic.service('web', { servers: 10, time: '5ms' }); "
+                        + "traffic.start('users', { to: 'web', rate: 1000 }); wait('7d')\r")
                 try terminal.wait(for: "working, ")
                 terminal.type("\u{3}")
                 try terminal.wait(for: "Interrupted. Nothing was changed.")

@@ -67,16 +67,22 @@ struct ComputationTests {
         #expect(work.started.load(ordering: .relaxed) == 2)
     }
 
-    @Test("Stop ends a running input and its duplicate, and nothing of it is kept")
+    @Test("Stop cancels a queued input and its duplicate, and saves nothing")
     func stop() async throws {
-        let shop = try Shop()
-        let attempt = shop.host().attempt(Shop.key())
+        let (shop, work) = (try Shop(), Work())
+        let pool = FairPool(width: 1, timeSlice: .seconds(testTimeoutSeconds))
+        let attempt = shop.host(inputs: pool).attempt(Shop.key())
         let before = try await attempt.run("1", after: 0)
-        let line = "db.items.insertOne({}); while (true) sh.getBalancerState(), db.items.find().toArray()"
+        // Blocks the pool's only thread, so that the input cannot finish before it is stopped.
+        pool.enqueue(for: "bob") { _ = work.run() }
+        defer { work.isReleased.store(true, ordering: .relaxed) }
+        let line = "db.items.insertOne({})"
         let forms = (1...2).map { _ in Task.immediate { try await attempt.run(line, after: 1) } }
         #expect(try await attempt.stop(version: PageVersion(number: 0)) == nil, "An old page has stopped it.")
         #expect(try await attempt.stop(version: before.pageVersion) == line)
         for form in forms { await #expect(throws: HostingError.self) { try await form.value } }
+        work.isReleased.store(true, ordering: .relaxed)
+        await pool.run(for: "ann") {}
         #expect(try await shop.host().attempt(Shop.key()).view().live.facts == before.facts)
         #expect(try await attempt.run("2", after: 1).exchanges.map(\.text) == ["1", "2"])
     }
