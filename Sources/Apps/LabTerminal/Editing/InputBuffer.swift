@@ -11,7 +11,7 @@ final class InputBuffer {
 
     /// Nil to wait indefinitely.
     var timeoutMs: Int32?
-    /// A descriptor that ends the wait when it can be read; -1 for none.
+    /// A file descriptor that interrupts `next()` when it becomes readable; -1 for none.
     var wakeup: Int32 = -1
 
     private let descriptor: Int32

@@ -20,7 +20,7 @@ struct SignalWatch {
     private var former: [(signal: Int32, action: sigaction)] = []
 
     init(for input: InputBuffer, size: Bool = false) {
-        // This also creates the pipe, which a handler must not do.
+        // The first access creates the pipe, which is not safe in a signal handler.
         input.wakeup = Self.wakeup.reading
         Self.interrupted.store(false, ordering: .relaxed)
         watch(SIGINT) { _ in SignalWatch.set(SignalWatch.interrupted) }

@@ -2,7 +2,7 @@ import HummingbirdCore
 import Logging
 import NIOCore
 
-/// HTTP/1 that also closes a connection which was accepted while the server stopped.
+/// An HTTP/1 channel that also closes connections accepted during shutdown.
 ///
 /// SwiftNIO drops such a connection without handing it to `handle`, and traps if it is released while still open.
 struct SiteChannel: ServerChildChannel {
@@ -13,7 +13,7 @@ struct SiteChannel: ServerChildChannel {
 
         init(_ stream: HTTP1Channel.Value) { self.stream = stream }
 
-        /// Closing it a second time has no effect.
+        /// Closes the stream in case `handle` was never called. Closing it twice has no effect.
         deinit {
             Task { [stream] in try? await stream.executeThenClose { _, _ in } }
         }
