@@ -189,7 +189,7 @@ let package = Package(
         system.tests("SystemIOTests", ["SystemIO"]),
 
         .target(
-            name: "TestSupport", dependencies: ["Storage"], path: "Tests/Support", exclude: ["Released"],
+            name: "TestSupport", dependencies: ["Classroom"], path: "Tests/Support", exclude: ["Released"],
             swiftSettings: testSettings),
     ]
 )

@@ -95,6 +95,7 @@ extension ClassStore {
             try db.execute(
                 sql: "INSERT INTO member (class, person, role, joined, roster_key) VALUES (?, ?, ?, ?, ?)",
                 arguments: [classID, person.id, Role.learner.rawValue, clock, rosterKey])
+            try ProgressStore.adoptAttempts(where: "member.person = ?", person.id, db)
             return true
         }
     }
@@ -125,6 +126,7 @@ extension ClassStore {
         try db.execute(
             sql: "UPDATE platform_member SET launch_role = NULL WHERE class = ? AND person = ?",
             arguments: [classID, person])
+        try ProgressStore.adoptAttempts(where: "member.person = ?", person, db)
         try ProgressStore.recordGradeChange(of: person, in: classID, db)
     }
 }

@@ -53,7 +53,14 @@ extension ClassStore {
     package func deleteClass(_ classID: ClassID) throws(ProgressError) -> [Person] {
         try progress.erase { db in
             let people = try Self.people(onlyIn: classID, db)
-            try db.execute(sql: "DELETE FROM class WHERE id = ?", arguments: [classID])
+            try db.execute(
+                sql: """
+                    UPDATE attempt SET lost_class = TRUE WHERE id IN (SELECT attempt FROM class_attempt WHERE class = ?1)
+                        AND NOT EXISTS (
+                            SELECT 1 FROM class_attempt WHERE attempt = attempt.id AND class <> ?1 AND origin <> 'other');
+                    DELETE FROM class WHERE id = ?1
+                    """,
+                arguments: [classID])
             try Self.forgetUnusedPrivateLabs(deleting: people, db)
             return people
         }

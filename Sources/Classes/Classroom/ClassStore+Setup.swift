@@ -18,6 +18,7 @@ extension ClassStore {
                         INSERT INTO member (class, person, role, joined) SELECT ?, person, ?, since FROM learner WHERE name <> ?
                         """,
                     arguments: [labClass.id, Role.learner.rawValue, SessionIdentity.unnamed])
+                try ProgressStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
             }
             var person = try ProgressStore.addPerson(named: "Instructor", clock: clock, db)
             try db.execute(sql: "UPDATE learner SET administrator = TRUE WHERE person = ?", arguments: [person.id])

@@ -61,16 +61,18 @@ package struct ClassStore: Sendable {
         }
     }
 
-    private static func update(_ labClass: LabClass, _ db: Database) throws {
+    static func update(_ labClass: LabClass, _ db: Database) throws {
         try db.execute(
             sql: """
-                UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?
+                UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?,
+                    ended = ?
                 WHERE id = ?
                 """,
             arguments: [
                 labClass.name, labClass.code.characters, labClass.admission.rawValue, labClass.hasAllLabs,
-                labClass.countsHomeWork, labClass.timeZone, labClass.id,
+                labClass.countsHomeWork, labClass.timeZone, labClass.ended, labClass.id,
             ])
+        try ProgressStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
         try ProgressStore.recordGradeChange(in: labClass.id, db)
     }
 

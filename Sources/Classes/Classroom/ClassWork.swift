@@ -7,6 +7,12 @@ package struct MemberAttempt: Sendable, Hashable {
     package let person: PersonID
     package let attempt: SavedAttempt
     package let status: AttemptStatus
+    package let origin: AttemptOrigin
+    /// Whether an instructor lets it count regardless of its origin and the assignment's rules.
+    package let isAccepted: Bool
+
+    /// Whether it is shown on the dashboard and verified with the class.
+    package var isInClass: Bool { origin != .other || isAccepted }
 }
 
 /// How much a class has worked on a lab.
@@ -26,18 +32,26 @@ extension ClassStore {
     /// CROSS JOIN makes SQLite start from the members of the class.
     private static let learnersAttempts = """
         FROM member CROSS JOIN learner CROSS JOIN attempt
+        LEFT JOIN class_attempt ON class_attempt.attempt = attempt.id AND class_attempt.class = member.class
         WHERE member.class = ? AND member.role = '\(Role.learner.rawValue)' AND learner.person = member.person
         AND attempt.learner = learner.id
         """
 
-    /// The attempts of the class's learners, oldest first, on one lab or on all. Practice is included.
+    /// The attempts of the class's learners, oldest first, on one lab or on all. Practice and work in other classes are
+    /// included.
     ///
     /// An attempt whose journal is damaged and that has no status is left out.
     package func attempts(in classID: ClassID, lab: String? = nil, people: [PersonID]? = nil) throws(ProgressError)
         -> [MemberAttempt]
     {
+        // An attempt without a class would be adopted if its lab were assigned, which a preview has to show.
+        let origin = """
+            COALESCE(origin, CASE WHEN \(ProgressStore.hasNoClass)
+                AND (SELECT ended IS NULL FROM class WHERE class.id = member.class) THEN 'regular' END) AS origin
+            """
         let query =
-            "SELECT member.person, attempt.* \(Self.learnersAttempts)" + (lab == nil ? "" : " AND attempt.lab = ?2")
+            "SELECT member.person, \(origin), is_accepted, attempt.* \(Self.learnersAttempts)"
+            + (lab == nil ? "" : " AND attempt.lab = ?2")
         let rows = try progress.read { db in
             let owners: String = db.dialect.isAmong("member.person", people)
             return try Row.fetchAll(db, sql: "\(query) AND \(owners)", arguments: [classID, lab])
@@ -62,7 +76,7 @@ extension ClassStore {
                 SELECT attempt.lab, COUNT(DISTINCT member.person) AS started,
                     COUNT(DISTINCT CASE WHEN last_input > ? THEN member.person END) AS active,
                     MAX(COALESCE(last_input, began)) AS last
-                \(Self.learnersAttempts) GROUP BY attempt.lab
+                \(Self.learnersAttempts) AND origin IS NOT NULL GROUP BY attempt.lab
                 """
             var labs: [String: LabActivity] = [:]
             for row in try Row.fetchAll(db, sql: query, arguments: [now - LabActivity.awaySeconds, classID]) {
@@ -99,6 +113,10 @@ extension MemberAttempt {
             stored.flatMap(AttemptStatus.init(stored:))
             ?? db.flatMap { try? ProgressStore.status(of: attempt.id, stored: nil, $0) }
         guard let status else { return nil }
-        self.init(person: try row.decode(forColumn: "person"), attempt: attempt, status: status)
+        let origin: String? = try row.decode(forColumn: "origin")
+        self.init(
+            person: try row.decode(forColumn: "person"), attempt: attempt, status: status,
+            origin: origin.flatMap(AttemptOrigin.init) ?? .other,
+            isAccepted: try row.decode(Bool?.self, forColumn: "is_accepted") ?? false)
     }
 }

@@ -24,6 +24,10 @@ package struct LabClass: Sendable, Hashable {
     package var countsHomeWork: Bool
     /// An IANA name. Deadlines are entered and shown in it.
     package var timeZone: String
+    /// When an instructor ended it, in seconds since 1970.
+    package internal(set) var ended: Int64?
+    /// Whether new assignments follow the due dates of a platform. Classes from releases that ignored those do not.
+    let adoptsDates: Bool
     private let secret: String
 
     init(_ row: Row) throws {
@@ -34,6 +38,7 @@ package struct LabClass: Sendable, Hashable {
         hasAllLabs = try row.decode(forColumn: "has_all_labs")
         countsHomeWork = try row.decode(forColumn: "counts_home_work")
         timeZone = try row.decode(forColumn: "time_zone")
+        (ended, adoptsDates) = (try row.decode(forColumn: "ended"), try row.decode(forColumn: "adopts_dates"))
         secret = try row.decode(forColumn: "secret")
     }
 

@@ -30,6 +30,7 @@ extension ClassStore {
     package func setRoster(_ file: RosterFile?, of classID: ClassID) throws(ProgressError) {
         try progress.write { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
+            try db.execute(sql: "UPDATE exported_grade SET replaced = NULL WHERE class = ?", arguments: [classID])
             guard let file else { return }
             try db.execute(
                 sql: "INSERT INTO roster (class, file_name, content, uploaded) VALUES (?, ?, ?, ?)",
@@ -41,6 +42,7 @@ extension ClassStore {
     package func eraseRoster(of classID: ClassID) throws(ProgressError) {
         try progress.erase { db in
             try db.execute(sql: "DELETE FROM roster WHERE class = ?", arguments: [classID])
+            try db.execute(sql: "UPDATE exported_grade SET replaced = NULL WHERE class = ?", arguments: [classID])
             try db.execute(sql: "UPDATE member SET roster_key = NULL WHERE class = ?", arguments: [classID])
             return []
         }

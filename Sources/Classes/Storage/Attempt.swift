@@ -32,6 +32,7 @@ package final class Attempt: Sendable {
     package init(
         _ edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: ProgressStore,
         clock: Int64, replaying: Bool = false, addsLearner: Bool = true, opener: Opener = .terminal,
+        scope: AttemptScope? = nil,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws(AttemptError) {
         let header = JournalHeader(
@@ -42,10 +43,13 @@ package final class Attempt: Sendable {
         let begun = known == nil ? try Self.begun(edition, identity, mode) : nil
         let (held, lock) = try Self.stored { () throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) in
             guard case .server = opener else {
-                return try store.lockedAttempt(header, texts: texts, clock: clock, addsLearner: addsLearner)
+                return try store.lockedAttempt(
+                    header, texts: texts, clock: clock, addsLearner: addsLearner, scope: scope)
             }
             guard let known else {
-                return (try store.begin(header, texts: texts, clock: clock, addsLearner: addsLearner), nil)
+                return (
+                    try store.begin(header, texts: texts, clock: clock, addsLearner: addsLearner, scope: scope), nil
+                )
             }
             if let conflict = try store.read({ try store.lockConflict(on: known, $0) }) { throw conflict }
             return (known, nil)

@@ -5,6 +5,7 @@ import LabShell
 /// A session that stores every input before it takes effect.
 package struct PersistedSession {
     package private(set) var session: Session
+    package var limits = InputLimits()
     /// Nil if nothing is stored.
     private let attempt: Attempt?
     /// What a check would have found after the last input; empty if that was not evaluated.
@@ -23,8 +24,10 @@ package struct PersistedSession {
 
     /// Handles an input. If it is interrupted or its line cannot be stored, the session is unchanged.
     package mutating func handle(_ input: Input) throws(ProgressError) -> [Effect] {
+        let clock: Int64 = WallTime.now()
+        if let reason = limits.refusal(of: input, now: clock) { return [.refused(Refusal(reason))] }
         var next = session
-        let effects = next.handle(input, clock: WallTime.now())
+        let effects = next.handle(input, clock: clock)
         let needsVerdicts = attempt != nil && !input.isExternal && !next.hasPassed(step: next.stepNumber)
         let found = needsVerdicts ? next.currentVerdicts(after: effects, from: session.state, known: verdicts) : []
         if StopRequest.current.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }

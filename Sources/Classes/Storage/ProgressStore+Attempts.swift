@@ -9,9 +9,10 @@ extension ProgressStore {
 
     /// Stores a new attempt with the texts of its lab and makes it the current one, or returns the one that exists.
     ///
-    /// - Throws: `ProgressError.unknownLearner` if the learner is not stored and `addsLearner` is false.
+    /// - Throws: `ProgressError.unknownLearner` if the learner is not stored and `addsLearner` is false, and
+    ///   `ProgressError.rejected` at the limit of `scope`.
     package func begin(
-        _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true
+        _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true, scope: AttemptScope? = nil
     ) throws(ProgressError) -> SavedAttempt {
         try write { db in
             if let saved = try Self.attempt(like: header, db) { return saved }
@@ -34,7 +35,8 @@ extension ProgressStore {
                 ])
             let saved = SavedAttempt(id: id, header: header, began: clock)
             try Self.store(AttemptStatus(), of: saved.id, db)
-            try Self.select(saved, db)
+            try Self.add(saved, to: scope, db)
+            try Self.select(saved, in: scope, db)
             return saved
         }
     }

@@ -2,7 +2,7 @@ package import LabEngine
 package import LabFormat
 import SQLDatabase
 
-/// A learner has one current attempt for each lab and mode, whether the lab is opened in a course or not.
+/// A learner has one current attempt for each lab, mode and assignment, whether the lab is opened in a course or not.
 extension ProgressStore {
     /// The identity of the attempt that opening a lab continues, or with `again` of the one that it begins.
     ///
@@ -11,13 +11,14 @@ extension ProgressStore {
     /// Practice and graded work never share a seed. A demonstration gets the identity of the graded attempt, whose values
     /// it avoids.
     package func identity(
-        opening requested: SessionIdentity, mode: Mode, again: Bool = false
+        opening requested: SessionIdentity, mode: Mode, again: Bool = false, scope: AttemptScope? = nil
     ) throws(ProgressError) -> SessionIdentity {
         var identity = try separatedFromGradedWork(requested)
-        let attempts = try attempts(like: identity, mode: mode == .demo ? .lab : mode)
-        let numbers = attempts.map(\.attempt.header.number) + (try mergedNumbers(like: identity))
+        let all = try attempts(like: identity, mode: mode == .demo ? .lab : mode)
+        let numbers = all.map(\.attempt.header.number) + (try mergedNumbers(like: identity))
         identity.attempt = (numbers.max() ?? 0) + 1
-        guard let current = attempts.current(preferring: requested.course)?.attempt.header else {
+        guard let current = try attempts(among: all, in: scope).current(preferring: requested.course)?.attempt.header
+        else {
             return try separatedFromPractice(identity)
         }
         if !again {
@@ -31,12 +32,27 @@ extension ProgressStore {
     }
 
     /// The learner's attempts on a lab in a mode, in any course, oldest first. Each practice seed has its own attempts.
-    package func attempts(like identity: SessionIdentity, mode: Mode) throws(ProgressError) -> [AttemptSummary] {
+    package func attempts(like identity: SessionIdentity, mode: Mode, scope: AttemptScope? = nil) throws(ProgressError)
+        -> [AttemptSummary]
+    {
         let owner = identity.owner ?? identity.learner
         let series = AttemptSeries(
             owner: owner, lab: identity.lab, mode: mode.rawValue, practiceSeed: identity.practiceSeed)
-        return try summaries(learner: owner, lab: identity.lab)
+        let all: [AttemptSummary] = try summaries(learner: owner, lab: identity.lab)
             .filter { $0.attempt.series == series }.sorted { $0.attempt.id < $1.attempt.id }
+        return try attempts(among: all, in: scope)
+    }
+
+    /// The part of a series that is in an assignment, which has its own current attempt.
+    private func attempts(among series: [AttemptSummary], in scope: AttemptScope?) throws(ProgressError)
+        -> [AttemptSummary]
+    {
+        guard let scope, let first = series.first?.attempt else { return series }
+        let ids = Set<Int64>(try gradedAttempts(of: first.owner, lab: first.header.lab, in: scope).map(\.id))
+        var own: [AttemptSummary] = series.filter { ids.contains($0.attempt.id) }
+        let current: Int64? = own.current(preferring: nil)?.attempt.id
+        for index in own.indices { own[index].isCurrent = own[index].attempt.id == current }
+        return own
     }
 
     /// The numbers of attempts that were recorded under this name and merged into somebody else.
@@ -51,24 +67,21 @@ extension ProgressStore {
     }
 
     /// Makes an earlier attempt the current one again.
-    package func resume(_ attempt: SavedAttempt) throws(ProgressError) {
+    package func resume(_ attempt: SavedAttempt, in scope: AttemptScope? = nil) throws(ProgressError) {
         try write { db in
             guard try Self.attempt(id: attempt.id, db) != nil else {
                 throw ProgressError.changedElsewhere(lab: attempt.header.lab)
             }
-            try Self.select(attempt, db)
+            try Self.select(attempt, in: scope, db)
         }
     }
 
-    static func select(_ attempt: SavedAttempt, _ db: Database) throws {
-        for other in try series(of: attempt, db) {
+    static func select(_ attempt: SavedAttempt, in scope: AttemptScope? = nil, _ db: Database) throws {
+        let others: [SavedAttempt] = try attempts(of: attempt.owner, lab: attempt.header.lab, in: scope, db)
+        for other in others where other.series == attempt.series {
             try db.execute(
                 sql: "UPDATE attempt SET selected = ? WHERE id = ?", arguments: [other.id == attempt.id, other.id])
         }
-    }
-
-    private static func series(of attempt: SavedAttempt, _ db: Database) throws -> [SavedAttempt] {
-        try attempts(of: attempt.owner, db).filter { $0.series == attempt.series }
     }
 }
 
@@ -105,7 +118,7 @@ extension [AttemptSummary] {
     /// Up to version 0.2.0 each course had its own attempts, and none is selected. Then it is the last attempt of `course`
     /// if there is work in that course, and otherwise of the course with the most recent input.
     func current(preferring course: String?) -> AttemptSummary? {
-        if let selected = first(where: \.isSelected) { return selected }
+        if let selected = filter(\.isSelected).max(by: { $0.attempt.id < $1.attempt.id }) { return selected }
         let worked = filter { $0.inputs > 0 }
         let latest =
             worked.first { $0.attempt.header.course == course }

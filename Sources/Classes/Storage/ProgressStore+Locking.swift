@@ -9,10 +9,10 @@ extension ProgressStore {
     /// Another process may forget the learner between the two. It does not delete a locked attempt, so one that still
     /// exists after it was locked is safe.
     func lockedAttempt(
-        _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true
+        _ header: JournalHeader, texts: LogicTexts, clock: Int64, addsLearner: Bool = true, scope: AttemptScope? = nil
     ) throws(ProgressError) -> (SavedAttempt, (any StoreLock)?) {
         while true {
-            let saved = try begin(header, texts: texts, clock: clock, addsLearner: addsLearner)
+            let saved = try begin(header, texts: texts, clock: clock, addsLearner: addsLearner, scope: scope)
             let lock = try lock(saved)
             if try attempt(like: header) == saved { return (saved, lock) }
         }

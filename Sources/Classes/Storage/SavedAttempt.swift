@@ -24,7 +24,11 @@ package struct AttemptSummary: Sendable, Hashable {
     /// Whether opening the lab in this attempt's course and mode continues it.
     package var isCurrent = false
     /// Whether it was begun or resumed after the other attempts of its series.
-    var isSelected = false
+    let isSelected: Bool
+
+    package init(attempt: SavedAttempt, status: AttemptStatus, isSelected: Bool = false) {
+        (self.attempt, self.status, self.isSelected) = (attempt, status, isSelected)
+    }
 
     package var inputs: Int { status.inputs }
 }

@@ -23,6 +23,7 @@ static const struct page_file files[] = {
         #embed "styles/sandbox.css" suffix(,)
         #embed "styles/catalogue.css" suffix(,)
         #embed "styles/account.css" suffix(,)
+        #embed "styles/grade.css" suffix(,)
         #embed "styles/help.css" suffix(,)
         #embed "styles/phone.css" suffix(,)
         #embed "styles/review.css" suffix(,)
@@ -31,6 +32,7 @@ static const struct page_file files[] = {
         #embed "styles/class.css" suffix(,)
         #embed "styles/gradebook.css" suffix(,)
         #embed "styles/managing.css" suffix(,)
+        #embed "styles/assignments.css" suffix(,)
         #embed "styles/packs.css" suffix(,)
         #embed "styles/dashboard.css" suffix(,)
     0}},
@@ -59,6 +61,9 @@ static const struct page_file files[] = {
     }},
     {"command-field.js", JS, (text){
         #embed "scripts/command-field.js" suffix(, 0)
+    }},
+    {"countdown.js", JS, (text){
+        #embed "scripts/countdown.js" suffix(, 0)
     }},
     {"double-click.js", JS, (text){
         #embed "scripts/double-click.js" suffix(, 0)

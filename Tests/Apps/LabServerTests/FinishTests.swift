@@ -87,7 +87,7 @@ struct FinishTests {
         #expect(try await site.get("/labs/sample/shop/submission?mode=demo").status == 404)
         let page = try await site.type("db.items.insertOne({ _id: 1 })", ":submit", at: "/labs/sample/shop")
         #expect(page.body.ranges(of: "href=\"/labs/sample/shop/submission\"").count == 2)
-        #expect(try await site.get("/labs/sample/shop/finish").body.contains("does not count until you press Check"))
+        #expect(try await site.get("/labs/sample/shop/finish").body.contains("Press Check to get its points"))
         let help = try await site.type(":help", at: "/labs/sample/shop").body
         #expect(help.contains(":submit") && !help.contains("shardlab run") && !help.contains("Ctrl-C"))
     }

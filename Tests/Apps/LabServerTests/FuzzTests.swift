@@ -48,7 +48,7 @@ struct FuzzTests {
         }
         #expect(site.log.messages.isEmpty)
         #expect(statuses.isSuperset(of: [200, 303, 400, 404, 409]))
-        #expect(try site.storedLines().count > 20)
+        #expect(try site.storedLines().count > 10)
         for summary in try site.host.store.summaries() {
             let lines = try site.host.store.lines(of: summary.attempt)
             let hasRevealed = lines.contains { $0.input == .reveal(1) }

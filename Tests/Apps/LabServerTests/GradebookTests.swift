@@ -65,7 +65,7 @@ import Testing
         let shown = String(try #require(preview.firstMatch(of: /name="shown" value="(\w+)"/)).1)
         let lower = ["do": "replace", "grade": "sample/shop 108", "shown": shown]
         #expect(try await graded.post("grades", lower).status == 303)
-        #expect(try await graded.get("grades").body.contains("1 grade is lowered"))
+        #expect(try await graded.get("grades").body.contains(">Lowered<"))
         #expect(try await graded.csv()[2] == "\"08, Learner\",108,l08,A,10,EX")
 
         // The columns have moved, and somebody has changed the grade that was to be lowered.

@@ -37,6 +37,7 @@ struct RoleTests {
                 "/verify",
                 "/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
                 "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
+                "/people/{person}/grades/{topic}/{name}",
             ].map { "GET /classes/{class}\($0)" } + ["POST /classes/{class}/help/{request}"])
 
         /// The status of the refusal; nil if the caller may use the route.

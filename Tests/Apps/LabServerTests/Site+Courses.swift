@@ -8,7 +8,9 @@ import Testing
 extension Site {
     /// A site with the course "shops" of the labs `sample/shop`, `sample/two` and `sample/three`, which requires the
     /// first, and the course "extras" of `sample/extra`.
-    static func withCourses(learner: String? = "Ann", access: LabSite.Access = .owner) throws -> Site {
+    static func withCourses(
+        learner: String? = "Ann", access: LabSite.Access = .owner, adding more: [String: String] = [:]
+    ) throws -> Site {
         var files = [
             "courses/shops.md": """
             ---
@@ -30,6 +32,7 @@ extension Site {
         for name in ["two", "three", "extra"] {
             files["sample/\(name).md"] = lab.replacing("The Shop", with: "Lab \(name)\ndescription: About \(name).")
         }
+        files.merge(more) { $1 }
         let concepts = "database: shop\nconcepts: [{ term: Item, means: A thing for sale. }]"
         return try Site(
             learner: learner, access: access, text: lab.replacing("database: shop", with: concepts), files: files)

@@ -32,7 +32,17 @@ struct Site {
         var body: String { String(decoding: bytes, as: UTF8.self) }
 
         /// The number by which the forms of a lab's page say what it shows.
-        var version: String { body.firstMatch(of: /name="n" value="(\d+)"/).map { String($0.1) } ?? "" }
+        var version: String { text(after: #"name="n" value=""#, until: "\"") ?? "" }
+
+        /// The text that follows the markers, each of which is searched after the one before. Faster than a regex.
+        func text(after markers: String..., until end: Unicode.Scalar = "<") -> String? {
+            var rest = Data(bytes)[...]
+            for marker in markers {
+                guard let range = rest.range(of: Data(marker.utf8)) else { return nil }
+                rest = rest[range.upperBound...]
+            }
+            return String(decoding: rest.prefix { $0 != end.value }, as: UTF8.self)
+        }
     }
 
     /// - Parameters:

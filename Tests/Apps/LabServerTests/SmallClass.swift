@@ -2,6 +2,7 @@ import Classroom
 import HTTPTypes
 import LabHosting
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer

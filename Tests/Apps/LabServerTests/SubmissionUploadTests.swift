@@ -29,7 +29,7 @@ import Testing
         let page = try await graded.get("uploads").body
         #expect(page.contains("It was altered: its digest does not match.") && page.contains("/&lt;b&gt;.submission"))
 
-        #expect(try await graded.get("gradebook").body.contains("work from home not counted"))
+        #expect(try await graded.get("gradebook").body.contains("upload not counted"))
         try await graded.post("uploads/\(uploads[0].id)", ["do": "decide", "counts": "yes"])
         #expect(try await graded.csv("grades.csv?form=plain").contains("Learner 08,4,4"))
 

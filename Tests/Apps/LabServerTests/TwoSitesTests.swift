@@ -72,8 +72,15 @@ struct TwoSitesTests {
         }
         let changes: [(Comment, () async throws -> Void)] = [
             ("deadline", { try classes.setAssignments(["sample/shop": 5], of: id) }),
-            ("lab", { try classes.assign(["sample/two"], to: foreign.id) }),
-            ("extensions", { try classes.setExtensions(["sample/shop": 9], for: [ann.id, bob.id], in: id) }),
+            ("lab", { try classes.assign(["sample/two": Assignment()], to: foreign) }),
+            (
+                "extensions",
+                {
+                    try classes.changeSchedule(of: id) {
+                        $0.extensions = [ann.id: ["sample/shop": 9], bob.id: ["sample/shop": 9]]
+                    }
+                }
+            ),
             ("no extension", { try classes.setExtension(nil, of: "sample/shop", for: ann.id, in: id) }),
             ("merge", { try classes.progress.merge(person: bob.id, into: cai.id) }),
             ("deletion", { try classes.progress.delete(person: cai.id) }),

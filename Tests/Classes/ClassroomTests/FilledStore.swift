@@ -95,6 +95,13 @@ final class FilledStore {
             INSERT INTO upload (class, person, file_name, digest, uploaded, is_pending, content)
                 VALUES (:class, :person, 'work', :text, 1, FALSE, :bytes);
             INSERT INTO replaced_grade (class, person, lab, old_grade) VALUES (:class, :person, 't/base', :text);
+            INSERT INTO allowance (class, person, extra_days, extra_percent) VALUES (:class, :person, 1, 50);
+            INSERT INTO platform_due (class, person, lab, due) VALUES (:class, :person, 't/base', 7);
+            INSERT INTO grade_override (class, person, lab, reason) VALUES (:class, :person, 't/base', :text);
+            INSERT INTO grade_history (class, person, lab, changed, author, reason, old_grade, new_grade)
+                VALUES (:class, :person, 't/base', 1, :person, :text, '', '');
+            INSERT INTO exported_grade (class, person, lab, written) VALUES (:class, :person, 't/base', '1');
+            INSERT INTO demo_view (person, lab, watched) VALUES (:person, 't/base', 1) ON CONFLICT DO NOTHING;
             INSERT INTO platform_user (platform, subject, person, name)
                 SELECT id, :subject, :person, :subject FROM platform WHERE TRUE ON CONFLICT DO NOTHING;
             INSERT INTO platform_member (class, person, subject) VALUES (:class, :person, :text);

@@ -3,6 +3,7 @@ import Foundation
 import LTI
 import Storage
 import SystemIO
+import TestSupport
 import Testing
 
 @Suite("People and classes from a platform")
@@ -125,8 +126,8 @@ struct PlatformTests {
         for (context, due) in [("c1", 500), ("c2", 900)] as [(String, Int64)] {
             try classes.setAssignments(["t/base": due], of: launch("u1", in: context).labClass.id)
         }
-        #expect(try classes.enrolment(of: launch("u1", in: "c1").person, lab: "t/base")?.deadline == 500)
-        #expect(try classes.enrolment(of: launch("u1", in: "c2").person, lab: "t/base")?.deadline == 900)
+        #expect(try classes.enrolment(of: launch("u1", in: "c1").person, lab: "t/base")?.cutoffs.due == 500)
+        #expect(try classes.enrolment(of: launch("u1", in: "c2").person, lab: "t/base")?.cutoffs.due == 900)
     }
 
     @Test func aRegistrationCodeWorksOnceAndExpires() throws {

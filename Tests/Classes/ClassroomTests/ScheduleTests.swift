@@ -27,11 +27,25 @@ import Testing
     @Test("An extension is for one person, and never shortens the time")
     func extensions() throws {
         try classes.setAssignments(["t/a": 100, "t/b": 300, "t/c": nil], of: id)
-        try classes.setExtensions(["t/a": 200, "t/b": 200, "t/c": 200], for: [ada.id], in: id)
+        try classes.changeSchedule(of: id) { $0.extensions[ada.id] = ["t/a": 200, "t/b": 200, "t/c": 200] }
         #expect(try ["t/a", "t/b", "t/c"].map { try schedule().deadline(of: $0, for: ada.id) } == [200, 300, nil])
         #expect(try schedule().deadline(of: "t/a", for: PersonID(number: ada.id.number + 1)) == 100)
         try classes.setExtension(nil, of: "t/a", for: ada.id, in: id)
         #expect(try schedule().deadline(of: "t/a", for: ada.id) == 100)
+    }
+
+    @Test("An assignment has closed for everybody after the last extension, extra day and platform date")
+    func lastClose() throws {
+        let day: Int64 = 86_400
+        var schedule = try schedule()
+        var rules = Assignment(due: 10 * day)
+        rules.followsPlatform = true
+        (schedule.assignments["t/a"], schedule.labClass.timeZone) = (rules, "UTC")
+        schedule.allowances = [1: Allowance(extraDays: 5), 2: Allowance(extraDays: 3)]
+        schedule.platformDues = [1: ["t/a": 3 * day]]
+        #expect(schedule.lastClose(of: "t/a") == 13 * day)
+        schedule.extensions = [3: ["t/a": 14 * day], 4: ["t/b": 20 * day]]
+        #expect(schedule.lastClose(of: "t/a") == 14 * day)
     }
 
     @Test("A person works on a lab for the newest of their classes that has it")
@@ -43,7 +57,7 @@ import Testing
         try classes.setExtension(150, of: "t/a", for: ada.id, in: id)
         let found: [Enrolment?] = try ["t/a", "t/b", "t/c"].map { try classes.enrolment(of: ada, lab: $0) }
         #expect(found.map { $0?.classID } == [id, newer, nil])
-        #expect(found.map { $0?.deadline } == [150, nil, nil])
+        #expect(found.map { $0?.cutoffs.due } == [150, nil, nil])
     }
 
     @Test("A salt depends on the class, the person and the lab, and survives a rename and a new join code")

@@ -5,6 +5,7 @@ import LabLibrary
 import SQLDatabase
 import Storage
 import SystemIO
+import TestSupport
 import Testing
 
 @testable import Grading
@@ -25,7 +26,7 @@ import Testing
     }
 
     private func grades() throws -> ClassGrades {
-        try ClassGrades(of: labClass, in: classes, rules: CourseRules(store: room.store, library: room.library))
+        try ClassGrader(classes, rules: CourseRules(store: room.store, library: room.library)).grades(of: labClass)
     }
 
     private func grade() throws -> LabGrade? { try grades().rows[0].grades["t/base"] }
@@ -144,7 +145,7 @@ import Testing
         let home = try Classroom()
         try home.play("learner 07", clock: monday + 100)
         let file = try upload(home.prepare("learner 07").text)
-        #expect(try grade()?.omissions == [.fromHome(upload: file.id)])
+        #expect(try grade()?.omissions == [.upload(file.id)])
         #expect(try grade()?.work == nil)
 
         var lenient = self
@@ -157,6 +158,30 @@ import Testing
 
         try classes.setAssignments(["t/base": monday], of: labClass.id)
         #expect(try grade()?.latePoints == 3)
+    }
+
+    @Test func anUploadThatMayBreakTheRulesNeedsADecision() throws {
+        let home = try Classroom()
+        try home.play(person.learner)
+        try classes.changeClass(labClass.id) { $0.countsHomeWork = true }
+        var lenient = self
+        lenient.labClass.countsHomeWork = true
+        let file = try upload(home.prepare(person.learner).text)
+        let changes: [(inout Assignment) -> Void] = [
+            { $0.modes = [.challenge] }, { $0.maxAttempts = 2 }, { $0.isExam = true },
+        ]
+        for change in changes {
+            var rules = Assignment()
+            change(&rules)
+            try classes.changeSchedule(of: labClass.id) { $0.assignments["t/base"] = rules }
+            #expect(try lenient.grade()?.omissions == [.upload(file.id)])
+        }
+    }
+
+    @Test func pointsAreScaledToOneMaximum() throws {
+        try room.play(person.learner)
+        try room.write(room.read("labs/t/base.md").replacing("points=3", with: "points=6"), to: "labs/t/base.md")
+        #expect(try grades().gradebook.spreadsheet().rows.dropFirst().map { $0[1] } == ["6", "6"])
     }
 
     @Test func anAcceptedUploadKeepsItsPointsAfterItsLabIsEdited() throws {

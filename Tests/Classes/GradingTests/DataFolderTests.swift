@@ -3,6 +3,7 @@ import Grading
 import LabEngine
 import LabLibrary
 import Storage
+import TestSupport
 import Testing
 
 /// Ann solved `t/base` on Monday, and Bo on Wednesday.
@@ -80,7 +81,7 @@ struct DataFolderTests {
         _ = try classes.addMember(named: "Cy", to: classID, clock: 0)
         try classes.setColumnChoices(["t/base": ColumnChoice(target: "0:Lab 1 (7)", maxPoints: 10)], of: classID)
         let rules = CourseRules(store: room.store, library: room.library)
-        let grades = try ClassGrades(of: classes.classes()[0], in: classes, rules: rules)
+        let grades = try ClassGrader(classes, rules: rules).grades(of: classes.classes()[0])
         #expect(try csv() == ClassImport(grades, roster: Roster(file), of: classID, in: classes).plan.table().csv)
         #expect(try csv().hasSuffix("Ann,1,A,10\nBo,2,A,10\n"))
     }
@@ -92,6 +93,8 @@ struct DataFolderTests {
         try classes.set(.learner, of: id("Bo"), in: second.id, clock: 0)
         #expect(failure { try source() }.hasSuffix("Choose \"My class\" or \"Evening\" with --class."))
         #expect(failure { try source(className: "Morning") }.contains("has no class \"Morning\""))
+        #expect(try verify(source(className: "evening")).results.isEmpty)
+        try classes.setAccepted(true, #require(classes.attempts(in: second.id).first), in: second.id)
         #expect(try verify(source(className: "evening")).results.map(\.verification.learner) == ["Bo"])
     }
 

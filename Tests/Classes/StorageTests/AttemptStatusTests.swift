@@ -158,9 +158,12 @@ struct AttemptStatusTests {
 
     @Test("It does not grow with the inputs, and reading it needs no line")
     mutating func small() throws {
-        for _ in 1...30 { try play(insert("a"), .undo(1)) }
-        #expect(try status.text.count < 100)
+        for _ in 1...50 { try play(insert("a"), .undo(1)) }
+        var bounded = try status
+        #expect(bounded.uncheckedHistory.count == 64 && bounded.uncheckedHistory.last?.points == 0)
+        bounded.uncheckedHistory = []
+        #expect(bounded.text.count < 100)
         try store.write { try $0.execute(sql: "UPDATE line SET json = '{'") }
-        #expect(try status.inputs == 60)
+        #expect(try status.inputs == 100)
     }
 }

@@ -51,7 +51,7 @@ class Lesson:
         page.locator("input[name=admission][value=code]").check()
         instructor.press("Save")
         self.check(instructor, "settings")
-        self.follow("Labs and deadlines")
+        self.follow("Assignments")
         page.get_by_label(f"Deadline of {TITLE}").fill("2099-06-01T18:00")
         instructor.button("Save").first.click()
         self.check(instructor, "labs")
@@ -110,7 +110,7 @@ class Lesson:
         self.instructor.press("Reply")
         asking.page.get_by_text(REPLY).first.wait_for()
         self.check(asking, "reply")
-        for line in (":solution run", ":check"):
+        for line in (":hint", ":check"):
             asking.type(line)
         assert not asking.faults + stuck.faults, f"The browser reports {asking.faults + stuck.faults}."
 

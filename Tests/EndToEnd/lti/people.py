@@ -42,10 +42,12 @@ class Visitor(Client):
         assert page.status in (200, 303), f"POST {path} with {fields} returned {page.status}: {page.text[:300]}"
 
     def solve_steps(self, count: int = 1):
+        # The page names the class if the user has the lab in several.
+        path = f"/labs/{LAB}" + "".join(re.findall(r"\?class=\d+", self.page.url))
         for _ in range(count):
             for fields in ({"do": "line", "line": "db.items.insertOne({})"}, {"do": "check"}, {"do": "next"}):
-                version = re.search(r'data-version="(\d+)"', self.get(f"/labs/{LAB}").source)[1]
-                self.post(f"/labs/{LAB}", n=version, **fields)
+                version = re.search(r'data-version="(\d+)"', self.get(path).source)[1]
+                self.post(path, n=version, **fields)
 
 
 class Instructor(Visitor):

@@ -16,7 +16,7 @@ def test_whole_path(world, browser, tmp_path, screenshot):
     frame.get_by_role("checkbox", name="Add a shard under load").first.check()
     frame.get_by_role("button", name="Add 1 lab").click()
     frame.get_by_text("successfully saved").wait_for()
-    assert [link["custom"] for link in edx.get("links")] == [{"lab": "scale-out/overview"}]
+    assert [link["custom"]["lab"] for link in edx.get("links")] == ["scale-out/overview"]
 
     framed = browser.person()
     framed.open(edx.launch_url("u7", "Learner 07", frame=1))

@@ -68,7 +68,7 @@ def test_accessible_and_works_without_scripts(world, browser, screenshot):
     person.button("Add lab").click()
     person.button("Continue").click()
     person.page.get_by_text("Links added: 1").wait_for()
-    assert lesson.course.links[-1].custom == {"lab": LAB}
+    assert lesson.course.links[-1].custom["lab"] == LAB
 
 
 def test_uploaded_labs(world, browser, tmp_path, screenshot):

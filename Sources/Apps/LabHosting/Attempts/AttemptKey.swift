@@ -1,9 +1,9 @@
 package import Classroom
 package import LabEngine
 package import LabFormat
-import Storage
+package import Storage
 
-/// Identifies a learner's current attempt at a lab in a mode.
+/// Identifies a learner's current attempt at a lab, in a mode and an assignment.
 package struct AttemptKey: Sendable, Hashable {
     package var learner: String
     /// The lab's id.
@@ -19,6 +19,9 @@ package struct AttemptKey: Sendable, Hashable {
     package var salt: String?
     /// Those of the learner's classes, which may have the lab or the course.
     package var packs: [ClassPacks] = []
+    /// Nil outside of an assignment.
+    package var scope: AttemptScope?
+    package var limits = InputLimits()
 
     package init(
         learner: String, lab: String, course: String = "", mode: Mode = .lab, practiceSeed: UInt64? = nil,

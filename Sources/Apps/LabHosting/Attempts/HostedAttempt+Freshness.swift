@@ -50,7 +50,9 @@ extension HostedAttempt {
     }
 
     func head(of saved: SavedAttempt?) throws(HostingError) -> WorkHead {
-        do { return try host.store.head(of: key.scratch, attempt: saved) } catch { throw .progress(error) }
+        do { return try host.store.head(of: key.scratch, attempt: saved, scope: key.scope) } catch {
+            throw .progress(error)
+        }
     }
 
     private func matches(_ live: LiveAttempt, _ head: WorkHead) -> Bool {

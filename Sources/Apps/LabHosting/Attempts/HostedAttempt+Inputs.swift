@@ -53,13 +53,20 @@ extension HostedAttempt {
         _ typed: TypedInput, of pending: PendingInput, after live: LiveAttempt
     ) async throws(HostingError) -> LiveAttempt? {
         let saved = live.trial == nil ? slot.state.withLock { $0.saved } : nil
-        var next = try await compute(.input(pending)) { () throws(HostingError) -> LiveAttempt in
-            guard let trial = live.trial else { return try live.handling(typed, clock: WallTime.now()) }
+        let clock: Int64 = WallTime.now()
+        if let reason = key.limits.refusal(of: typed.input, now: clock) { throw .forbidden(reason) }
+        var (next, outcome) = try await compute(.input(pending)) {
+            () throws(HostingError) -> (LiveAttempt, InputOutcome?) in
+            guard let trial = live.trial else {
+                let next: LiveAttempt = try live.handling(typed, clock: clock)
+                return (next, saved == nil ? nil : next.lastOutcome)
+            }
             var next = live
             next.trial = try trial.handling(typed, clock: nil)
-            return next
+            return (next, nil)
         }
-        let failure = if let saved { await save(next, after: live, to: saved) } else { await saveScratch(&next) }
+        let failure =
+            if let saved { await save(next, outcome, after: live, to: saved) } else { await saveScratch(&next) }
         switch failure {
         case nil:
             slot.set(next)
@@ -70,13 +77,19 @@ extension HostedAttempt {
         }
     }
 
-    private func save(_ next: LiveAttempt, after live: LiveAttempt, to saved: SavedAttempt) async -> ProgressError? {
+    private func save(
+        _ next: LiveAttempt, _ outcome: InputOutcome?, after live: LiveAttempt, to saved: SavedAttempt
+    ) async -> ProgressError? {
         guard var line = PendingLine(after: live.session, in: next.session, to: saved) else { return nil }
-        line.holdsLock = false
-        if let exchange = next.exchanges.last, !exchange.isExternal {
-            line.outcome = InputOutcome(
-                session: next.session, effects: exchange.effects, verdicts: next.currentVerdicts)
-        }
+        (line.holdsLock, line.outcome) = (false, outcome)
         return await host.lines.save(line)
+    }
+}
+
+extension LiveAttempt {
+    /// Nil after a driver's commands, when the tasks are not evaluated.
+    fileprivate var lastOutcome: InputOutcome? {
+        guard let exchange = exchanges.last, !exchange.isExternal else { return nil }
+        return InputOutcome(session: session, effects: exchange.effects, verdicts: currentVerdicts)
     }
 }

@@ -106,13 +106,14 @@ extension HostedAttempt {
         guard key.isStored, let earlier = try attempts(like: identity()).first(where: { $0.attempt.id == id }) else {
             throw .notFound("You have no such attempt at this lab.")
         }
-        do { try host.store.resume(earlier.attempt) } catch { throw .progress(error) }
+        do { try host.store.resume(earlier.attempt, in: key.scope) } catch { throw .progress(error) }
     }
 
     /// Its course and practice seed may differ from the key's.
     func identity(isStartingOver: Bool = false) throws(HostingError) -> SessionIdentity {
         do {
-            return try host.store.identity(opening: key.identity, mode: key.mode, again: isStartingOver)
+            return try host.store.identity(
+                opening: key.identity, mode: key.mode, again: isStartingOver, scope: key.scope)
         } catch {
             throw .progress(error)
         }
@@ -120,7 +121,7 @@ extension HostedAttempt {
 
     func attempts(like identity: SessionIdentity) throws(HostingError) -> [AttemptSummary] {
         do {
-            return try host.store.attempts(like: identity, mode: key.mode)
+            return try host.store.attempts(like: identity, mode: key.mode, scope: key.scope)
         } catch {
             throw .progress(error)
         }
@@ -135,7 +136,7 @@ extension HostedAttempt {
             attempt = try Attempt(
                 lab.edition, texts: lab.texts, identity: identity, mode: key.mode, store: host.store,
                 clock: WallTime.now(), replaying: replaying, addsLearner: host.addsLearners,
-                opener: .server(replayingLast: [Exchange].maxCount)
+                opener: .server(replayingLast: [Exchange].maxCount), scope: key.scope
             ) { session, event in exchanges.record(event, in: session) }
         } catch {
             throw HostingError(error)

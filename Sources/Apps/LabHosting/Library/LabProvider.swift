@@ -32,7 +32,10 @@ package final class LabProvider: Sendable {
 
     package let store: ProgressStore
     private let state: Mutex<State>
+    /// Nil unless this one includes packs.
+    private let server: LabProvider?
 
+    package var withoutPacks: LabProvider { server ?? self }
     package var library: LabSearchPath { parsed.library }
     package var courseRules: CourseRules { parsed.courseRules }
 
@@ -42,8 +45,8 @@ package final class LabProvider: Sendable {
         _ = catalogue()
     }
 
-    private init(_ parsed: ParsedLibrary, store: ProgressStore) {
-        self.store = store
+    private init(_ parsed: ParsedLibrary, store: ProgressStore, server: LabProvider? = nil) {
+        (self.store, self.server) = (store, server)
         state = Mutex(State(parsed: parsed, stamps: Self.stamps(of: parsed.library)))
     }
 
@@ -51,7 +54,7 @@ package final class LabProvider: Sendable {
     package func including(_ packs: [ClassPacks]) throws(HostingError) -> LabProvider {
         if packs.isEmpty { return self }
         do {
-            return LabProvider(try parsed.including(packs), store: store)
+            return LabProvider(try parsed.including(packs), store: store, server: withoutPacks)
         } catch {
             throw .progress(ProgressError(any: error, path: ProgressStore.fileName))
         }

@@ -1,3 +1,4 @@
+import Storage
 import Synchronization
 
 /// The slots of the attempts that a process has open.
@@ -27,7 +28,8 @@ final class AttemptCache: Sendable {
     func slot(for key: AttemptKey) -> AttemptSlot {
         // A lab has one current attempt, whichever course it is opened from.
         var key = key
-        (key.course, key.salt, key.packs) = ("", nil, [])
+        (key.course, key.salt, key.packs, key.limits) = ("", nil, [], InputLimits())
+        key.scope?.limit = nil
         return state.withLock { state in
             if let known = state.slots[key] { return known }
             if state.slots.count >= state.sweepThreshold { state.removeEmptySlots() }

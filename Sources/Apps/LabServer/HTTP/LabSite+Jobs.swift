@@ -16,10 +16,7 @@ extension LabSite {
 
     private var passback: PassbackJobs {
         let source = PassbackJobs.Labs(
-            grades: { [labs] in
-                try ClassGrades(
-                    of: $0, in: ClassStore(labs.store), rules: labs.includingPacks(of: $0).courseRules, people: $1)
-            },
+            grader: labs.grader(of:),
             ids: { [labs] in Set(try labs.includingPacks(of: $0).catalogue().labs.keys) })
         return PassbackJobs(classes: ClassStore(labs.store), labs: source) { message, details in
             Logger.server.warning("\(message)", metadata: details.mapValues { .string($0) })

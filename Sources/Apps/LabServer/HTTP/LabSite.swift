@@ -59,6 +59,11 @@ package struct LabSite: Sendable {
         let services = authenticator.services
         let monitoring = MonitoringRoutes(monitor: monitor, token: metricsToken)
         let router = Router.site(access, authenticator, monitoring: monitoring)
+        if access != .owner {
+            let assignments = AssignmentRoutes(services: services, labs: labs)
+            router.add(middleware: AssignmentMiddleware(routes: assignments))
+            assignments.add(to: router)
+        }
         HomeRoutes(host: host, labs: labs, authenticator: authenticator).add(to: router)
         ImageRoutes(host: host, source: .library(labs)).add(to: router)
         if access != .owner {

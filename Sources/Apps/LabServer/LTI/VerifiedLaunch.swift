@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import HTTPTypes
 import Hummingbird
 import LTI
@@ -30,16 +31,38 @@ struct VerifiedLaunch: Sendable {
         let schedule: Schedule = try classes.schedule(of: labClass)
         let catalogue: Catalogue = try labs.including(schedule.packs.map { [$0] } ?? []).catalogue()
         let linkedCourse: Course? = launch.course.flatMap(catalogue.course)
-        var linked: [String] = []
+        var (linked, address): ([String], LabAddress?) = ([], nil)
         if let id = launch.lab {
             guard let found = catalogue.labs[id] else { return }
             let parent: Course? = linkedCourse.flatMap { $0.labs.contains { $0.lab.name == id } ? $0 : nil }
-            (lab, course, path, linked) = (id, parent?.id, LabAddress(found, in: parent).path(), [id])
+            (lab, course, address, linked) = (id, parent?.id, LabAddress(found, in: parent), [id])
         } else if let linkedCourse {
             (course, path) = (linkedCourse.id, linkedCourse.pagePath())
             linked = linkedCourse.labs.map(\.lab.name).filter { catalogue.labs[$0] != nil }
         }
-        if !schedule.labs.isSuperset(of: linked) { try classes.assign(linked, to: labClass.id) }
+        if !schedule.labs.isSuperset(of: linked) {
+            // A launch must not restrict the modes of a lab that the class already has.
+            let courses: [Course]? = schedule.hasAllLabs ? [] : course.flatMap(catalogue.course).map { [$0] }
+            try classes.assign(catalogue.homework(linked, in: courses), to: labClass)
+        }
+        guard var address else { return }
+        if role == .learner {
+            let assigning: [ClassID] = try classes.scheduledClasses(of: person).assigning(address.lab).map(
+                \.labClass.id)
+            if assigning != [labClass.id] { address.classID = labClass.id }
+            try adoptDueDate(of: address.lab, labs: labs)
+        }
+        path = address.path()
+    }
+
+    /// A learner's launch has their own due date. That of the class comes from the platform's column.
+    private func adoptDueDate(of lab: String, labs: LabProvider) throws {
+        let old: Schedule = try ClassStore(labs.store).schedule(of: labClass)
+        var new: Schedule = old
+        if labClass.ended == nil { new.setPlatformDue(launch.due, of: lab, for: person.id) }
+        guard new != old else { return }
+        try labs.grader(for: old).save(
+            new, replacing: old, by: nil, reason: GradeChange.platformReason, people: [person.id], now: WallTime.now())
     }
 
     /// Where the browser goes once it is signed in. The staff see a lab as its learners do, or else the dashboard.
@@ -58,7 +81,7 @@ struct VerifiedLaunch: Sendable {
         let advice: String =
             isInstructor ? "Upload its pack to the class, or change the link." : "Please tell your instructor."
         let (target, label): (String, String) =
-            isInstructor ? (ClassAddress(labClass).path("labs"), "Labs and deadlines") : ("/", "All labs")
+            isInstructor ? (ClassAddress(labClass).path("labs"), "Assignments") : ("/", "All labs")
         let content: Markup = """
             <p class="lead" role="alert">This link opens the \(kind) \(id.quoted), which the class does not have. \(advice)</p>
             <p class="buttons"><a class="button main" href="\(target)">\(label)</a></p>

@@ -11,18 +11,20 @@ package struct AttemptOpening {
     let identity: SessionIdentity
     package let mode: Mode
     package let store: ProgressStore
+    private let scope: AttemptScope?
     /// Whether a learner types at a terminal and can answer a question.
     let canAsk: Bool
 
     package init(
         edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: ProgressStore,
-        canAsk: Bool
+        scope: AttemptScope? = nil, canAsk: Bool
     ) {
         self.edition = edition
         self.texts = texts
         self.identity = identity
         self.mode = mode
         self.store = store
+        self.scope = scope
         self.canAsk = canAsk
     }
 
@@ -54,13 +56,20 @@ package struct AttemptOpening {
     private func open(replaying: Bool) throws(AttemptError) -> Attempt {
         try Attempt(
             edition, texts: texts, identity: identity, mode: mode, store: store, clock: WallTime.now(),
-            replaying: replaying)
+            replaying: replaying, scope: scope)
     }
 
     private func accepts(_ offer: ReplayOffer) throws -> Bool {
         try Console.print(TerminalText.clean(offer.description))
+        return try Console.confirm("Replay it and continue?")
+    }
+}
+
+extension Console {
+    /// Asks until the answer is yes or no.
+    static func confirm(_ question: String) throws -> Bool {
         while true {
-            try Console.write("Replay it and continue? [y/n] ")
+            try write("\(question) [y/n] ")
             switch readLine(strippingNewline: true)?.lowercased() {
             case "y", "yes": return true
             case "n", "no", nil: return false

@@ -26,6 +26,8 @@ package struct LabRun {
     package var startsAgain = false
     /// Whether work that another version recorded is replayed without asking.
     package var replays = false
+    /// The name or join code of the class whose assignment is opened.
+    package var className: String?
 
     package init(lab: String?, course: String, learner: LearnerChoice, data: any DataOptions, labsPath: String?) {
         self.lab = lab
@@ -59,21 +61,32 @@ package struct LabRun {
         let edition = try PlayableLab.edition(texts)
         try before?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && seed == nil && isStored)
         try before?.checkEdition(edition, path: texts.path)
-        let requested = try store.requestedIdentity(
-            of: learner, lab: edition.lab.id, course: course, practiceSeed: seed)
-        let identity = try openedIdentity(requested, store)
+        let assignment = try AssignmentOpening(
+            edition.lab, learner: learner, className: className, mode: mode, isPractice: seed != nil || step != nil,
+            in: store)
+        let requested = SessionIdentity(
+            course: course, lab: edition.lab.id, learner: learner, practiceSeed: seed, salt: assignment.salt)
+        let identity = try openedIdentity(requested, in: assignment.scope, store)
         var call = RunCall(
             lab: lab, learner: try store.argument(for: learner), course: course, mode: mode, seed: seed, step: step,
             isPlain: player.isPlain, dataOptions: data.arguments, labsPath: labsPath)
-        call.driverPort = driverPort
-        guard isStored else { return try playUnstored(edition, identity, player, call) }
+        (call.driverPort, call.className) = (driverPort, className)
+        guard isStored else {
+            assignment.recordDemo()
+            return try playUnstored(edition, identity, player, call)
+        }
+        guard try assignment.confirmStart(canAsk: player.isTyped) else { return .success }
         let opening = AttemptOpening(
-            edition: edition, texts: texts, identity: identity, mode: mode, store: store, canAsk: player.isTyped)
+            edition: edition, texts: texts, identity: identity, mode: mode, store: store, scope: assignment.scope,
+            canAsk: player.isTyped)
         guard let attempt = try opening.attempt(replaying: replays) else { return .success }
-        let notice = (before?.introduction(to: edition.lab.id) ?? []) + attempt.notices + notices(texts, identity)
+        var session = PersistedSession(attempt)
+        let rules: [String] = try assignment.apply(to: &session)
+        let notice: [String] =
+            (before?.introduction(to: edition.lab.id) ?? []) + rules + attempt.notices + notices(texts, identity)
         if player.isTyped, !player.isPlain { store.createHistoryFolder() }
         let result = try player.play(
-            PersistedSession(attempt), player.display(call), resumeCommand: call.text, notice: notice,
+            session, player.display(call), resumeCommand: call.text, notice: notice,
             history: store.history(of: learner))
         if let course = before?.progress.course, !player.isJSON {
             try Console.printClean(guide(course).conclusion(of: edition.lab.id))
@@ -108,10 +121,12 @@ package struct LabRun {
     }
 
     /// The attempt that this command continues or starts.
-    private func openedIdentity(_ requested: SessionIdentity, _ store: ProgressStore) throws -> SessionIdentity {
+    private func openedIdentity(_ requested: SessionIdentity, in scope: AttemptScope?, _ store: ProgressStore) throws
+        -> SessionIdentity
+    {
         if step != nil { return try UnstoredSession.practice(requested, isNamed: learner.name != nil, in: store) }
         if let attempt {
-            let attempts = try store.attempts(like: store.separatedFromGradedWork(requested), mode: mode)
+            let attempts = try store.attempts(like: store.separatedFromGradedWork(requested), mode: mode, scope: scope)
             let numbered = attempts.filter { $0.attempt.header.number == attempt }
             // After a merge, two attempts can have the same number. The former name selects the merged one.
             let name = LearnerName.key(learner.name ?? requested.learner)
@@ -121,9 +136,9 @@ package struct LabRun {
                 let numbers = listed(attempts.map { "\($0.attempt.header.number)" })
                 throw PlainError("There is no attempt \(attempt) on \(requested.lab). Your attempts: \(numbers).")
             }
-            try store.resume(chosen.attempt)
+            try store.resume(chosen.attempt, in: scope)
         }
-        return try store.identity(opening: requested, mode: mode, again: startsAgain)
+        return try store.identity(opening: requested, mode: mode, again: startsAgain, scope: scope)
     }
 
     /// The lab that the command names, or the next one of the course.

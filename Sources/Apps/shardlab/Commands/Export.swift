@@ -92,8 +92,9 @@ struct Export: ParsableCommand {
                 lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? Self.defaultSeed)
         }
         let learner = try LearnerChoice(learner).stored(in: store)
-        let requested = try store.requestedIdentity(of: learner, lab: lab.id, course: course)
-        return try store.identity(opening: requested, mode: mode)
+        let access: LabAccess = try ClassStore(store).access(of: learner, to: lab.id)
+        let requested = SessionIdentity(course: course, lab: lab.id, learner: learner, salt: access.enrolment?.salt)
+        return try store.identity(opening: requested, mode: mode, scope: access.scope(isPractice: false))
     }
 
     private func summary(of handout: Handout, pages: Int) -> [String] {

@@ -25,6 +25,13 @@ struct Run: ParsableCommand {
     @Option(help: "Play the lab as part of this course, which enforces its prerequisites.", completion: .courses)
     var course = ""
 
+    @Option(
+        name: .customLong("class"),
+        help: ArgumentHelp(
+            "The class in which the attempt counts, if several of yours assign the lab. Requires a server's store.",
+            valueName: "name"))
+    var className: String?
+
     private static let modes = Mode.allCases.map { "\($0.rawValue) \($0.summary)" }.joined(separator: "; ")
 
     @Option(
@@ -80,6 +87,7 @@ struct Run: ParsableCommand {
         run.attempt = attempt
         run.startsAgain = again
         run.replays = replay
+        run.className = className
         try checkCombination(in: run.mode, isStored: run.isStored)
         var player = SessionPlayer(library: library, script: script, isJSON: json, isPlain: plain)
         player.driverPort = try driverPort.listen()

@@ -12,30 +12,37 @@ extension ClassStore {
     /// Identifies a file.
     package static func previewDigest(of text: String) -> String { String(SHA256Text.of(text).prefix(32)) }
 
-    package func addPreview(_ text: String, of classID: ClassID, clock: Int64) throws(ProgressError) {
+    package func addPreview(_ text: String, grades: [ExportedGrade] = [], of classID: ClassID, clock: Int64) throws {
         let arguments: StatementArguments = [
             "class": classID, "digest": Self.previewDigest(of: text), "content": Data(text.utf8),
             "expires": clock + Self.previewSeconds, "kept": Self.maxPreviewsPerClass - 1,
+            "cells": try JSONLine.encode(grades),
         ]
         try progress.write { db in
             try db.execute(
                 sql: """
                     DELETE FROM grade_preview WHERE class = :class AND (digest = :digest OR id NOT IN (
                         SELECT id FROM grade_preview WHERE class = :class ORDER BY id DESC LIMIT :kept));
-                    INSERT INTO grade_preview (class, digest, expires, content) VALUES (:class, :digest, :expires, :content)
+                    INSERT INTO grade_preview (class, digest, expires, content, cells)
+                        VALUES (:class, :digest, :expires, :content, :cells)
                     """,
                 arguments: arguments)
         }
     }
 
     /// Nil if it has expired, or somebody has been deleted since.
-    package func preview(_ digest: String, of classID: ClassID, clock: Int64) throws(ProgressError) -> String? {
+    package func preview(_ digest: String, of classID: ClassID, clock: Int64) throws(ProgressError) -> (
+        text: String, grades: [ExportedGrade]
+    )? {
         guard digest.utf8.allSatisfy({ $0 > 32 && $0 < 127 }) else { return nil }
         return try progress.read { db in
-            try Data.fetchOne(
-                db, sql: "SELECT content FROM grade_preview WHERE class = ? AND digest = ? AND expires > ?",
+            try Row.fetchOne(
+                db, sql: "SELECT content, cells FROM grade_preview WHERE class = ? AND digest = ? AND expires > ?",
                 arguments: [classID, digest, clock]
-            ).map { String(decoding: $0, as: UTF8.self) }
+            ).map { row in
+                let text = String(decoding: try row.decode(Data.self, atIndex: 0), as: UTF8.self)
+                return (text, try JSONLine.decode([ExportedGrade].self, from: row.decode(String.self, atIndex: 1)))
+            }
         }
     }
 }

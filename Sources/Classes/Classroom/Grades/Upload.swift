@@ -1,4 +1,5 @@
 package import LabEngine
+package import LabFormat
 import SQLDatabase
 package import Storage
 
@@ -33,8 +34,14 @@ package struct Upload: Sendable, Hashable {
     }
 
     /// Whether one of its attempts counts: by the instructor's decision, or else by the class's setting.
-    package func counts(_ attempt: UploadResult.Attempt, in labClass: LabClass) -> Bool {
-        decision ?? (labClass.countsHomeWork || !attempt.isFromHome)
+    package func counts(_ attempt: UploadResult.Attempt, in schedule: Schedule) -> Bool {
+        decision ?? (!needsDecision(attempt, in: schedule) && (schedule.labClass.countsHomeWork || !attempt.isFromHome))
+    }
+
+    /// Whether the attempt may have broken the rules of its assignment, which nothing enforces outside the class.
+    package func needsDecision(_ attempt: UploadResult.Attempt, in schedule: Schedule) -> Bool {
+        guard let rules = result?.lab.flatMap(schedule.assignment) else { return false }
+        return rules.isExam || rules.maxAttempts != nil || attempt.mode.map(rules.modes.contains) == false
     }
 }
 
@@ -46,10 +53,13 @@ package struct UploadResult: Sendable, Hashable, Codable {
         package let history: [Activity.Reached]
         /// Its seed does not come from the class.
         package let isFromHome: Bool
+        /// Nil if an earlier release replayed it.
+        package let mode: Mode?
 
-        package init(maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool) {
+        package init(maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool, mode: Mode? = nil)
+        {
             (self.maxPoints, self.passedSteps) = (maxPoints, passedSteps)
-            (self.history, self.isFromHome) = (history, isFromHome)
+            (self.history, self.isFromHome, self.mode) = (history, isFromHome, mode)
         }
 
         package var points: Int { history.last?.points ?? 0 }

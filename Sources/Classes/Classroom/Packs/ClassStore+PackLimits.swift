@@ -56,7 +56,9 @@ extension ClassStore {
                 try db.execute(
                     sql: "DELETE FROM assignment WHERE class = ? AND lab = ?", arguments: [pack.classID, lab])
             } else if try labClass(id: pack.classID, db)?.hasAllLabs == true {
-                try assign([lab], to: pack.classID, db)
+                try db.execute(
+                    sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                    arguments: [pack.classID, lab])
             }
         }
     }

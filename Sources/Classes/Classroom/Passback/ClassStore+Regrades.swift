@@ -15,13 +15,13 @@ package struct Regrade: Sendable {
 
 /// What the gradebook shows for a learner and a lab.
 package struct GradeToSend: Sendable {
-    package let points: Int
-    /// Zero if the work cannot be graded. The platform then keeps what it has.
-    package let maxPoints: Int
+    package let points: Double
+    /// Zero if the learner is excused, or their work cannot be graded. The platform then keeps what it has.
+    package let maxPoints: Double
     /// When the points were reached, in seconds since 1970.
     package let reached: Int64?
 
-    package init(points: Int, maxPoints: Int, reached: Int64?) {
+    package init(points: Double, maxPoints: Double, reached: Int64?) {
         (self.points, self.maxPoints, self.reached) = (points, maxPoints, reached)
     }
 }
@@ -59,9 +59,12 @@ extension ClassStore {
     /// If another server has queued scores of the class since `regrade` was read, these grades may be the older ones.
     /// They are dropped then, and the regrade stays due.
     ///
-    /// - Parameter grades: By person and lab.
+    /// - Parameters:
+    ///   - grades: By person and lab.
+    ///   - nextChange: When one of them may next change without any input, because its work is due.
     package func queue(
-        _ grades: [PersonID: [String: GradeToSend]], for regrade: Regrade, schedule: Schedule, now: Int64
+        _ grades: [PersonID: [String: GradeToSend]], for regrade: Regrade, schedule: Schedule, nextChange: Int64?,
+        now: Int64
     ) throws(ProgressError) {
         var updates: ArraySlice<ScoreUpdate> = try progress.read { db in
             try ScoreUpdate.all(for: grades, regrade: regrade, schedule: schedule, db)[...]
@@ -78,6 +81,10 @@ extension ClassStore {
                 for update in batch { try update.apply(in: regrade.classID, now: now, db) }
                 guard updates.isEmpty else { return expected + 1 }
                 try Self.finish(regrade, now: now, db)
+                guard let nextChange else { return nil }
+                try db.execute(
+                    sql: "UPDATE platform_service SET due = ?1 WHERE class = ?2 AND (due IS NULL OR due > ?1)",
+                    arguments: [max(nextChange, now + Int64(ProgressStore.regradePauseSeconds) + 1), regrade.classID])
                 return nil
             }
         }

@@ -57,6 +57,15 @@ extension ClassStore {
         if db.changesCount > 0 { try ProgressStore.recordGradeChange(in: classID, db) }
     }
 
+    /// The lab of each of the platform's columns, by its address.
+    package func lineItemLabs(in classID: ClassID) throws(ProgressError) -> [String: String] {
+        try progress.read { db in
+            let rows = try Row.fetchAll(db, sql: "SELECT url, lab FROM line_item WHERE class = ?", arguments: [classID])
+            return Dictionary(
+                uniqueKeysWithValues: try rows.map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) })
+        }
+    }
+
     /// Stores the line items that a platform has listed. Those that it no longer lists get no scores.
     ///
     /// - Parameter labs: The resource ids that name a lab.

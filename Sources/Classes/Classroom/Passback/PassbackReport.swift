@@ -75,8 +75,8 @@ package struct ScoreLogEntry: Sendable {
     package let logged: Int64
     package let person: PersonID
     package let lab: String
-    package let points: Int
-    package let maxPoints: Int
+    package let points: Double
+    package let maxPoints: Double
     package let state: ScoreState
     package let problem: String?
 
@@ -92,6 +92,18 @@ package struct ScoreLogEntry: Sendable {
 extension ClassStore {
     package func passbackReport(of classID: ClassID) throws(ProgressError) -> PassbackReport {
         try progress.read { db in try PassbackReport(of: classID, db) }
+    }
+
+    /// One for each of the platform's columns for the lab.
+    package func scores(of lab: String, for person: PersonID, in classID: ClassID) throws(ProgressError)
+        -> [QueuedScore]
+    {
+        try progress.read { db in
+            try Row.fetchAll(
+                db, sql: "\(QueuedScore.query) AND score.class = ? AND person = ? AND lab = ? AND NOT is_deleted",
+                arguments: [classID, person, lab]
+            ).map(QueuedScore.init)
+        }
     }
 
     /// Newest first. `before` is the id of an entry.

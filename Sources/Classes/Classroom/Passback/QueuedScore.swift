@@ -22,8 +22,8 @@ package struct QueuedScore: Sendable {
     package let lineItemURL: String
     package let lab: String
     package let scopes: Set<ServiceScope>
-    package let points: Int
-    package let maxPoints: Int
+    package let points: Double
+    package let maxPoints: Double
     package let reached: Int64?
     /// Its timestamp for the platform. It also identifies this version of the row.
     package let stamp: Int64
@@ -43,7 +43,7 @@ package struct QueuedScore: Sendable {
     /// The number of consecutive attempts that ended in the current state.
     package let failures: Int
 
-    package var score: Score { Score(Double(points), of: Double(maxPoints)) }
+    package var score: Score { Score(points, of: maxPoints) }
 
     /// The platform has accepted this exact score before.
     package var isConfirmed: Bool { wasSent && offered.count == 1 }
@@ -57,7 +57,9 @@ package struct QueuedScore: Sendable {
         """
 
     /// An entry of the column `offered`.
-    static func entry(_ points: Int, of maxPoints: Int) -> String { "\(points)/\(maxPoints);" }
+    static func entry(_ points: Double, of maxPoints: Double) -> String {
+        "\(Points.text(points))/\(Points.text(maxPoints));"
+    }
 
     private static func score(in entry: Substring) -> Score? {
         let numbers: [Double] = entry.split(separator: "/").compactMap { Double($0) }

@@ -9,14 +9,15 @@ struct ScoreUpdate {
     }
 
     private struct Queued {
-        let points: Int
-        let maxPoints: Int
+        let points: Double
+        let maxPoints: Double
         let state: ScoreState
     }
 
     private let key: Key
     private let person: PersonID
-    /// Nil if the score must not be sent after all: its learner has left or is staff now, or its column is gone.
+    /// Nil if the score must not be sent after all: its learner has left or is staff now, its column is gone, or
+    /// its class has ended.
     private let grade: GradeToSend?
 
     static func all(
@@ -34,7 +35,9 @@ struct ScoreUpdate {
         let items: [(id: Int64, lab: String)] = try rows(
             "SELECT id, lab FROM line_item WHERE class = ? AND NOT is_deleted"
         )
-        .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }.filter { schedule.contains($0.lab) }
+        .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }.filter {
+            schedule.isGraded($0.lab) && schedule.labClass.ended == nil
+        }
         let learners = """
             SELECT person, subject FROM platform_member JOIN member USING (class, person)
                 LEFT JOIN roster_entry USING (class, person)

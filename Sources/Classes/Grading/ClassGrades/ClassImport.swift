@@ -9,7 +9,7 @@ package struct ClassImport: Sendable {
         package let hasWork: Bool
     }
 
-    /// A grade in the roster that the class's points would lower or replace.
+    /// A grade in the roster that the class's points would change.
     package struct Conflict: Sendable {
         package let grade: GradeConflict
         /// What is saved if the instructor allows it; nil if there is no choice.
@@ -42,6 +42,11 @@ package struct ClassImport: Sendable {
         var chosen = ImportChoices()
         chosen.columns = choices.compactMapValues { $0.target.flatMap(roster.column) }
         chosen.maxPoints = choices.compactMapValues(\.maxPoints)
+        var own: [String: [String: [String]]] = [:]
+        for grade in try classes.exportedGrades(in: classID) {
+            own[String(grade.person), default: [:]][grade.lab] = [grade.written, grade.replaced].compactMap(\.self)
+        }
+        chosen.ownGrades = own
         let cautious = ImportPlan(gradebook, roster: roster, choices: chosen)
         let allowed = try classes.replacedGrades(in: classID)
         let replaced = Self.conflicts(in: cautious).filter { $0.permission.map(allowed.contains) == true }

@@ -1,50 +1,104 @@
 package import Classroom
 package import Storage
 
-/// One learner's result in one lab.
+/// One learner's grade in one assignment, with its breakdown.
 package struct LabGrade: Sendable, Hashable {
     package enum Source: Sendable, Hashable {
         case attempt(Int64)
         case upload(Int64)
     }
 
-    /// The attempt that counts.
+    /// The attempt that counts. Its points are the lab's, before scaling.
     package struct Work: Sendable, Hashable {
         package let source: Source
-        /// Reached before the learner's deadline.
+        /// By the learner's due date.
         package let points: Int
+        /// Those of `points` that come from tasks that held then, but were not checked.
+        package let uncheckedPoints: Int
+        /// After the due date and until the assignment closed. Zero if late work gets no credit.
+        package let latePoints: Int
+        /// What `latePoints` are worth.
+        package let lateCredit: Double
         package let maxPoints: Int
+        package let passedSteps: Int
         /// When the points were reached, in seconds since 1970.
         package let reached: Int64?
         /// It was uploaded, and its seed does not come from the class.
         package let isFromHome: Bool
+        /// All tasks of its current step hold, but their points are missing from the grade.
+        package let awaitsCheck: Bool
         package let state: VerificationState
+
+        package var earned: Double { Double(points) + lateCredit }
     }
 
-    /// Work that does not count.
+    /// Work that does not count, unless an instructor accepts it.
     package enum Omission: Sendable, Hashable {
-        /// An attempt in a modified copy of the lab.
-        case modifiedCopy(attempt: Int64)
-        /// An upload from home on which the instructor has not decided, in a class that does not count such work.
-        case fromHome(upload: Int64)
+        case attempt(Int64, Reason)
+        /// An upload that waits for an instructor's decision.
+        case upload(Int64)
     }
 
-    /// Nil if there is only work that does not count.
+    package enum Reason: Sendable, Hashable {
+        case otherClass, beforeExam, mode, tooManyAttempts
+        /// Only a successful replay lets it count.
+        case modifiedCopy
+
+        package var text: String {
+            switch self {
+            case .otherClass: "done in another class"
+            case .beforeExam: "started before the exam"
+            case .mode: "done in a mode that is not allowed"
+            case .tooManyAttempts: "over the attempt limit"
+            case .modifiedCopy: "done in a modified copy of the lab"
+            }
+        }
+    }
+
+    /// Nil if no work counts.
     package internal(set) var work: Work?
-    /// How many more points the learner would have without a deadline.
+    package internal(set) var override: GradeOverride?
+    /// What the grade is scaled to.
+    package internal(set) var maximum: Double
+    package internal(set) var cutoffs: Cutoffs
+    /// How many more of the lab's points the learner would have without a due date.
     package internal(set) var latePoints = 0
-    /// In all attempts and modes, including practice.
+    /// In all attempts, modes and classes, including practice.
     package internal(set) var help = HelpCount()
     package internal(set) var omissions: [Omission] = []
+
+    package var isExcused: Bool { override != nil && override?.points == nil }
+
+    /// Out of `maximum`, to two decimals. Nil without work, or if the learner is excused.
+    package var points: Double? { override.map(\.points) ?? workPoints }
+
+    /// What the grade would be without an override.
+    package var workPoints: Double? {
+        work.map { Points.rounded($0.maxPoints > 0 ? $0.earned * maximum / Double($0.maxPoints) : $0.earned) }
+    }
+
+    /// Such as "8.5 of 10" or "excused".
+    package var text: String {
+        isExcused ? "excused" : points.map { "\(Points.text($0)) of \(Points.text(maximum))" } ?? Self.noGrade
+    }
+
+    package static let noGrade = "no grade"
+
+    var hasModifiedCopy: Bool { omissions.contains { if case .attempt(_, .modifiedCopy) = $0 { true } else { false } } }
 }
 
 package struct HelpCount: Sendable, Hashable {
     package internal(set) var hints = 0
     package internal(set) var revealedBlanks = 0
     package internal(set) var solutions = 0
+    /// Before the assignment closed.
+    package internal(set) var hasOpenedDemo = false
 
-    /// Such as "2 hints, 1 solution"; empty if there was none.
-    package var text: String { HelpSummary.text(hints: hints, revealedBlanks: revealedBlanks, solutions: solutions) }
+    /// Such as "2 hints, 1 solution, opened the demo"; empty if there was none.
+    package var text: String {
+        let counts: String = HelpSummary.text(hints: hints, revealedBlanks: revealedBlanks, solutions: solutions)
+        return [counts, hasOpenedDemo ? "opened the demo" : ""].filter { !$0.isEmpty }.joined(separator: ", ")
+    }
 
     func combined(with other: HelpCount, by combine: (Int, Int) -> Int) -> HelpCount {
         HelpCount(

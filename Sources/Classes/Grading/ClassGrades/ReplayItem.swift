@@ -13,7 +13,7 @@ package enum ReplayItem: Sendable {
         let schedule = try classes.schedule(of: labClass)
         let names = Dictionary(uniqueKeysWithValues: try classes.members(of: labClass.id).map { ($0.person.id, $0) })
         let attempts = try classes.attempts(in: labClass.id).filter {
-            $0.isGradedWork && schedule.contains($0.attempt.header.lab)
+            $0.isGradedWork && $0.isInClass && schedule.contains($0.attempt.header.lab)
         }
         return attempts.map { .attempt($0, name: names[$0.person]?.person.name ?? $0.attempt.header.learner) }
             + (try classes.uploads(in: labClass.id).map(ReplayItem.upload))

@@ -1,5 +1,6 @@
 import Classroom
 import LabEngine
+import LabFormat
 
 extension UploadResult {
     init(_ file: VerifiedFile, in labClass: LabClass) {
@@ -11,7 +12,7 @@ extension UploadResult {
             Attempt(
                 maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
                 history: attempt.activity?.history ?? [],
-                isFromHome: !attempt.wasStarted(in: labClass))
+                isFromHome: !attempt.wasStarted(in: labClass), mode: attempt.mode.flatMap(Mode.init))
         }
         help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
             .filter { !$0.isEmpty }

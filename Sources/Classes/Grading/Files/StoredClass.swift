@@ -8,7 +8,7 @@ struct StoredClass: WorkSource {
     private let labClass: LabClass
     private let store: ClassStore
     private let location: StoreLocation
-    private let rules: CourseRules
+    private let grader: ClassGrader
     private let schedule: Schedule
     private let names: [PersonID: String]
     /// The attempts, and the uploads that count.
@@ -19,7 +19,8 @@ struct StoredClass: WorkSource {
 
     init(_ labClass: LabClass, in store: ClassStore, at location: StoreLocation, library: LabSearchPath) throws {
         (self.labClass, self.store, self.location) = (labClass, store, location)
-        rules = CourseRules(store: store.progress, library: try store.library(library, withPacksOf: labClass.id))
+        let library: LabSearchPath = try store.library(library, withPacksOf: labClass.id)
+        grader = ClassGrader(store, rules: CourseRules(store: store.progress, library: library))
         let schedule = try store.schedule(of: labClass)
         self.schedule = schedule
         rosterFile = try store.roster(of: labClass.id)
@@ -28,7 +29,7 @@ struct StoredClass: WorkSource {
         names = Dictionary(uniqueKeysWithValues: members.map { ($0.person.id, $0.person.name) })
         var (items, skipped) = ([ReplayItem](), [String]())
         for item in try ReplayItem.all(of: labClass, in: store) {
-            if case .upload(let upload) = item, !Self.counts(upload, in: labClass, schedule) {
+            if case .upload(let upload) = item, !Self.counts(upload, in: schedule) {
                 skipped.append(upload.fileName)
             } else {
                 items.append(item)
@@ -43,11 +44,11 @@ struct StoredClass: WorkSource {
             + remark("Skipped, not in any class", try Self.outsiders(in: store))
     }
 
-    private static func counts(_ upload: Upload, in labClass: LabClass, _ schedule: Schedule) -> Bool {
+    private static func counts(_ upload: Upload, in schedule: Schedule) -> Bool {
         guard upload.person != nil, let result = upload.result, result.lab.map(schedule.contains) == true else {
             return false
         }
-        return result.attempts.contains { upload.counts($0, in: labClass) }
+        return result.attempts.contains { upload.counts($0, in: schedule) }
     }
 
     /// Learners who have only worked in a terminal.
@@ -65,6 +66,7 @@ struct StoredClass: WorkSource {
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
     ) -> VerifiedBatch {
         let chosen = items.filter { lab == nil || Self.lab(of: $0) == lab }
+        let schedule: Schedule = schedule(with: deadlines)
         let grader = grader.includingPacks(of: labClass.id, in: store)
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
@@ -73,7 +75,7 @@ struct StoredClass: WorkSource {
                 result = context.completing(result, of: stored.attempt)
                 result.file = location.description
             }
-            return deadline(of: Self.lab(of: item), person: person, deadlines).map(result.applying) ?? result
+            return schedule.deadline(of: Self.lab(of: item), for: person).map(result.applying) ?? result
         }
         return VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)
     }
@@ -85,15 +87,34 @@ struct StoredClass: WorkSource {
         }
     }
 
-    /// `--due` replaces the class's deadline, and extensions still apply.
-    private func deadline(of lab: String, person: PersonID, _ deadlines: Deadlines) -> Int64? {
-        let due = deadlines.deadline(of: lab, for: names[person] ?? "", scheduled: schedule.deadlines[lab])
-        return due.map { max($0, schedule.extensions[person]?[lab] ?? $0) }
+    /// `--due` replaces the class's due date, and extensions still apply.
+    private func schedule(with deadlines: Deadlines) -> Schedule {
+        var changed: Schedule = schedule
+        for lab in Set(items.map(Self.lab(of:))).union(schedule.labs) {
+            guard var assignment = schedule.assignment(of: lab) else { continue }
+            if let due = deadlines.due(of: lab) {
+                (assignment.due, assignment.followsPlatform) = (due, false)
+                changed.assignments[lab] = assignment
+            }
+            for (person, name) in names {
+                guard let date = deadlines.latestExtension(of: lab, for: name) else { continue }
+                changed.extensions[person, default: [:]][lab] = max(date, schedule.extensions[person]?[lab] ?? date)
+            }
+        }
+        return changed
     }
 
     private func grades(_ deadlines: Deadlines) throws -> ClassGrades {
-        try ClassGrades(of: labClass, in: store, rules: rules) { lab, member, _ in
-            deadline(of: lab, person: member.person.id, deadlines)
+        try ClassGrades(
+            StoredWork(of: labClass.id, in: store), in: schedule(with: deadlines), by: grader, now: WallTime.now())
+    }
+
+    func gradeLines(_ batch: VerifiedBatch) throws -> [String] {
+        try grades(batch.deadlines).rows.flatMap { row in
+            row.grades.filter { $0.key == batch.lab ?? $0.key && $0.value.text != LabGrade.noGrade }
+                .sorted { $0.key < $1.key }.map { lab, grade in
+                    "Grade of \(row.member.person.name) in \(lab): \(grade.text)\(grade.override == nil ? "" : ", set by an instructor")."
+                }
         }
     }
 
@@ -116,7 +137,7 @@ struct StoredClass: WorkSource {
 
     private static func remarks(on grades: ClassGrades, _ batch: VerifiedBatch) -> [String] {
         let modified = grades.rows.flatMap { row in
-            row.grades.filter { $0.value.omissions.contains { if case .modifiedCopy = $0 { true } else { false } } }
+            row.grades.filter { $0.value.hasModifiedCopy }
                 .keys.sorted().map { "\(row.member.person.name) (\($0))" }
         }
         let refused = "The gradebook has the recorded points, even where the replay was refused."

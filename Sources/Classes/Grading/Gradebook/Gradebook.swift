@@ -1,3 +1,4 @@
+import Classroom
 import DataFiles
 import LabViews
 
@@ -7,25 +8,30 @@ package struct Gradebook: Sendable {
         package let id: String
         /// A platform's assignment may be named after it.
         package let title: String?
-        package let maxPoints: Int
+        package let maxPoints: Double
 
-        package init(id: String, title: String? = nil, maxPoints: Int) {
+        package init(id: String, title: String? = nil, maxPoints: Double) {
             (self.id, self.title, self.maxPoints) = (id, title, maxPoints)
         }
     }
 
     package struct Score: Sendable, Hashable {
-        package let points: Int
-        /// The maximum in the edition of the lab that the learner played.
-        package let of: Int
+        /// Nil if the learner is excused.
+        package let points: Double?
+        /// In a class, the assignment's maximum. Otherwise that of the edition that the learner played.
+        package let of: Double
 
-        package init(points: Int, of: Int) {
+        static let excused = Score(points: nil, of: 0)
+        /// As Canvas writes it.
+        static let excusedText = "EX"
+
+        package init(points: Double?, of: Double) {
             (self.points, self.of) = (points, of)
         }
 
-        func scaled(to maximum: Double?) -> Double {
-            guard let maximum, of > 0 else { return Double(points) }
-            return Points.rounded(Double(points) * maximum / Double(of))
+        func scaled(to maximum: Double?) -> Double? {
+            guard let points, let maximum, of > 0 else { return points }
+            return Points.rounded(points * maximum / of)
         }
     }
 
@@ -56,18 +62,19 @@ package struct Gradebook: Sendable {
 
     /// Names and points only, for scripts.
     package func plainTable(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {
-        let cells = zip(distinctNames, rows).map { name, row in [name] + points(of: row, choices).map(Self.cell) }
-        return GradebookTable(rows: [header] + cells)
+        let lines = zip(distinctNames, rows).map { name, row in [name] + cells(of: row, choices) }
+        return GradebookTable(rows: [header] + lines)
     }
 
     /// The plain table with a column of totals, and a row of the maxima below the header.
     package func spreadsheet(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {
-        let withTotal = { (name: String, points: [Double?]) -> [String] in
-            [name] + points.map(Self.cell) + [Points.text(points.reduce(0) { $0 + ($1 ?? 0) })]
+        let total = { (points: [Double?]) -> [String] in [Points.text(points.reduce(0) { $0 + ($1 ?? 0) })] }
+        let maxima: [Double] = labs.map { choices.maximum(of: $0.id) ?? $0.maxPoints }
+        let lines: [[String]] = zip(distinctNames, rows).map { name, row in
+            [name] + cells(of: row, choices) + total(points(of: row, choices))
         }
-        let maxima = withTotal("Points possible", labs.map { choices.maximum(of: $0.id) ?? Double($0.maxPoints) })
-        let cells = zip(distinctNames, rows).map { name, row in withTotal(name, points(of: row, choices)) }
-        return GradebookTable(rows: [header + ["total"], maxima] + cells)
+        let possible: [String] = ["Points possible"] + maxima.map { Points.text($0) } + total(maxima)
+        return GradebookTable(rows: [header + ["total"], possible] + lines)
     }
 
     /// The learners without any score, and the people on the roster whom no learner matches. Sorted.
@@ -90,7 +97,11 @@ package struct Gradebook: Sendable {
         labs.map { row.scores[$0.id]?.scaled(to: choices.maximum(of: $0.id)) }
     }
 
-    private static func cell(_ points: Double?) -> String { points.map { Points.text($0) } ?? "" }
+    private func cells(of row: Row, _ choices: ImportChoices) -> [String] {
+        zip(labs, points(of: row, choices)).map { lab, points in
+            points.map { Points.text($0) } ?? (row.scores[lab.id] == .excused ? Score.excusedText : "")
+        }
+    }
 }
 
 /// A gradebook as cells, none of which a spreadsheet runs as a formula.

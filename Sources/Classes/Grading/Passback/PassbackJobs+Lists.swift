@@ -31,7 +31,19 @@ extension PassbackJobs {
         let items: [LineItem] = try client.lineItems(at: list.url, scope: scope)
         guard let labClass = try classes.labClass(id: list.classID) else { return 0 }
         try classes.setLineItems(items, from: list, labs: labs.ids(labClass))
+        try adoptDueDates(of: items, in: labClass)
         return items.count
+    }
+
+    /// If a lab has several columns, the latest date applies.
+    private func adoptDueDates(of items: [LineItem], in labClass: LabClass) throws {
+        guard labClass.ended == nil else { return }
+        let (old, linked) = (try classes.schedule(of: labClass), try classes.lineItemLabs(in: labClass.id))
+        var new: Schedule = old
+        for case (let lab?, let columns) in Dictionary(grouping: items, by: { linked[$0.url] }) {
+            new.setPlatformDue(columns.compactMap(\.due).max(), of: lab)
+        }
+        try labs.grader(labClass).save(new, replacing: old, by: nil, reason: GradeChange.platformReason, now: now())
     }
 
     private func fetchRoster(

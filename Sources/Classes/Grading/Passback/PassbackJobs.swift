@@ -23,14 +23,14 @@ package final class PassbackJobs: Sendable {
 
     /// The labs of a class, which include its uploaded packs.
     package struct Labs: Sendable {
-        let grades: @Sendable (LabClass, _ people: [PersonID]?) throws -> ClassGrades
+        let grader: @Sendable (LabClass) throws -> ClassGrader
         let ids: @Sendable (LabClass) throws -> Set<String>
 
         package init(
-            grades: @escaping @Sendable (LabClass, _ people: [PersonID]?) throws -> ClassGrades,
+            grader: @escaping @Sendable (LabClass) throws -> ClassGrader,
             ids: @escaping @Sendable (LabClass) throws -> Set<String>
         ) {
-            (self.grades, self.ids) = (grades, ids)
+            (self.grader, self.ids) = (grader, ids)
         }
     }
 
@@ -106,32 +106,16 @@ package final class PassbackJobs: Sendable {
         for regrade in try classes.regrades(now: now()) where !shouldStop() {
             do {
                 guard let labClass = try classes.labClass(id: regrade.classID) else { continue }
-                let grades: ClassGrades = try labs.grades(labClass, regrade.people)
-                try classes.queue(grades.toSend, for: regrade, schedule: grades.schedule, now: now())
+                let start: Int64 = try now()
+                let grades: ClassGrades = try labs.grader(labClass).grades(
+                    of: labClass, people: regrade.people, now: start)
+                try classes.queue(
+                    grades.scores(now: start), for: regrade, schedule: grades.schedule,
+                    nextChange: grades.nextChange(after: start), now: now())
             } catch {
                 failure = error
             }
         }
         if let failure { throw failure }
-    }
-}
-
-extension ClassGrades {
-    /// By person and lab.
-    fileprivate var toSend: [PersonID: [String: GradeToSend]] {
-        var all: [PersonID: [String: GradeToSend]] = [:]
-        for row in rows {
-            all[row.member.person.id] = row.grades.compactMapValues { grade in
-                if let work = grade.work {
-                    return GradeToSend(points: work.points, maxPoints: work.maxPoints, reached: work.reached)
-                }
-                // This applies to all work if the server was started without the lab's folder.
-                let hasUnknownLab: Bool = grade.omissions.contains {
-                    if case .modifiedCopy = $0 { true } else { false }
-                }
-                return hasUnknownLab ? GradeToSend(points: 0, maxPoints: 0, reached: nil) : nil
-            }
-        }
-        return all
     }
 }

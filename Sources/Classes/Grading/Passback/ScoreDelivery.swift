@@ -80,8 +80,8 @@ final class ScoreDelivery: Sendable {
     private static func outcome(of queued: QueuedScore, given existing: Existing) -> ScoreOutcome? {
         guard case .grade(let grade) = existing else { return nil }
         // A difference of one point is never rounding, even in a column with a small maximum.
-        let scaled: Double = grade.given / grade.maximum * Double(queued.maxPoints)
-        if grade.matches(queued.score), abs(scaled - Double(queued.points)) < 0.5 { return .sent }
+        let scaled: Double = grade.given / grade.maximum * queued.maxPoints
+        if grade.matches(queued.score), abs(scaled - queued.points) < 0.5 { return .sent }
         // Elsewhere the change may be a manual grade, which the next score would replace. Moodle protects those.
         let isAdjusted: Bool = queued.isForMoodle && queued.needsReadBack && grade != queued.previous
         if isAdjusted || queued.shown.map(grade.matches) == true {

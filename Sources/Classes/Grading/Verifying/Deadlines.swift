@@ -45,13 +45,16 @@ package struct Deadlines: Sendable {
     }
 
     /// In seconds since 1970. An extension never shortens the time.
-    ///
-    /// - Parameter scheduled: The deadline in the learner's class, which applies to a lab without `--due`.
-    package func deadline(of lab: String, for learner: String, scheduled: Int64? = nil) -> Int64? {
-        guard let due = (byLab[lab] ?? byLab[nil])?.seconds ?? scheduled else { return nil }
-        guard !extensions.isEmpty else { return due }
+    package func deadline(of lab: String, for learner: String) -> Int64? {
+        due(of: lab).map { max($0, latestExtension(of: lab, for: learner) ?? $0) }
+    }
+
+    func due(of lab: String) -> Int64? { (byLab[lab] ?? byLab[nil])?.seconds }
+
+    func latestExtension(of lab: String, for learner: String) -> Int64? {
+        guard !extensions.isEmpty else { return nil }
         let key = LearnerName.key(learner)
-        return extensions.filter { $0.key == key && ($0.lab ?? lab) == lab }.reduce(due) { max($0, $1.date.seconds) }
+        return extensions.filter { $0.key == key && ($0.lab ?? lab) == lab }.map(\.date.seconds).max()
     }
 
     /// How each date was understood, and the labs and learners that are not in the results.

@@ -23,7 +23,8 @@ package struct DeepLink: Sendable, Hashable {
             "scoreMaximum": .number(Double(points)), "label": .string(title), "resourceId": .string(lab),
         ]
         return [
-            "type": Self.type, "title": .string(title), "url": .string(url), "custom": ["lab": .string(lab)],
+            "type": Self.type, "title": .string(title), "url": .string(url),
+            "custom": ["lab": .string(lab), PlatformDate.parameter: PlatformDate.variable],
             "lineItem": hasLineItem && points > 0 ? lineItem : .null,
             "window": opensWindow ? ["targetName": "_blank"] : .null,
         ]

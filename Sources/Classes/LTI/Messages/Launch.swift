@@ -42,6 +42,9 @@ package struct Launch: Sendable {
     /// The id of the course of labs that the link opens.
     package var course: String? { custom("course") }
 
+    /// The person's due date in seconds since 1970; nil if they have none, or the platform does not say.
+    package var due: Int64? { custom(PlatformDate.parameter).flatMap(PlatformDate.seconds) }
+
     /// A custom parameter of the link; nil if it is missing or empty.
     package func custom(_ name: String) -> String? {
         self[core: "custom"][name].string.flatMap { $0.isEmpty ? nil : $0 }

@@ -17,6 +17,8 @@ package struct ToolConfiguration: Sendable {
     /// Canvas's default would withhold names.
     private static let canvasPrivacy: JSON = "name_only"
 
+    private static let customParameters: JSON = [PlatformDate.parameter: PlatformDate.variable]
+
     private let urls: ToolURLs
 
     package init(_ urls: ToolURLs) {
@@ -41,6 +43,7 @@ package struct ToolConfiguration: Sendable {
             "title": Self.name, "description": Self.summary, "oidc_initiation_url": .string(urls.login),
             "target_link_uri": .string(urls.launch), "public_jwk_url": .string(urls.jwks),
             "scopes": .array(Self.scopes.map(JSON.string)), "extensions": [canvas],
+            "custom_fields": Self.customParameters,
         ]
     }
 
@@ -54,6 +57,7 @@ package struct ToolConfiguration: Sendable {
         let tool: JSON = [
             "domain": .string(urls.domain), "target_link_uri": .string(urls.launch), "description": Self.summary,
             "claims": ["iss", "sub", "name", "given_name", "family_name"], "messages": [deepLinking],
+            "custom_parameters": Self.customParameters,
             "https://canvas.instructure.com/lti/privacy_level": isCanvas ? Self.canvasPrivacy : .null,
         ]
         return [

@@ -7,6 +7,8 @@ package struct LineItem: Sendable, Hashable {
     package let label: String?
     /// The lab's id, if the column was created through deep linking.
     package let resourceID: String?
+    /// In seconds since 1970.
+    package let due: Int64?
 }
 
 /// A page of a course's roster.
@@ -31,7 +33,10 @@ extension ServiceClient {
                 let label: String? = item["label"].string.map {
                     String(String.UnicodeScalarView($0.unicodeScalars.prefix(Self.maxLabelLength)))
                 }
-                items.append(LineItem(url: url, label: label, resourceID: ServiceClaims.url(item["resourceId"])))
+                items.append(
+                    LineItem(
+                        url: url, label: label, resourceID: ServiceClaims.url(item["resourceId"]),
+                        due: item["endDateTime"].string.flatMap(PlatformDate.seconds)))
             }
         }
         return items

@@ -19,6 +19,7 @@ extension ProgressStore {
             }
             try Self.moveAttempts(from: old.learner, to: new.learner, db)
             try Self.moveRows(from: source, to: target, db)
+            try Self.adoptAttempts(where: "member.person = ?", target, db)
             try Self.recordGradeChange(inClasses: "SELECT class FROM member WHERE person = ?", of: target, db)
             for name in [old.learner, old.name] { try Self.addFormerName(name, of: target, db) }
             try NameIndex.update(new, db)
@@ -72,7 +73,8 @@ extension ProgressStore {
                 UPDATE extension SET due = other.due FROM extension AS other
                 WHERE extension.person = :target AND other.person = :source
                     AND other.class = extension.class AND other.lab = extension.lab AND other.due > extension.due;
-                UPDATE member SET roster_key = COALESCE(member.roster_key, other.roster_key) FROM member AS other
+                UPDATE member SET roster_key = COALESCE(NULLIF(member.roster_key, '?'), other.roster_key, member.roster_key)
+                FROM member AS other
                 WHERE member.person = :target AND other.person = :source AND other.class = member.class
                 """,
             arguments: people)

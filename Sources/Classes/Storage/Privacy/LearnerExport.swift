@@ -46,7 +46,9 @@ extension ProgressStore {
             learner.attempts = attempts.count
             let records = try StoredRows(from: "learner", where: "person = \(id)", db) { table in
                 if table.name == "attempt" { return db.dialect.isOneOf("id", attempts.map(\.id)) }
-                if ["scratch", "running_input", "stop_signal"].contains(table.name), labs != nil { return "FALSE" }
+                if ["scratch", "running_input", "stop_signal", "demo_view"].contains(table.name), labs != nil {
+                    return "FALSE"
+                }
                 return table.columns.contains("class") ? classes.condition : nil
             }
             return (learner, attempts, records)

@@ -8,14 +8,16 @@ extension ProgressStore {
     /// - Parameter attempt: The attempt that the caller has open. Without one, the siblings are the graded attempts,
     ///   whose values a demonstration avoids.
     /// - Throws: `ProgressError.attemptTaken` if `attempt` is current and a terminal has it locked.
-    package func head(of work: Scratch, attempt: SavedAttempt? = nil) throws(ProgressError) -> WorkHead {
+    package func head(of work: Scratch, attempt: SavedAttempt? = nil, scope: AttemptScope? = nil) throws(ProgressError)
+        -> WorkHead
+    {
         let arguments: StatementArguments = [
             "learner": work.learner, "lab": work.lab, "name": work.name, "copy": work.copy.name, "id": attempt?.id,
             "mode": attempt?.header.mode ?? Mode.lab.rawValue, "practice": attempt?.header.practice ?? false,
-            "seed": attempt?.header.seed.description,
+            "seed": attempt?.header.seed.description, "class": scope?.classID,
         ]
         return try read { db in
-            let rows: [Row] = try Row.fetchAll(db, sql: headQuery(db.dialect), arguments: arguments)
+            let rows: [Row] = try Row.fetchAll(db, sql: headQuery(db.dialect, scope), arguments: arguments)
             let head = try WorkHead(rows, attempt: attempt)
             guard let attempt, head.end != nil else { return head }
             for row in rows where try row.decode(Int64?.self, forColumn: "id") == attempt.id {
@@ -25,7 +27,7 @@ extension ProgressStore {
         }
     }
 
-    private func headQuery(_ dialect: Dialect) -> String {
+    private func headQuery(_ dialect: Dialect, _ scope: AttemptScope?) -> String {
         """
         SELECT attempt.id, selected, logic, \(unlockedColumn),
             (SELECT COALESCE(MAX(n), 0) FROM line WHERE line.attempt = attempt.id) AS length,
@@ -38,7 +40,7 @@ extension ProgressStore {
             stop.token AS stop_token, stop.version AS stop_version
         FROM learner
         LEFT JOIN attempt ON attempt.learner = learner.id AND attempt.lab = :lab AND mode = :mode
-            AND practice = :practice AND (NOT practice OR seed = :seed)
+            AND practice = :practice AND (NOT practice OR seed = :seed) AND \(scope?.condition ?? "TRUE")
         LEFT JOIN scratch AS own ON own.learner = learner.id AND own.name = :name
         LEFT JOIN scratch AS trial ON trial.learner = learner.id AND trial.name = :copy
         LEFT JOIN running_input AS running

@@ -1,7 +1,7 @@
 package import SQLDatabase
 
 extension ProgressStore {
-    /// Makes all servers read the labs, deadlines, extensions and packs of a class again; by default of all classes.
+    /// Makes all servers read the `Schedule` of a class again; by default of all classes.
     ///
     /// The revision is random, because a counter would repeat its values after a backup was restored.
     package static func markSchedulesChanged(of classID: ClassID? = nil, _ db: Database) throws {

@@ -3,6 +3,7 @@ package import LabEngine
 extension AttemptStatus {
     /// Bounds what a damaged line can allocate.
     private static let maxSteps = 1_000
+    private static let maxUncheckedChanges = 64
     private static let externalPauseSeconds: Int64 = 2
 
     private var current: Int { steps.count - 1 }
@@ -21,6 +22,20 @@ extension AttemptStatus {
             update(tasks)
         }
         updateScore(line)
+        // Tasks are not evaluated after a driver's commands.
+        if !line.input.isExternal { noteUnchecked(outcome?.uncheckedPoints ?? 0, at: line.clock) }
+    }
+
+    private mutating func noteUnchecked(_ added: Int, at clock: Int64?) {
+        let total: Int = added > 0 ? points &+ added : 0
+        guard total != uncheckedHistory.last?.points ?? 0 else { return }
+        uncheckedHistory.append(Activity.Reached(clock: clock, points: total))
+        guard uncheckedHistory.count > Self.maxUncheckedChanges else { return }
+        // The state that lasted the shortest time is the least likely to be needed at a due date.
+        let durations: [Int64] = zip(uncheckedHistory, uncheckedHistory.dropFirst()).map {
+            ($1.clock ?? 0) &- ($0.clock ?? 0)
+        }
+        uncheckedHistory.remove(at: durations.indices.min { durations[$0] < durations[$1] } ?? 0)
     }
 
     private mutating func countInput(_ line: JournalLine) {

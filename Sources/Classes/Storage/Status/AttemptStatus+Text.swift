@@ -13,8 +13,7 @@ extension AttemptStatus {
         writer.add(lastInput, lastPass, secondsWithoutProgress)
         writer.add(openTasks?.count)
         writer.words += openTasks ?? []
-        writer.add(history.count)
-        for change in history { writer.add(change.clock, Int64(change.points)) }
+        writer.add(history)
         writer.add(steps.count)
         for step in steps {
             writer.add(step.points, step.isPassed ? 1 : 0, step.inputs, step.hints, step.hasSeenSolution ? 1 : 0)
@@ -23,6 +22,7 @@ extension AttemptStatus {
             writer.add(step.tasks.count)
             for task in step.tasks { writer.words += [task.id, String(task.seconds)] }
         }
+        if !uncheckedHistory.isEmpty { writer.add(uncheckedHistory) }
         return writer.words.joined(separator: " ")
     }
 
@@ -34,8 +34,9 @@ extension AttemptStatus {
         (lines, inputs, points, errorsInARow) = (reader.int(), reader.int(), reader.int(), reader.int())
         (lastInput, lastPass, secondsWithoutProgress) = (reader.number(), reader.number(), Int64(reader.int()))
         openTasks = reader.list { $0.word() }
-        history = reader.list { Activity.Reached(clock: $0.number(), points: $0.int()) } ?? []
+        history = reader.history()
         steps = reader.list { Step(&$0) } ?? []
+        if !reader.hasReadAll { uncheckedHistory = reader.history() }
         guard reader.hasReadAll, !steps.isEmpty else { return nil }
     }
 }
@@ -54,6 +55,11 @@ private struct WordWriter {
 
     mutating func add<Number: BinaryInteger>(_ numbers: Number?...) {
         for number in numbers { words.append(number?.description ?? "-") }
+    }
+
+    mutating func add(_ history: [Activity.Reached]) {
+        add(history.count)
+        for change in history { add(change.clock, Int64(change.points)) }
     }
 }
 
@@ -83,6 +89,10 @@ private struct WordReader {
     }
 
     mutating func int() -> Int { Int(number() ?? 0) }
+
+    mutating func history() -> [Activity.Reached] {
+        list { Activity.Reached(clock: $0.number(), points: $0.int()) } ?? []
+    }
 
     mutating func list<Element>(_ element: (inout WordReader) -> Element) -> [Element]? {
         guard let count = number() else { return nil }

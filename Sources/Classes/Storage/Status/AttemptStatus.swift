@@ -40,6 +40,9 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package internal(set) var steps = [Step()]
     /// The points after each input that changed them.
     package var history: [Activity.Reached] = []
+    /// The points that the attempt would have had after a check, or 0 while that would have added none. Journals do
+    /// not record them.
+    package var uncheckedHistory: [Activity.Reached] = []
     /// The ids of the current step's required tasks that do not hold; nil if they are unknown, or it has no tasks.
     package var openTasks: [String]?
     /// Since a task last became true, or the step began.

@@ -6,6 +6,8 @@ package struct InputOutcome: Sendable, Hashable, Codable {
     let isError: Bool?
     /// Nil if the step has no tasks, or they were not evaluated.
     let tasks: TaskStates?
+    /// The points that a check would add.
+    let uncheckedPoints: Int
 
     /// `verdicts` are what a check would find after the input.
     package init(session: Session, effects: [Effect], verdicts: [Verdict]) {
@@ -14,6 +16,7 @@ package struct InputOutcome: Sendable, Hashable, Codable {
         let prediction = session.predictionToMake.map { "quiz-\($0)" }
         let ordered = verdicts.filter { $0.id == prediction } + verdicts.filter { $0.id != prediction }
         tasks = TaskStates(ordered.map { ($0.id, $0.part, $0.state != .fails) })
+        uncheckedPoints = session.uncheckedPoints(given: verdicts)
     }
 
     private static func isError(_ input: Input, _ effects: [Effect]) -> Bool? {

@@ -35,9 +35,10 @@ extension ProgressStore {
         try db.execute(
             sql: """
                 INSERT INTO grade_change (class, person)
-                SELECT member.class, member.person FROM attempt CROSS JOIN learner CROSS JOIN member
-                    CROSS JOIN platform_service
-                WHERE attempt.id = ? AND learner.id = attempt.learner AND member.person = learner.person
+                SELECT member.class, member.person FROM attempt CROSS JOIN learner CROSS JOIN class_attempt
+                    CROSS JOIN member CROSS JOIN platform_service
+                WHERE attempt.id = ? AND learner.id = attempt.learner AND class_attempt.attempt = attempt.id
+                    AND member.class = class_attempt.class AND member.person = learner.person
                     AND platform_service.class = member.class
                 """,
             arguments: [id])

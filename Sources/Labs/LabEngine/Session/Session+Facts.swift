@@ -36,10 +36,21 @@ extension Session {
     }
 
     /// Whether a `:check` with these verdicts would add points to the step.
-    package func wouldRaiseScore(with verdicts: [Verdict]) -> Bool {
+    package func wouldRaiseScore(with verdicts: [Verdict]) -> Bool { pointsAdded(by: verdicts) > 0 }
+
+    /// The points that a `:check` would add, given the current verdicts. It tells whether a prediction is right, so
+    /// it must not be shown to the learner.
+    package func uncheckedPoints(given verdicts: [Verdict]) -> Int {
+        guard verdicts.contains(where: { $0.state == .waiting }) else { return pointsAdded(by: verdicts) }
+        var trial: Session = self
+        trial.gradePredictions()
+        return pointsAdded(by: trial.evaluateParts(known: verdicts))
+    }
+
+    private func pointsAdded(by verdicts: [Verdict]) -> Int {
         var score = records[current].score
         score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: false)
-        return score.points > records[current].score.points
+        return score.points - records[current].score.points
     }
 
     package func hasPassed(step number: Int) -> Bool {

@@ -1,5 +1,5 @@
 /// How a lab is played; the mode decides which blanks are open.
-package enum Mode: String, Sendable, Hashable, CaseIterable {
+package enum Mode: String, Sendable, Hashable, Codable, CaseIterable {
     case lab
     case demo
     case challenge

@@ -64,6 +64,9 @@ package final class CourseRules: Sendable {
     /// The lab as an attempt played it; nil if its text is lost.
     package func playedLab(_ header: JournalHeader) throws(ProgressError) -> Lab? { try edition(header).lab }
 
+    /// The lab as it is now, or its last version if its pack has been removed.
+    package func latestLab(_ id: String) -> Lab? { known.editions(of: id).first?.edition.lab }
+
     /// False for a modified copy of a lab, in which work only counts if a replay shows that the changes do not matter.
     package func isKnownEdition(_ header: JournalHeader) throws(ProgressError) -> Bool { try edition(header).isKnown }
 
@@ -71,7 +74,10 @@ package final class CourseRules: Sendable {
         if let cached = editions.withLock({ $0[header.logic] }) { return cached }
         let texts = try store.texts(logic: header.logic, withFiles: false)
         let played = texts?.edition
-        let isOwnFile = texts != nil && texts?.path == library.folder(ofLab: header.lab)?.path(header.lab + ".md")
+        // Two classes can upload different packs under one name, so only a path on disk identifies a file.
+        let folder: LabsFolder? = library.folder(ofLab: header.lab)
+        let isOwnFile =
+            texts != nil && folder?.isUpload == false && texts?.path == folder?.path(header.lab + ".md")
         // Earlier versions computed the hash differently.
         let logics = [header.logic, played?.logic]
         let edition = Edition(

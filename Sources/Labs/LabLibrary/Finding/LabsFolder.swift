@@ -72,6 +72,8 @@ package struct LabsFolder: Sendable {
     }()
 
     package var isBundled: Bool { origin == .bundled }
+    /// A pack that is read from a store.
+    var isUpload: Bool { diskPath == nil && origin.pack != nil }
 
     /// The folder on disk; nil for files in memory.
     package var diskPath: String? { if case .disk(let root) = place { root.relativePath } else { nil } }

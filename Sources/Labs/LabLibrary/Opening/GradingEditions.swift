@@ -55,14 +55,19 @@ package final class GradingEditions: Sendable {
     /// The edition that a journal was made with, if it is here, and then the others: a replay shows whether the difference
     /// matters.
     package func editions(_ header: JournalHeader) -> [GradingEdition] {
-        let editions = found.withLock { found in
-            if let known = found[header.lab] { return known }
-            let editions = read(header.lab)
-            found[header.lab] = editions
-            return editions
-        }
+        let editions: [GradingEdition] = editions(of: header.lab)
         let isSame = { (edition: GradingEdition) in edition.logic == header.logic }
         return editions.filter(isSame) + editions.filter { !isSame($0) }
+    }
+
+    /// The current one first.
+    func editions(of lab: String) -> [GradingEdition] {
+        found.withLock { found in
+            if let known = found[lab] { return known }
+            let editions = read(lab)
+            found[lab] = editions
+            return editions
+        }
     }
 
     /// Each edition once, even if several folders have it.

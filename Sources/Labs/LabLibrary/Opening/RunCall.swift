@@ -13,6 +13,7 @@ package struct RunCall {
     package var step: Int?
     package var isPlain = false
     package var driverPort: Int?
+    package var className: String?
     /// `--data-dir` and `--store` with their values.
     var dataOptions: [String]
     var labsPath: String?
@@ -38,6 +39,7 @@ package struct RunCall {
         if let lab { words.append(lab) }
         if learner != SessionIdentity.unnamed { words += ["--learner", learner] }
         if !course.isEmpty { words += ["--course", course] }
+        if let className { words += ["--class", className] }
         if mode != .lab { words += ["--mode", mode.rawValue] }
         if let seed { words += ["--seed", "\(seed)"] }
         if let step { words += ["--step", "\(step)"] }

@@ -54,7 +54,8 @@ private struct RandomStaffForms {
         ("", ClassListForm.Action.allCases.map(\.rawValue)), ("people", PeopleForm.Action.allCases.map(\.rawValue)),
         ("people/", PersonForm.Action.allCases.map(\.rawValue)), ("labs", LabsForm.Action.allCases.map(\.rawValue)),
         ("extensions", ExtensionsForm.Action.allCases.map(\.rawValue)),
-        ("settings", SettingsForm.Action.allCases.map(\.rawValue)),
+        ("settings", SettingsForm.Action.allCases.map(\.rawValue)), ("labs/sample/shop", ["save"]),
+        ("grades/", GradeForm.Action.allCases.map(\.rawValue)),
     ]
 
     mutating func number(below limit: Int) -> Int { Int(generator.next() % UInt64(limit)) }
@@ -70,8 +71,12 @@ private struct RandomStaffForms {
             ("lab", ["sample/shop", ""]), ("due", Self.dates), ("due-sample/shop", Self.dates),
             ("course-due-shops", Self.dates), ("days", ["", "365"]), ("extension", people.map { "\($0) sample/shop" }),
             ("time-zone", ["UTC", "Pacific/Apia"]), ("admission", ["open", "closed"]), ("show", ["absent"]),
+            ("opens", Self.dates), ("closes", Self.dates), ("late-percent", ["", "50"]), ("minutes", ["", "30"]),
+            ("attempts", ["", "1"]), ("max-points", ["", "2.5"]), ("mode", ["lab"]), ("graded", ["on"]),
+            ("points", ["1"]), ("reason", ["Why"]), ("extra-days", ["", "2"]), ("extra-percent", ["", "50"]),
         ]
         let fields: [(String, String)] = values.map { ($0.0, pick(number(below: 8) == 0 ? Self.junk : $0.1)) }
+        if part == "grades/" { return ("people/\(pick(people))/grades/sample/shop", fields) }
         return (part == "people/" ? part + pick(people) : part, fields)
     }
 

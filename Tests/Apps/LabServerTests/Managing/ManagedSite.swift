@@ -27,8 +27,9 @@ final class ManagedSite {
     let administrator: User
     let instructor: User
 
-    init() throws {
-        site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
+    /// - Parameter files: More labs and courses.
+    init(files: [String: String] = [:]) throws {
+        site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []), adding: files)
         classes = ClassStore(site.host.store)
         classID = try #require(try classes.classes().first).id
         try classes.changeClass(classID) { $0.timeZone = "Europe/Berlin" }

@@ -99,6 +99,22 @@ struct PackUploadTests {
         #expect(results.map(\.points) == [4])
     }
 
+    @Test("A copy of a class has its packs, and work in another version of a pack does not count there")
+    func copiedAndChanged() async throws {
+        let (learner, administrator) = (try managed.add("Learner 07"), managed.administrator)
+        try await managed.upload(pack: ManagedSite.pack())
+        let copy = try managed.classes.copy(managed.labClass, named: "B", days: 7, clock: WallTime.now())
+        #expect(try await managed.get("/classes/\(copy.id)/labs", as: administrator).body.contains("Secret title"))
+
+        let easier = try ManagedSite.pack(["mine/first.md": ManagedSite.lab("Easier").replacing("== 1", with: ">= 1")])
+        try await managed.upload(pack: easier, as: administrator)
+        try await site.type(Self.solution, ":check", at: Self.first, headers: learner.headers)
+        try managed.classes.set(.learner, of: learner.person.id, in: copy.id, clock: 0)
+        try managed.classes.setAccepted(true, #require(managed.classes.attempts(in: copy.id).first), in: copy.id)
+        let gradebook = try await managed.get("/classes/\(copy.id)/gradebook", as: administrator)
+        #expect(gradebook.body.contains("modified lab not counted"))
+    }
+
     @Test("An id used by a class is reserved for its instructors, and each class has its own version")
     func ids() async throws {
         let (second, third) = (

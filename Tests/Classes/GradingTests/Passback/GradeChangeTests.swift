@@ -5,6 +5,7 @@ import LabEngine
 import Storage
 import Synchronization
 import SystemIO
+import TestSupport
 import Testing
 
 @Suite("Every change of a grade reaches the platform")
@@ -18,15 +19,15 @@ struct GradeChangeTests {
         #expect(course.platform.scores.isEmpty)
         try course.enter([.command("1")], as: ada)
         try course.run()
-        #expect(course.platform.percent(of: "ada") == 0)
+        #expect(course.platform.scores.isEmpty)
         // Within one second, which is all that Moodle compares.
         for percent in [25.0, 50, 75, 100] {
             try course.solve(as: ada)
             try course.run(after: 0)
             #expect(course.platform.percent(of: "ada") == percent)
         }
-        #expect(try course.log == Array(repeating: .sent, count: 5))
-        #expect(course.platform.scores.count == 5)
+        #expect(try course.log == Array(repeating: .sent, count: 4))
+        #expect(course.platform.scores.count == 4)
         #expect(course.platform.scores.last?["activityProgress"] == "Completed")
     }
 

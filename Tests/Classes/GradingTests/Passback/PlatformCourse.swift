@@ -89,13 +89,20 @@ final class PlatformCourse: Sendable {
         let library = LabSearchPath(from: root)
         let (classes, platform, rules) = (classes, platform, CourseRules(store: classes.progress, library: library))
         let labs = PassbackJobs.Labs(
-            grades: { labClass, people in
-                let grades = try ClassGrades(of: labClass, in: classes, rules: rules, people: people)
+            grader: { _ in ClassGrader(classes, rules: rules) }, ids: { _ in ["t/base", "t/more"] })
+        // A regrade reads the clock before it starts, before it grades, and before it queues.
+        let calls = Mutex(0)
+        let clock: @Sendable () throws -> Int64 = {
+            if calls.withLock({
+                $0 += 1
+                return $0
+            }) == 3 {
                 try afterGrading()
-                return grades
-            }, ids: { _ in ["t/base", "t/more"] })
+            }
+            return platform.now
+        }
         return PassbackJobs(
-            classes: classes, labs: labs, clock: { platform.now }, transport: transport ?? platform.send,
+            classes: classes, labs: labs, clock: clock, transport: transport ?? platform.send,
             log: { _, _ in })
     }
 

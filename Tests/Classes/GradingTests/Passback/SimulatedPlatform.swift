@@ -32,6 +32,7 @@ final class SimulatedPlatform: Sendable {
         var scopes = Set<ServiceScope>(ServiceScope.allCases)
         /// The resource ids of the line items, whose numbers start at 0.
         var lineItems: [String?] = ["t/base"]
+        var due: String?
         var members: [JSON] = []
         /// By the line item's number and the subject, such as `0 ada`.
         var grades: [String: Grade] = [:]
@@ -96,8 +97,14 @@ final class SimulatedPlatform: Sendable {
         case (1, "members", .members):
             return self.page(page, of: state.members, size: 50, at: "members") { ["members": $0] }
         case (1, "items", .readLineItems), (1, "items", .lineItems):
+            let due: JSON = state.due.map(JSON.string) ?? .null
             let items: [JSON] = state.lineItems.enumerated().compactMap { number, id in
-                id.map { ["id": .string(lineItem(number)), "resourceId": .string($0), "label": "Column \(number)"] }
+                id.map {
+                    [
+                        "id": .string(lineItem(number)), "resourceId": .string($0), "label": "Column \(number)",
+                        "endDateTime": due,
+                    ]
+                }
             }
             return self.page(page, of: items, size: 10, at: "items") { $0 }
         case (3, "results", .results):

@@ -146,7 +146,7 @@ def class_pages(program: Program, browser: Browser) -> None:
         instructor.open(site.instructor_link)
         save_page("dashboard", instructor, "#live section:has-text('Where people are now')")
         Player(instructor).press(instructor.page.get_by_role("link", name="Gradebook", exact=True))
-        save_page("gradebook", instructor, "text=A grade is the best attempt")
+        save_page("gradebook", instructor, "text=Click a grade")
 
 
 def preview(program: Program, browser: Browser) -> None:

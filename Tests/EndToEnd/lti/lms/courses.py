@@ -5,7 +5,7 @@ import uuid
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from .names import LEARNER
+from .names import DUE_VARIABLE, LEARNER
 
 NUMBERS = itertools.count(1)
 
@@ -45,6 +45,9 @@ class LineItem:
     allowed_attempts: int | None = None
     id: int = field(default_factory=lambda: next(NUMBERS))
     results: dict[str, Result] = field(default_factory=dict)
+    due: str | None = None
+    # By user id.
+    own_dues: dict[str, str] = field(default_factory=dict)
     # The scores that were accepted, in order and as they were sent.
     scores: list[dict] = field(default_factory=list)
 
@@ -64,6 +67,11 @@ class Link:
     url: str | None = None
     line_item: LineItem | None = None
     id: str = field(default_factory=opaque_id)
+
+    def custom_for(self, user: User) -> dict:
+        """A variable without a value is sent as it is."""
+        due = self.line_item and self.line_item.own_dues.get(user.id, self.line_item.due)
+        return {name: due if due and value == DUE_VARIABLE else value for name, value in self.custom.items()}
 
 
 @dataclass(eq=False)
@@ -85,7 +93,7 @@ class Course:
     def add_link(self, lab: str, points: float | None = 100) -> Link:
         """Adds a link as deep linking does. Without points it has no line item."""
         column = {"lineItem": {"scoreMaximum": points, "resourceId": lab}} if points else {}
-        return self.add_item({"title": lab, "custom": {"lab": lab}, **column})
+        return self.add_item({"title": lab, "custom": {"lab": lab, "due": DUE_VARIABLE}, **column})
 
     def add_item(self, item: dict) -> Link:
         link = Link(self, item.get("title", "Untitled"), item.get("custom", {}), item.get("url"))

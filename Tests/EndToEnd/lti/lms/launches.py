@@ -158,7 +158,7 @@ class Launches:
         return claims | {
             CORE + "message_type": "LtiResourceLinkRequest",
             CORE + "resource_link": {"id": link.id, "title": link.title},
-            CORE + "custom": link.custom,
+            CORE + "custom": link.custom_for(launch.user),
         }
 
     def settings(self, launch: Launch) -> dict:

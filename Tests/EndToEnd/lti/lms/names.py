@@ -31,3 +31,5 @@ INSTITUTION = [
     LIS + "institution/person#Administrator",
     LIS + "system/person#User",
 ]
+
+DUE_VARIABLE = "$ResourceLink.submission.endDateTime"

@@ -120,7 +120,7 @@ class Services:
                 "label": item.label,
                 "scoreMaximum": item.maximum,
             },
-            {"resourceId": item.resource_id, "tag": item.tag, "resourceLinkId": item.link_id},
+            {"resourceId": item.resource_id, "tag": item.tag, "resourceLinkId": item.link_id, "endDateTime": item.due},
         )
 
     def list_line_items(self, request: Request, course_id: str) -> Response:

@@ -20,8 +20,13 @@ struct AccessMiddleware: RouterMiddleware {
         guard audience != .anonymous else {
             // The thumbnail of an uploaded lab is only for those who have the lab.
             if let lab = context.labID, let account = try await authenticator.account(of: request, context) {
-                let visitor = visitor(account, request)
-                context.packs = try await authenticator.access(of: visitor, account, to: lab).packs
+                let grant = try await authenticator.grant(
+                    for: visitor(account, request), account, lab: lab, classID: nil)
+                context.packs = grant.packs
+                // The picture shows the lab's solved state, so it is hidden during an exam.
+                if grant.access.hasExam(now: WallTime.now()) {
+                    return ScenePicture.neutral.response(to: request, cacheControl: "no-store")
+                }
             }
             return try await next(request, context)
         }
@@ -33,11 +38,17 @@ struct AccessMiddleware: RouterMiddleware {
             if context.knownVisitor == nil, request.isReadOnly, let path = ReturnPath(request.head.path) {
                 return try await JoinRoutes(authenticator).welcome(returningTo: path, status: .unauthorized)
             }
-            let access = try await authenticator.access(of: context.visitor, context.account, to: context.labID)
-            context.knownVisitor?.enrolment = access.enrolment
-            context.packs = access.packs
+            let grant = try await authenticator.grant(
+                for: context.visitor, context.account, lab: context.labID, classID: LabAddress.classID(in: request))
+            context.knownVisitor?.access = grant.access
+            (context.packs, context.classChoices) = (grant.packs, grant.choices)
         case .member(let role):
             let membership = try membership(context, atLeast: role)
+            if membership.labClass.ended != nil, !request.isReadOnly,
+                !RouteTable.worksAfterEnd(context.endpointPath ?? "")
+            {
+                throw SiteError.classHasEnded
+            }
             context.knownMembership = membership
             await authenticator.joinLimiter.expect(
                 membership.labClass.code, from: context.clientAddress(of: request), using: authenticator.services)

@@ -2,21 +2,49 @@ import Classroom
 import Storage
 
 extension Authenticator {
-    /// The class for which a visitor works on a lab, and the packs that they have. Both come from cached schedules.
-    func access(
-        of visitor: Visitor, _ account: Account, to lab: String?
-    ) async throws -> (enrolment: Enrolment?, packs: [ClassPacks]) {
+    /// The lab access and packs that apply to one request.
+    struct Grant {
+        var access = LabAccess()
+        var packs: [ClassPacks]
+        /// See `SiteContext.classChoices`.
+        var choices: [LabClass] = []
+    }
+
+    /// Computes the visitor's access from cached schedules. Only an assignment that limits attempts or time needs a query.
+    ///
+    /// - Parameter classID: The class that the URL names. It is ignored unless the visitor has the lab there.
+    func grant(for visitor: Visitor, _ account: Account, lab: String?, classID: ClassID?) async throws -> Grant {
         let followed = try await classes(account.memberships.filter(visitor.follows))
-        var packs: [ClassPacks] = followed.packs
-        guard let lab else { return (nil, packs) }
-        let enrolment = Enrolment(of: visitor.person, lab: lab, in: followed)
+        var grant = Grant(packs: followed.packs)
+        guard let lab else { return grant }
+        let attended = try await classes(account.memberships.filter { $0.role == .learner })
+        // Viewing a class as a learner does not lift the rules of another class, which the visitor attends.
+        let shown: [ScheduledClass] = followed.assigning(lab)
+        let candidates: [ScheduledClass] = shown.isEmpty ? attended.assigning(lab) : shown
+        let named: ScheduledClass? = (followed + attended).first {
+            $0.labClass.id == classID && $0.schedule.contains(lab)
+        }
+        if let packs = (named ?? candidates.last)?.schedule.packs, !grant.packs.contains(packs) {
+            grant.packs.append(packs)
+        }
+        if named == nil, candidates.count > 1 { grant.choices = candidates.reversed().map(\.labClass) }
+        grant.access = LabAccess(of: visitor.person, lab: lab, in: named ?? candidates.last, classes: attended)
+        if let limited = grant.access.enrolment, limited.isLimited {
+            grant.access.enrolment = try await services.query(for: visitor.person.learner) { classes in
+                var loaded: Enrolment = limited
+                try loaded.loadAttempts(of: visitor.person, lab: lab, in: classes.progress)
+                return loaded
+            }
+        }
         // Two classes may have different versions of the lab.
-        if let index = packs.firstIndex(where: { $0.classID == enrolment?.classID }) { packs.swapAt(0, index) }
+        if let index = grant.packs.firstIndex(where: { $0.classID == grant.access.enrolment?.classID }) {
+            grant.packs.swapAt(0, index)
+        }
         // The staff can open the labs of all their classes, whichever one they are viewing as a learner.
         if followed.count < account.memberships.count, followed.allSatisfy({ $0.schedule.foreignLabs.contains(lab) }) {
-            packs += try await classes(account.memberships).filter { $0.hasUploaded(lab) }.packs
+            grant.packs += try await classes(account.memberships).filter { $0.hasUploaded(lab) }.packs
         }
-        return (enrolment, packs)
+        return grant
     }
 }
 

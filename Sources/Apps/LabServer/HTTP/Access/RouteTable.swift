@@ -68,6 +68,7 @@ enum RouteTable {
             GET /driver-port
             GET /labs/:topic/:name
             POST /labs/:topic/:name
+            GET /labs/:topic/:name/assignment
             GET /labs/:topic/:name/complete
             GET /labs/:topic/:name/film
             GET /labs/:topic/:name/finish
@@ -93,6 +94,7 @@ enum RouteTable {
             POST /classes/:class/help/:request
             GET /classes/:class/people
             GET /classes/:class/people/:person
+            GET /classes/:class/people/:person/grades/:topic/:name
             GET /classes/:class/people/:person/labs/:topic/:name
             GET /classes/:class/people/:person/labs/:topic/:name/film
             GET /classes/:class/people/:person/labs/:topic/:name/output
@@ -122,6 +124,8 @@ enum RouteTable {
             POST /classes/:class/extensions
             GET /classes/:class/labs
             POST /classes/:class/labs
+            GET /classes/:class/labs/:topic/:name
+            POST /classes/:class/labs/:topic/:name
             POST /classes/:class/packs
             GET /classes/:class/packs/:pack
             POST /classes/:class/packs/:pack
@@ -130,6 +134,7 @@ enum RouteTable {
             POST /classes/:class/people
             POST /classes/:class/people/:person
             GET /classes/:class/people/:person/export
+            POST /classes/:class/people/:person/grades/:topic/:name
             GET /classes/:class/platform
             POST /classes/:class/platform
             GET /classes/:class/platform.json
@@ -162,6 +167,14 @@ enum RouteTable {
     /// `path` is a route's pattern, as the router states it.
     static func audience(_ method: HTTPRequest.Method, _ path: String) -> Audience? {
         audiences[Route(method: method == .head ? .get : method, path: path)]
+    }
+
+    /// Whether a form may be sent to a class that has ended. The person and settings forms are let through, and
+    /// check each action themselves.
+    static func worksAfterEnd(_ path: String) -> Bool {
+        ["grades", "grades/roster", "people/:person", "settings"].contains {
+            pattern("\(ClassAddress.route)/\($0)") == path
+        }
     }
 
     /// The router writes a parameter as `{name}`.

@@ -10,13 +10,15 @@ struct Visitor: Sendable, Codable {
     /// Whether the server has only this one user, and no classes.
     let isOwner: Bool
     /// Only for the routes of a lab.
-    var enrolment: Enrolment?
+    var access = LabAccess()
     /// Only when a learner loads a lab's page as a whole.
     var help: HelpRequest?
     /// Only for the staff.
     var learnerView: LearnerView?
     /// Whether they have just joined, and have not seen their personal link.
     var needsLinkReminder = false
+
+    var enrolment: Enrolment? { access.enrolment }
 }
 
 /// What the middleware has found out about a request.
@@ -37,6 +39,8 @@ package struct SiteContext: RequestContext {
     var knownMembership: Membership?
     /// The uploaded packs that the visitor has for this request. Of two with the same lab, the first one counts.
     var packs: [ClassPacks] = []
+    /// The classes to choose from, if the URL of a lab names none and several have it. Not known in a worker.
+    var classChoices: [LabClass] = []
     /// Only a worker sees other values.
     var delivery = Delivery.first
     /// For a lab's page, if the server has a driver port.
@@ -86,4 +90,6 @@ extension SiteContext {
 
 extension SiteError {
     static let unknownClass = SiteError(.notFound, "Class not found.")
+    static let classHasEnded = SiteError(
+        .conflict, "This class has ended, so it is read-only. Reopen it under Settings.")
 }

@@ -1,3 +1,4 @@
+import Classroom
 import LabFormat
 import LabViews
 
@@ -31,6 +32,21 @@ enum MessagePage {
               <button class="main" name="do" value="replay">Replay and continue</button>
               <a class="button" href="/">Not now</a>
             </form>
+            """)
+    }
+
+    /// Asks in which class to open a lab. `part` is a page below the lab's.
+    static func classChoice(_ classes: [LabClass], for address: LabAddress, part: String) -> String {
+        let links: [Markup] = classes.map { labClass in
+            var target: LabAddress = address
+            target.classID = labClass.id
+            return "<a class=\"button\" href=\"\(target.path(part))\"><bdi>\(labClass.name)</bdi></a>"
+        }
+        return page(
+            "Choose a class",
+            """
+            <p class="lead">Several of your classes have this lab. Your work counts only in the one that you choose.</p>
+            <div class="choices">\(links)</div>
             """)
     }
 

@@ -1,3 +1,4 @@
+import Foundation
 import Hummingbird
 
 /// The fields of a form or a query string. A field that is not validly encoded is left out.
@@ -21,6 +22,17 @@ struct FormFields: Sendable {
 
     /// All values of a field, such as the ticked options.
     func all(_ name: String) -> [String] { fields.filter { $0.name == name }.map(\.value) }
+
+    /// A text without surrounding space, and without control characters other than line breaks and tabs.
+    func message(_ name: String) -> String {
+        let scalars = (self[name] ?? "").unicodeScalars.filter {
+            $0.properties.generalCategory != .control || $0 == "\n" || $0 == "\t"
+        }
+        return String(scalars).trimmingCharacters(in: .whitespacesAndNewlines)
+    }
+
+    /// For sending the form again.
+    var pairs: [(name: String, value: String)] { fields }
 
     func number(_ name: String) -> Int? { self[name].flatMap { Int($0) } }
 

@@ -54,7 +54,7 @@ struct DeepLinkRoutes: Sendable {
                 nil
             }
         if let problem { return Self.response(picker.html(problem: problem), selection, status: .badRequest) }
-        try classes.assign(chosen, to: selection.labClass.id)
+        try classes.assign(picker.catalogue.homework(chosen), to: selection.labClass)
         let links: [DeepLink] = chosen.compactMap { picker.catalogue.labs[$0] }.map(ListedLab.init(linking:)).map {
             DeepLink(lab: $0.id, title: $0.title, points: $0.points, url: context.toolURLs.launch)
         }

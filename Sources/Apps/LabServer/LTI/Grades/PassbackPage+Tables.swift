@@ -91,6 +91,8 @@ extension PassbackPage {
 
     private func reasonForNoGrades(in lab: String, hasColumn: Bool) -> String? {
         guard schedule.contains(lab) else { return "Not sent, because the lab is not in this class." }
+        guard schedule.labClass.ended == nil else { return "Not sent, because the class has ended." }
+        guard schedule.isGraded(lab) else { return "Not sent, because the lab is not graded." }
         if hasColumn { return nil }
         let state: String = report.columns.contains { $0.lab == lab } ? "The column was deleted." : "No column."
         return "\(state) To get grades, add the lab as a graded assignment on the platform."
@@ -98,16 +100,18 @@ extension PassbackPage {
 
     private func cells(of column: PassbackReport.Column) -> Markup {
         let unsent: Int = (column.counts[.refused] ?? 0) + (column.counts[.kept] ?? 0)
+        let undated: Markup = " <a class=\"tag warn\" href=\"\(address.rules(of: column.lab))\">No due date</a>"
         let numbers: [Markup] = [column.counts[.sent] ?? 0, column.counts[.waiting] ?? 0, unsent].map {
             "<td class=\"number\">\($0)</td>"
         }
-        return "<td class=\"file-name\">\(column.label ?? "The column of its link")</td>\(numbers)"
+        return
+            "<td class=\"file-name\">\(column.label ?? "The column of its link")\(if: schedule.deadlines[column.lab] == nil, undated)</td>\(numbers)"
     }
 
-    private func cells(_ person: PersonID, lab: String, _ points: Int, of maxPoints: Int) -> Markup {
+    private func cells(_ person: PersonID, lab: String, _ points: Double, of maxPoints: Double) -> Markup {
         """
         <th scope="row"><a href="\(address.person(person))">\(names[person] ?? "")</a></th>
-        <td class="lab-name">\(catalogue.title(ofLab: lab))</td><td class="number">\(points) of \(maxPoints)</td>
+        <td class="lab-name">\(catalogue.title(ofLab: lab))</td><td class="number">\(Points.text(points)) of \(Points.text(maxPoints))</td>
         """
     }
 

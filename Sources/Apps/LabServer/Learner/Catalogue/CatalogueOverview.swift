@@ -20,7 +20,10 @@ struct CatalogueOverview {
     /// The newest first. Staff only get the class that they teach if they have no other.
     let classes: [ClassSection]
     /// Whether the learner's classes have only the labs that they have chosen.
-    var isLimitedToClasses: Bool { !classes.isEmpty && !classes.contains(where: \.labClass.hasAllLabs) }
+    var isLimitedToClasses: Bool {
+        let active: [LabClass] = classes.map(\.labClass).filter { $0.ended == nil }
+        return !active.isEmpty && !active.contains(where: \.hasAllLabs)
+    }
     /// Whether the learner has not done any graded work yet.
     var isNewcomer: Bool { recent.isEmpty }
 
@@ -53,11 +56,11 @@ struct CatalogueOverview {
         }
         (self.catalogue, provider) = (catalogue, labs)
         let (listed, clock) = (sections.flatMap(\.labs), WallTime.now())
-        let classSections = classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
-            ClassSection($0, person: person.id, listed: listed, clock: clock)
+        let classSections = try classes.reversed().filter { $0.membership.role == .learner || classes.count == 1 }.map {
+            try ClassSection($0, among: classes, person: person, listed: listed, provider: labs, now: clock)
         }
         self.classes = classSections
-        self.sections = sections.map { $0.showing(assigned: classSections.flatMap(\.labs)) }
+        self.sections = sections.map { $0.showing(classSections) }
     }
 
     /// Nil if every lab is done.
@@ -86,7 +89,7 @@ struct CatalogueOverview {
         return nil
     }
 
-    /// Nil for a finished attempt, or one whose lab is not listed.
+    /// Nil for a finished attempt, one whose lab is not listed, or one that its assignment does not continue.
     private func resumption(of summary: AttemptSummary) -> Suggestion? {
         let header = summary.attempt.header
         guard let lab = catalogue.labs[header.lab] else { return nil }
@@ -94,7 +97,15 @@ struct CatalogueOverview {
         address.mode = summary.mode
         address.course = header.course
         var listed = ListedLab(lab, address: address)
-        listed.due = classes.flatMap(\.labs).first { $0.id == lab.id }?.due
+        if let newest = classes.assigned(lab.id) {
+            let own: [ListedLab] = classes.compactMap { [$0].assigned(lab.id) }
+            guard let home = own.first(where: { $0.assigned?.attempts?.contains(summary.attempt.id) != false }),
+                home.assigned?.isOpen == true, newest.assigned?.isExam != true || home.assigned?.isExam == true
+            else { return nil }
+            (listed.assigned, listed.address.classID) = (home.assigned, home.address.classID)
+        } else if classes.contains(where: { $0.hasAttempt(summary.attempt.id, at: lab.id) }) {
+            return nil
+        }
         return summary.passedSteps < listed.steps ? .resume(listed, step: summary.status.step) : nil
     }
 }

@@ -56,12 +56,13 @@ struct CataloguePage {
         if labClass.hasAllLabs, section.labs.isEmpty, isOnlyClass { return nil }
         let title = !isOnlyClass ? labClass.name : labClass.hasAllLabs ? "Labs with a deadline" : "Assigned labs"
         let overdue = section.labs.count(where: \.isOverdue)
-        let hasDeadlines = section.labs.contains { $0.due != nil }
+        let hasDeadlines = section.labs.contains { $0.assigned?.due != nil }
         let empty = labClass.hasAllLabs ? "This class has all the labs below." : "No labs have been assigned yet."
         return """
             <section class="course">
               <div class="course-head">
                 <h2>\(title)</h2>
+                \(if: labClass.ended != nil, "<span class=\"tag\">Ended</span>")
                 \(if: overdue > 0, "<span class=\"tag bad\">\(overdue) overdue</span>")
                 \(if: !section.labs.isEmpty, LabCards.progress(in: section.asCourse))
               </div>

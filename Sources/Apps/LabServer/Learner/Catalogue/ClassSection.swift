@@ -1,53 +1,97 @@
 import Classroom
+import Grading
+import LabEngine
 import LabFormat
 import LabHosting
 import Storage
 
-/// The labs that a class has chosen or given a deadline, with one learner's progress.
+/// The assignments of a class, with one learner's progress and grades in them.
 struct ClassSection {
     let labClass: LabClass
-    /// The earliest deadline first.
+    /// Those that the class has chosen or given a due date. The earliest due date first.
     let labs: [ListedLab]
+    /// All labs of the class, by id.
+    fileprivate let all: [String: ListedLab]
 
-    /// - Parameter listed: All labs in the recommended order. One that is in several courses appears several times.
-    init(_ scheduled: ScheduledClass, person: PersonID, listed: [ListedLab], clock: Int64) {
-        labClass = scheduled.membership.labClass
-        let (schedule, dates) = (scheduled.schedule, ClassDate(timeZone: labClass.timeZone))
-        var remaining = schedule.hasAllLabs ? Set(schedule.deadlines.keys) : schedule.labs
-        let chosen = listed.filter { remaining.remove($0.id) != nil }.map { lab -> ListedLab in
-            let due = schedule.deadline(of: lab.id, for: person).map { seconds in
-                ListedLab.Due(
-                    seconds: seconds, text: dates.text(seconds), isExtended: seconds != schedule.deadlines[lab.id],
-                    hasPassed: clock > seconds)
+    /// - Parameters:
+    ///   - classes: All classes of the person.
+    ///   - listed: All labs in the recommended order. One that is in several courses appears several times.
+    init(
+        _ scheduled: ScheduledClass, among classes: [ScheduledClass], person: Person, listed: [ListedLab],
+        provider: LabProvider, now: Int64
+    ) throws {
+        labClass = scheduled.labClass
+        let (schedule, dates, catalogue) = (
+            scheduled.schedule, ClassDate(timeZone: labClass.timeZone), provider.catalogue()
+        )
+        let work = try StoredWork(of: labClass.id, in: ClassStore(provider.store), people: [person.id])
+        let grades: [String: LabGrade] =
+            try provider.grader(for: schedule).grades(for: work, in: schedule, now: now)[person.id] ?? [:]
+        var (all, order): ([String: ListedLab], [String]) = ([:], [])
+        for var lab in listed where all[lab.id] == nil {
+            guard let rules = schedule.assignment(of: lab.id), let source = catalogue.labs[lab.id] else { continue }
+            let cutoffs: Cutoffs = grades[lab.id]?.cutoffs ?? schedule.cutoffs(of: lab.id, for: person.id)
+            var assigned = ListedLab.Assigned(
+                rules, cutoffs: cutoffs, grade: rules.isGraded ? grades[lab.id] : nil, dates: dates, now: now)
+            assigned.isChosen = schedule.hasAllLabs ? cutoffs.due != nil || rules.opens != nil : true
+            assigned.isOpen = assigned.isOpen && !scheduled.hasEnded
+            lab.address.classID = scheduled.hasEnded || classes.assigning(lab.id).count > 1 ? labClass.id : nil
+            if let mode = rules.gradedModes(of: source).first, !rules.modes.contains(lab.address.mode) {
+                (lab.address.mode, lab.address.course) = (mode, "")
             }
-            return lab.assigned(due: due)
+            if scheduled.membership.role == .learner {
+                let scope = AttemptScope(classID: labClass.id, isExam: rules.isExam)
+                let own: [MemberAttempt] = work.attempts.filter {
+                    $0.attempt.header.lab == lab.id && $0.isGradedWork && scope.includes($0.origin)
+                }
+                assigned.attempts = Set(own.map(\.attempt.id))
+                lab.setProgress(
+                    in: source, attempts: own.map { AttemptSummary(attempt: $0.attempt, status: $0.status) })
+            }
+            lab.assigned = assigned
+            all[lab.id] = lab.unlockedIfChosen
+            if assigned.isChosen { order.append(lab.id) }
         }
-        labs = chosen.sorted { $0.due?.seconds ?? .max < $1.due?.seconds ?? .max }
+        self.all = all
+        labs = order.compactMap { all[$0] }.sorted { $0.assigned?.due ?? .max < $1.assigned?.due ?? .max }
     }
+
+    func hasAttempt(_ id: Int64, at lab: String) -> Bool { all[lab]?.assigned?.attempts?.contains(id) == true }
 
     var asCourse: CourseSection { CourseSection(name: labClass.name, labs: labs) }
 
     /// A lab that can still be finished in time comes before one that is overdue.
     func next(after id: String?) -> ListedLab? {
-        let open = labs.filter { $0.id != id && !$0.isDone }
+        let open = labs.filter { $0.id != id && !$0.isDone && $0.assigned?.isOpen == true }
         return open.first { !$0.isOverdue } ?? open.first
+    }
+}
+
+extension [ClassSection] {
+    /// A lab as the first of the classes has it. Those that have ended are ignored.
+    func assigned(_ id: String) -> ListedLab? {
+        lazy.filter { $0.labClass.ended == nil }.compactMap { $0.all[id] }.first
     }
 }
 
 extension CourseSection {
     /// The labs that a class has assigned look the same here as in its own section.
-    func showing(assigned: [ListedLab]) -> CourseSection {
-        let shown = labs.map { lab in assigned.first { $0.id == lab.id }.map { lab.assigned(due: $0.due) } ?? lab }
+    func showing(_ classes: [ClassSection]) -> CourseSection {
+        let shown: [ListedLab] = labs.map { lab in
+            guard var assigned = classes.assigned(lab.id) else { return lab }
+            if assigned.address.mode == lab.address.mode { assigned.address.course = lab.address.course }
+            (assigned.requires, assigned.address.classID) = (lab.requires, nil)
+            return assigned.unlockedIfChosen
+        }
         return CourseSection(course: course, name: name, labs: shown)
     }
 }
 
 extension ListedLab {
     /// The instructor's choice outranks a course's prerequisites, which may not even be in the class.
-    fileprivate func assigned(due: Due?) -> ListedLab {
+    fileprivate var unlockedIfChosen: ListedLab {
         var lab = self
-        lab.due = due
-        if !requires.isEmpty { (lab.requires, lab.address.course) = ([], "") }
+        if assigned?.isChosen == true, !requires.isEmpty { (lab.requires, lab.address.course) = ([], "") }
         return lab
     }
 }

@@ -40,7 +40,7 @@ struct CoursePage {
                 \(course.description.map { "<p class=\"lead\">\(prose.inline($0))</p>" })
                 \(if: !course.story.isEmpty, "<p class=\"lead\">\(prose.inline(course.story))</p>")
                 <p class="buttons">\(nextLab)\(if: section.hasWork, download)</p>
-                \(if: section.hasWork, "<p class=\"note\">A zip file with one submission for each lab that you have started.</p>")
+                \(if: section.hasWork, "<p class=\"note\">A zip file with one submission for each lab that you have started\(if: labs.contains { $0.assigned?.isExam == true }, ", except for exams that have not closed").</p>")
               </div>
               \(if: section.hasWork, score.markup())
             </section>

@@ -18,7 +18,9 @@ struct CourseSection {
     /// The first unfinished lab that can be opened, searching from the one after `id` and wrapping around.
     func next(after id: String?) -> ListedLab? {
         let start = labs.firstIndex { $0.id == id } ?? 0
-        return (labs[start...] + labs[..<start]).first { $0.id != id && !$0.isDone && $0.requires.isEmpty }
+        return (labs[start...] + labs[..<start]).first {
+            $0.id != id && !$0.isDone && $0.requires.isEmpty && $0.assigned?.isOpen != false
+        }
     }
 }
 

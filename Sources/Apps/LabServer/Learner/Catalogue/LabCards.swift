@@ -60,12 +60,13 @@ enum LabCards {
     }
 
     private static func deadline(_ lab: ListedLab) -> Markup? {
-        guard let due = lab.due else { return nil }
-        let lead = lab.isOverdue ? "Overdue:" : due.isExtended ? "Extended to" : "Due"
-        return "<p class=\"due\(if: lab.isOverdue, " overdue")\(if: lab.isDone, " met")\">\(lead) \(due.text)</p>"
+        guard let assigned = lab.assigned, let text = assigned.dateText(isOverdue: lab.isOverdue) else { return nil }
+        let style: String = lab.isOverdue ? " overdue" : lab.isDone || assigned.isSettled ? " met" : ""
+        return "<p class=\"due\(style)\">\(if: assigned.isExam, "<span class=\"tag on\">Exam</span> ")\(text)</p>"
     }
 
     private static func tag(_ lab: ListedLab) -> Markup? {
+        if let grade = lab.assigned?.grade { return "<span class=\"tag grade-remark\">\(grade)</span>" }
         guard let best = lab.best else { return nil }
         guard best.isDone else {
             return "<span class=\"tag on\">step \(min(best.passedSteps + 1, lab.steps)) of \(lab.steps)</span>"

@@ -12,14 +12,6 @@ struct ListedLab {
         let isDone: Bool
     }
 
-    /// A deadline as it applies to the learner.
-    struct Due {
-        let seconds: Int64
-        let text: String
-        let isExtended: Bool
-        let hasPassed: Bool
-    }
-
     let title: String
     /// In the lab's language.
     let markedTitle: Markup
@@ -34,17 +26,16 @@ struct ListedLab {
     var best: Result?
     /// The titles of unfinished prerequisites. The lab is locked while there are any.
     var requires: [String] = []
-    var due: Due?
+    var assigned: Assigned?
 
     var id: String { address.lab }
     var isDone: Bool { best?.isDone == true }
-    var isOverdue: Bool { due?.hasPassed == true && !isDone }
+    var isOverdue: Bool { assigned.map { $0.hasPassed && $0.isOpen } == true && !isDone }
     /// The same in every course and mode, so that a browser loads it once.
     var thumbnailPath: String { LabAddress(lab: id).path(Thumbnails.fileName) }
 
-    /// Steps and points are those of `mode`, by default the address's.
-    init(_ lab: Lab, address: LabAddress, mode: Mode? = nil) {
-        let played = lab.steps(in: mode ?? address.mode)
+    init(_ lab: Lab, address: LabAddress) {
+        let played = lab.steps(in: address.mode)
         title = lab.withoutValues(lab.title)
         let prose = ProseMarkup(lab)
         markedTitle = prose.marked(lab.title)
@@ -56,10 +47,16 @@ struct ListedLab {
 
     /// For a lab that is in no course.
     init(_ lab: Lab, attempts: [AttemptSummary]) {
-        let own = attempts.filter { $0.attempt.header.lab == lab.id }
-        let summary = own.best(by: AttemptScore.init)
-        self.init(lab, address: LabAddress(lab, in: nil), mode: summary?.mode)
-        let isDone = own.contains { $0.passedSteps >= lab.steps(in: $0.mode).count }
+        self.init(lab, address: LabAddress(lab, in: nil))
+        setProgress(in: lab, attempts: attempts.filter { $0.attempt.header.lab == lab.id })
+    }
+
+    /// Steps and points become those of the best attempt's mode.
+    mutating func setProgress(in lab: Lab, attempts: [AttemptSummary]) {
+        let summary: AttemptSummary? = attempts.best(by: AttemptScore.init)
+        let played = lab.steps(in: summary?.mode ?? address.mode)
+        (steps, points) = (played.count, played.reduce(0) { $0 + $1.points })
+        let isDone = attempts.contains { $0.passedSteps >= lab.steps(in: $0.mode).count }
         best = summary.map { Result(passedSteps: $0.passedSteps, points: $0.status.points, isDone: isDone) }
     }
 }

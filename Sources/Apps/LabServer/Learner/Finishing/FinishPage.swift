@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import LabEngine
 import LabFormat
 import LabHosting
@@ -19,11 +20,14 @@ struct FinishPage {
     /// Nil in a preview, which stores no work and has no other labs.
     let overview: CatalogueOverview?
     let images: PageImages
+    var grade: LabGrade?
 
     private var session: Session { live.session }
     private var plan: LabPlan { live.session.plan }
     private var enrolment: Enrolment? { visitor.enrolment }
     private var canSubmit: Bool { overview != nil && session.journal.header.isGraded }
+
+    private var canDownload: Bool { canSubmit && !visitor.access.hasExam(now: WallTime.now()) }
 
     private var prose: ProseMarkup {
         var prose = ProseMarkup(plan)
@@ -39,6 +43,7 @@ struct FinishPage {
             title, visitor: overview == nil ? nil : visitor, banner: visitor.learnerView?.banner,
             """
             \(summary(title, in: section))
+            \(gradePanel)
             <div class="panels">\(scene)\(steps)</div>
             \(session.isFinished ? whatComesNext(in: section) : nil)
             \(session.isFinished ? concepts : nil)
@@ -69,11 +74,11 @@ struct FinishPage {
             <a class="button" href="\(address.path(SubmissionRoutes.labPart))">Download submission</a>
             """
         guard session.isFinished else {
-            return "<a class=\"button main\" href=\"\(address.path())\">Continue</a>\(if: canSubmit, download)"
+            return "<a class=\"button main\" href=\"\(address.path())\">Continue</a>\(if: canDownload, download)"
         }
         return """
             \(onward(in: section).map { "<a class=\"button main\" href=\"\($0.path)\">\($0.label)</a>" })
-            \(if: canSubmit, download)
+            \(if: canDownload, download)
             <a class="button" href="\(address.path())">Back to the lab</a>
             """
     }
@@ -89,19 +94,33 @@ struct FinishPage {
         guard overview != nil else { return "Learners can download their submission here, and see the next lab." }
         guard canSubmit else { return "\(plan.mode.counts ? "Practice" : "A demonstration") is not graded." }
         if let enrolment, enrolment.role > .learner { return "Learners are told here that their work is handed in." }
-        if let enrolment, enrolment.isOverdue, let date = enrolment.deadlineText {
-            return "Your work is already handed in. Only the points that you had on \(date) count."
+        if enrolment?.assignment.isGraded == false { return "This lab is for practice, and is not graded." }
+        if let grade, grade.latePoints > 0 || grade.override != nil, let remark = grade.remark {
+            return "Your work is already handed in. \(remark)."
         }
-        if let best, best.points > session.points {
+        if let enrolment, let closes = enrolment.cutoffs.closes, WallTime.now() > closes {
+            return
+                "Your work is already handed in. Only the points that you had on \(enrolment.dates.text(closes)) count."
+        }
+        if let best = enrolment == nil ? best?.points : grade?.work?.points, best > session.points {
             let holder = enrolment == nil ? "The file holds" : "Your work is already handed in. You are graded on"
-            return "\(holder) your best attempt, which has \(counted(best.points, "point"))."
+            return "\(holder) your best attempt, which has \(counted(best, "point"))."
         }
         let tasks = live.currentVerdicts.filter { $0.part != .goal }
         if !session.hasPassed(step: session.stepNumber), !tasks.isEmpty, tasks.allSatisfy(\.holds) {
-            return "Step \(session.stepNumber) is done, but it does not count until you press Check."
+            return "Step \(session.stepNumber) is done. Press Check to get its points."
         }
-        if let enrolment { return "Your work is already handed in to \(enrolment.className). The file is only a copy." }
+        if let enrolment {
+            return
+                "Your work is already handed in to \(enrolment.className).\(canDownload ? " The file is only a copy." : "")"
+        }
         return "To hand in your work, give this file to your instructor. It carries your name."
+    }
+
+    /// Only if the grade differs from the lab's points.
+    private var gradePanel: Markup? {
+        guard canSubmit, let grade, grade.remark != nil, let enrolment else { return nil }
+        return SiteFrame.panel("Your grade", GradeBreakdown(grade: grade, dates: enrolment.dates).markup)
     }
 
     private var scene: Markup? {

@@ -22,9 +22,11 @@ struct FinishRoutes: Sendable {
         let live = try await host.attempt(address.key(in: context)).view().live
         let page = try await host.pages.run(for: visitor.person.learner) { () throws -> String in
             let overview = try labs.map { try CatalogueOverview($0.including(context.packs), visitor: visitor) }
-            let images = PageImages(ofLab: address.lab, from: images, packs: context.packs)
-            return FinishPage(live: live, address: address, visitor: visitor, overview: overview, images: images)
-                .markup()
+            let images = PageImages(ofLab: address.lab, in: address.classID, from: images, packs: context.packs)
+            return FinishPage(
+                live: live, address: address, visitor: visitor, overview: overview, images: images,
+                grade: try labs?.grade(of: visitor, lab: address.lab)
+            ).markup()
         }
         return .page(page)
     }

@@ -122,12 +122,8 @@ struct HelpRoutes: Sendable {
         return isInClass && isPlain && !path.contains("..") ? path : dashboard
     }
 
-    /// The field `text`, without control characters other than line breaks and tabs.
     private static func message(_ fields: FormFields, _ noun: String) throws -> String {
-        let scalars = (fields["text"] ?? "").unicodeScalars.filter {
-            $0.properties.generalCategory != .control || $0 == "\n" || $0 == "\t"
-        }
-        let text = String(scalars).trimmingCharacters(in: .whitespacesAndNewlines)
+        let text: String = fields.message("text")
         guard !text.isEmpty else { throw SiteError(.badRequest, "Write your \(noun) first.") }
         guard text.unicodeScalars.count <= HelpRequest.maxLength else {
             throw SiteError(.contentTooLarge, "Your \(noun) is longer than \(HelpRequest.maxLength) characters.")

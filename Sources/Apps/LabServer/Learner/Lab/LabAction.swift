@@ -10,7 +10,7 @@ struct LabAction: Sendable {
         case line, play, fill, reveal, answer, check, hint, undo, next, solution, demonstrate
         case copy
         case leaveCopy = "leave-copy"
-        case again, resume, replay
+        case start, again, resume, replay
         case exercise, stop
     }
 
@@ -55,6 +55,7 @@ struct LabAction: Sendable {
         case .demonstrate: try await demonstrate()
         case .copy: Outcome(live: try await attempt.setTrial(true, version: version))
         case .leaveCopy: Outcome(live: try await attempt.setTrial(false))
+        case .start: Outcome(live: try await attempt.view().live)
         case .again: Outcome(live: try await attempt.startOver(version: version, isRepeated: isRepeated))
         case .resume: try await resume(Int64(fields["attempt"] ?? "") ?? 0)
         case .replay: Outcome(live: try await attempt.view(replaying: true).live)
@@ -74,7 +75,7 @@ struct LabAction: Sendable {
         case .undo: "#tasks"
         case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
-        case .next, .again, .resume, .replay, .exercise, nil: ""
+        case .next, .start, .again, .resume, .replay, .exercise, nil: ""
         }
     }
 

@@ -5,11 +5,13 @@ import LabHosting
 import Scenes
 import Storage
 
-/// The address of a lab's page: `/labs/topic/name`, with `mode`, `course`, `seed` and `scene` unless they have their default values.
+/// The address of a lab's page: `/labs/topic/name`, with `class`, `mode`, `course`, `seed` and `scene` unless they have their default values.
 struct LabAddress: Sendable, Hashable {
     var lab: String
     var mode = Mode.lab
     var course = ""
+    /// Only needed if several of the learner's classes have the lab.
+    var classID: ClassID?
     var seed: UInt64?
     var start: PracticeStart?
     /// The scene that the learner has chosen instead of the step's.
@@ -45,11 +47,13 @@ struct LabAddress: Sendable, Hashable {
         }
         start = PracticeStart(step: query["from"], answer: query["play"])
         scene = query["scene"].flatMap { SceneRegistry.scene(named: $0)?.kind }
-        course = query["course"] ?? ""
+        (course, classID) = (query["course"] ?? "", Self.classID(in: request))
         guard course.count <= Self.maxCourseLength else {
             throw SiteError(.badRequest, "The course name is longer than \(Self.maxCourseLength) characters.")
         }
     }
+
+    static func classID(in request: Request) -> ClassID? { request.query["class"].flatMap { ClassID($0) } }
 
     /// Whether this is the free sandbox, whose address names its starting point instead of a lab.
     var isSandbox: Bool { startingPoint != nil }
@@ -71,12 +75,20 @@ struct LabAddress: Sendable, Hashable {
         let visitor = try context.visitor
         var key = key(visitor.person.learner)
         (key.salt, key.packs) = (visitor.enrolment?.salt, context.packs)
+        key.scope = visitor.access.scope(isPractice: seed != nil)
+        key.limits = limits(of: visitor)
         return key
+    }
+
+    /// Practice and the demo have no limits, because they can only be opened after the solutions are released.
+    func limits(of visitor: Visitor) -> InputLimits {
+        mode.counts && seed == nil ? visitor.access.limits(now: WallTime.now()) : InputLimits()
     }
 
     var query: [(String, String)] {
         var query: [(String, String)] = review?.query ?? []
         if let startingPoint { query.append(("start", startingPoint.name)) }
+        if let classID { query.append(("class", String(classID))) }
         if mode != .lab { query.append(("mode", mode.rawValue)) }
         if !course.isEmpty { query.append(("course", course)) }
         if let seed { query.append(("seed", "\(seed)")) }

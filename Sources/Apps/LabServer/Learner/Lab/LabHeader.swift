@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import LabEngine
 import LabFormat
 import LabHosting
@@ -37,16 +38,30 @@ struct LabHeader {
             """
     }
 
+    /// It leads to the rules and the grade.
     private var deadline: Markup? {
         guard session.journal.header.isGraded, let enrolment = page.visitor.enrolment,
-            let date = enrolment.deadlineText
+            let (text, style) = status(in: enrolment, now: WallTime.now())
         else { return nil }
-        guard enrolment.isOverdue else {
-            return "<p id=\"deadline\" class=\"facts\" title=\"Time zone: \(enrolment.timeZone)\">Due \(date)</p>"
-        }
         return """
-            <p id="deadline" class="tag warn" title="Due \(date)">Deadline passed: further points do not count</p>
+            <a id="deadline" class="\(style)" href="\(page.address.path(AssignmentRoutes.part))" title="Rules and grade">\(text)</a>
             """
+    }
+
+    private func status(in enrolment: Enrolment, now: Int64) -> (text: Markup, style: String)? {
+        if let end = page.limits.end, end - now < 24 * 3_600 {
+            return (Countdown.markup(seconds: max(end - now, 0)), "tag on")
+        }
+        if let grade = page.grade, grade.latePoints > 0 || grade.override != nil, let remark = grade.remark {
+            return ("\(remark)", "tag warn")
+        }
+        guard let due = enrolment.cutoffs.due else { return nil }
+        if now <= due || !enrolment.assignment.isGraded { return ("Due \(enrolment.dates.text(due))", "facts") }
+        let percent: Int = now <= enrolment.cutoffs.closes ?? due ? enrolment.assignment.latePercent : 0
+        return (
+            percent > 0 ? "Late: new points earn \(percent)% credit" : "Deadline passed: further points do not count",
+            "tag warn"
+        )
     }
 
     /// Steps that were reached are links; later ones only have their numbers.

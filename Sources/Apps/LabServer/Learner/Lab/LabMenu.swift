@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
@@ -29,16 +30,20 @@ struct LabMenu {
             <p><b translate="no">\(page.visitor.person.name)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
             <ul role="list">\(links)</ul>
             \(if: !modes.isEmpty, "<ul role=\"list\">\(modes)</ul>")
-            \(restart)
+            \(if: page.visitor.enrolment?.hasAttemptsLeft != false || !session.journal.header.isGraded, restart)
             \(if: !page.live.otherAttempts.isEmpty, otherAttempts)
             """
     }
 
     private var links: Markup {
         let address = page.address
-        let canSubmit = session.plan.mode.counts && address.seed == nil && address.start == nil
+        let canSubmit =
+            session.plan.mode.counts && address.seed == nil && address.start == nil
+            && !page.visitor.access.hasExam(now: WallTime.now())
+        let rules: Markup = "<li><a href=\"\(address.path(AssignmentRoutes.part))\">Rules and grade</a></li>"
         return """
             <li><a href="\(address.path("finish"))">Results</a></li>
+            \(if: page.visitor.enrolment != nil, rules)
             \(if: canSubmit, "<li><a href=\"\(address.path("submission"))\">Download your submission</a></li>")
             \(accountLinks)
             """

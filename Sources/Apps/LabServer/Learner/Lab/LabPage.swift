@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import LabEngine
 import LabFormat
 import LabHosting
@@ -15,6 +16,9 @@ final class LabPage {
     let live: LiveAttempt
     let address: LabAddress
     let visitor: Visitor
+    let limits: InputLimits
+    /// Only loaded if it may differ from the points of the attempt.
+    var grade: LabGrade?
     var course: Course?
     /// The modes that the learner may choose.
     var modes: [Mode]
@@ -47,6 +51,7 @@ final class LabPage {
         self.live = live
         self.address = address
         self.visitor = visitor
+        limits = address.limits(of: visitor)
         modes = live.session.plan.lab.modes
         path = address.path()
         version = live.version

@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import HTTPTypes
 import Hummingbird
 import LabEngine
@@ -13,6 +14,14 @@ struct LabRoutes: Sendable {
     let forms: FormReader
     let views: ViewCommands
     let images: ImageSource
+    /// Most inputs change no points, and need not compute the grade in the page's header again.
+    let grades = BoundedCache<GradeKey, LabGrade>(lifetime: .seconds(30))
+
+    struct GradeKey: Hashable {
+        /// Its salt identifies the learner and the lab.
+        let enrolment: Enrolment
+        let points: Int
+    }
 
     /// A request for a lab, from a known learner.
     private struct Visit {
@@ -46,7 +55,7 @@ struct LabRoutes: Sendable {
 
     private func show(_ visit: Visit, query: FormFields) async throws -> Response {
         let step = query.number("step")
-        let showsGoal = query["show"] == "goal"
+        let showsGoal = query["show"] == "goal" && visit.attempt.key.limits.allowsHints
         do throws(HostingError) {
             let view = try await visit.attempt.view()
             let goal = showsGoal ? try await visit.attempt.rerun { view.live.session.solvedState } : nil
@@ -83,6 +92,7 @@ struct LabRoutes: Sendable {
             views.library = labs.library
         }
         views.isInClass = visit.visitor.enrolment != nil
+        views.hasExam = visit.visitor.access.hasExam(now: WallTime.now())
         let action = LabAction(
             fields: fields, attempt: visit.attempt, views: views, isRepeated: context.delivery == .repeated)
         do throws(HostingError) {
@@ -140,9 +150,20 @@ struct LabRoutes: Sendable {
                 ?? catalogue.courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             page.course = course
             page.driverPort = visit.driverPort
-            page.modes = live.session.plan.lab.modes(allowedBy: catalogue.course(address.course))
+            let (lab, now): (Lab, Int64) = (live.session.plan.lab, WallTime.now())
+            page.modes = lab.modes(allowedBy: catalogue.course(address.course))
+                .filter(visit.visitor.access.modes(of: lab, now: now).contains)
+            if let own = visit.visitor.access.learnerEnrolment, own.override != nil || now > own.cutoffs.due ?? .max {
+                let key = GradeKey(enrolment: own, points: live.session.points)
+                page.grade = grades.value(for: key)
+                if page.grade == nil, let grade = try? labs?.grade(of: visit.visitor, lab: address.lab) {
+                    page.grade = grade
+                    grades.insert(grade, for: key)
+                }
+            }
             page.links.loadOverview = { labs.flatMap { try? CatalogueOverview($0, visitor: visit.visitor) } }
-            page.images = PageImages(ofLab: address.lab, from: images, packs: visit.attempt.key.packs)
+            page.images = PageImages(
+                ofLab: address.lab, in: address.classID, from: images, packs: visit.attempt.key.packs)
             configure(page)
             return page.markup()
         }

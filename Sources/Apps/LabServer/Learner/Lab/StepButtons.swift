@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabViews
+import Storage
 import Wording
 
 /// The buttons below the tasks. The main one is Check, then Next, and after the last step Finish.
@@ -25,7 +26,7 @@ struct StepButtons {
             hasPassed ? session.wouldRaiseScore(with: page.live.currentVerdicts) : !session.step.isReading || isLastStep
         let onward = isLastStep ? finish(isMain: !isCheckDue) : button("Next", .next, isMain: !isCheckDue)
         return """
-            \(if: !session.step.isReading, hint)
+            \(if: !session.step.isReading && page.limits.allowsHints, hint)
             <button name="do" value="undo">Undo</button>
             \(if: hasPassed || !isCheckDue, onward)
             \(if: isCheckDue, button("Check", .check, isMain: true))

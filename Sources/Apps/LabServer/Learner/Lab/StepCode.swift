@@ -3,6 +3,7 @@ import LabFormat
 import LabHosting
 import LabMarkup
 import LabViews
+import Storage
 import Wording
 
 /// The commands and files of a step, with fields for their blanks.
@@ -86,6 +87,7 @@ struct StepCode {
         if let answer = page.live.session.revealedAnswers[blank.number] {
             return "<p class=\"blank\">\(hint) Answer: <code>\(answer)</code></p>"
         }
+        guard page.limits.allowsHints else { return "<p class=\"blank\">\(hint)</p>" }
         let points = page.live.session.costs.reveal
         let cost = points == 0 ? "" : " (\(counted(points, "point")))"
         return page.form(

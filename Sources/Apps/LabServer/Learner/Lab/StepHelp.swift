@@ -3,6 +3,7 @@ import LabFormat
 import LabHosting
 import LabMarkup
 import LabViews
+import Storage
 
 /// What follows the text of the current step: requested hints and solutions, and the explanation once it has passed.
 struct StepHelp {
@@ -31,7 +32,9 @@ struct StepHelp {
 
     /// Folded, so that no stray click halves the points.
     var solutionOffer: Markup? {
-        guard session.plan.mode.counts, !hasPassed, !session.step.isReading else { return nil }
+        guard session.plan.mode.counts, page.limits.allowsSolutions, !hasPassed, !session.step.isReading else {
+            return nil
+        }
         return """
             <details id="solution">
               <summary>Stuck?</summary>

@@ -1,3 +1,4 @@
+import Classroom
 import Grading
 import HTTPTypes
 import Hummingbird
@@ -20,10 +21,13 @@ struct SubmissionRoutes: Sendable {
 
     static let labPart = "submission"
     static let coursePart = "submissions"
+    private static let duringExam = SiteError(
+        .forbidden, "A submission cannot be downloaded until the exam has closed. Your work is already handed in.")
 
     func add(to router: Router<SiteContext>) {
         router.get("\(LabAddress.route)/\(Self.labPart)") { request, context in
             let address = try LabAddress(request, context)
+            guard try !context.visitor.access.hasExam(now: WallTime.now()) else { throw Self.duringExam }
             return try await respond(to: context, course: address.course) { try Self.file(address.lab, of: $0) }
         }
         router.get("/courses/:id/\(Self.coursePart)") { _, context in
@@ -32,7 +36,13 @@ struct SubmissionRoutes: Sendable {
                 try labs.including(context.packs).catalogue().course(id)
             }
             guard course != nil else { throw SiteError.unknownCourse(id) }
-            return try await respond(to: context, course: id) { try Self.archive(id, of: $0) }
+            let person: Person = try context.visitor.person
+            return try await respond(to: context, course: id) { work in
+                let classes: [ScheduledClass] = try ClassStore(labs.store).scheduledClasses(of: person)
+                return try Self.archive(id, of: work) {
+                    LabAccess(of: person, lab: $0, in: nil, classes: classes).hasExam(now: WallTime.now())
+                }
+            }
         }
     }
 
@@ -63,9 +73,10 @@ struct SubmissionRoutes: Sendable {
             name: submission.fileName(), type: "application/octet-stream", bytes: Array(submission.text.utf8))
     }
 
-    private static func archive(_ course: String, of work: LearnerWork) throws -> Download {
-        let labs = try work.startedCourseLabs()
-        guard !labs.isEmpty else { throw nothingToSubmit("course") }
+    private static func archive(_ course: String, of work: LearnerWork, hasExam: (String) -> Bool) throws -> Download {
+        let started: [String] = try work.startedCourseLabs()
+        let labs: [String] = started.filter { !hasExam($0) }
+        guard !labs.isEmpty else { throw started.isEmpty ? nothingToSubmit("course") : duringExam }
         var names: Set<String> = []
         let bytes = try ZipWriter.download(instead: "Download each lab's submission from its page instead.") { zip in
             for lab in labs {

@@ -26,6 +26,7 @@ struct ViewCommands: Sendable {
     var library: LabSearchPath
     let isPreview: Bool
     var isInClass = false
+    var hasExam = false
 
     private static let surface = Surface(width: 76)
 
@@ -41,6 +42,7 @@ struct ViewCommands: Sendable {
             ViewOutput(lines: ["\(isPreview || !session.hasLab ? "" : "Your work is saved. ")You can close this page."])
         case "help" where argument.isEmpty:
             ViewOutput(lines: SessionHelp(session: session, surface: Self.surface).browserLines())
+        case "submit" where hasExam: ViewOutput(lines: ["Your work is already handed in."])
         case "submit" where !isPreview && session.journal.header.isGraded:
             ViewOutput(
                 lines: ["\(handingIn) It holds your best attempt."],

@@ -20,6 +20,10 @@ struct ClassAddress: Sendable, Hashable {
 
     func person(_ person: PersonID) -> String { path("people/\(person)") }
 
+    func rules(of lab: String) -> String { path("labs/\(lab)") }
+
+    func grade(of person: PersonID, lab: String) -> String { path("people/\(person)/grades/\(lab)") }
+
     /// A learner's lab page, read-only. `attempt` is the id of a stored attempt; by default the current one.
     func work(of person: PersonID, lab: String, attempt: Int64? = nil) -> String {
         path("people/\(person)/labs/\(lab)", attempt.map { [("attempt", String($0))] } ?? [])

@@ -14,7 +14,7 @@ struct ClassFrame {
             case .live: "Live"
             case .gradebook: "Gradebook"
             case .people: "People"
-            case .labs: "Labs and deadlines"
+            case .labs: "Assignments"
             case .settings: "Settings"
             }
         }
@@ -63,6 +63,9 @@ struct ClassFrame {
     }
 
     private var joining: Markup {
+        if labClass.ended != nil {
+            return "<p class=\"facts end\"><span class=\"tag warn\">Ended, read-only</span></p>"
+        }
         guard labClass.admission != .closed else { return "<p class=\"facts end\">Joining is closed</p>" }
         return """
             <p class="facts end">Join code <b class="join-code" translate="no">\(labClass.code.description)</b></p>

@@ -13,6 +13,7 @@ struct Confirmation {
     var fields: [(name: String, value: String)] = []
     /// Where Cancel leads; by default to `action`.
     var back: String?
+    var isDangerous = true
 
     static let field = "confirmed"
 
@@ -23,7 +24,7 @@ struct Confirmation {
               <h1>\(title)</h1>
               \(details)
               \(hidden)
-              <p class="buttons"><button class="main danger">\(button)</button>
+              <p class="buttons"><button class="main\(if: isDangerous, " danger")">\(button)</button>
                 <a class="button" href="\(back ?? action)">Cancel</a></p>
             </form>
             """

@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import Hummingbird
 import LabFormat
 import LabHosting
@@ -59,9 +60,12 @@ struct DashboardRoutes: Sendable {
             learners, notJoined: try absentees.names(in: labClass.id, learners: learners, classes),
             hidesNames: address.hidesNames)
         let requests = try classes.openHelpRequests(in: labClass.id)
+        let work = try StoredWork(of: labClass.id, in: classes, lab: lab.id)
+        let scope = AttemptScope(classID: labClass.id, isExam: schedule.assignments[lab.id]?.isExam == true)
         let board = LabBoard(
-            lab, people: people, attempts: try classes.attempts(in: labClass.id, lab: lab.id), requests: requests,
-            schedule: schedule, now: now
+            lab, people: people, attempts: work.attempts.filter { scope.includes($0.origin) || $0.isAccepted },
+            grades: try labs.grader(for: schedule).grades(for: work, in: schedule, now: now), requests: requests,
+            now: now
         ) { try? labs.courseRules.playedLab($0) }
         let help = HelpQueue(requests: requests, people: people, chooser: chooser, shownLab: lab.id, address: address)
         let dashboard = DashboardPage(

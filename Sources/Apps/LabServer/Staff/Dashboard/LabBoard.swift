@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
@@ -16,7 +17,8 @@ struct LabBoard {
     ///   - requests: The open help requests of the class, on any lab.
     ///   - played: The lab as an attempt plays it; nil if its text is lost.
     init(
-        _ lab: Lab, people: ClassPeople, attempts: [MemberAttempt], requests: [HelpRequest], schedule: Schedule,
+        _ lab: Lab, people: ClassPeople, attempts: [MemberAttempt], grades: [PersonID: [String: LabGrade]],
+        requests: [HelpRequest],
         now: Int64, played: (JournalHeader) -> Lab?
     ) {
         self.lab = lab
@@ -35,7 +37,7 @@ struct LabBoard {
         let joined = people.sorted.map { id, name in
             LearnerRow(
                 person: id, name: name, attempts: works[id] ?? [], request: asked[id],
-                deadline: schedule.deadline(of: lab.id, for: id), now: now)
+                grade: grades[id]?[lab.id], now: now)
         }
         let all = joined + people.notJoined.map(LearnerRow.init(notJoined:))
         let ranks: [(LearnerRow.State, Int64, Int)] = all.indices.map { (all[$0].state, all[$0].request?.id ?? 0, $0) }

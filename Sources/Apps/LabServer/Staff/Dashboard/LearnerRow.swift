@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import LabEngine
 import LabLibrary
 import Storage
@@ -33,9 +34,7 @@ struct LearnerRow {
     /// The first graded attempt in which all steps passed.
     private(set) var finished: Work?
     private(set) var isPresent = false
-    /// Of the attempt that counts, as of the deadline.
-    private(set) var points = 0
-    private(set) var latePoints = 0
+    private(set) var grade: LabGrade?
     /// In all attempts and modes.
     private(set) var help = (hints: 0, revealedBlanks: 0, solutions: 0)
     private(set) var request: HelpRequest?
@@ -44,20 +43,15 @@ struct LearnerRow {
         (person, self.name) = (nil, name)
     }
 
-    init(person: PersonID, name: String, attempts: [Work], request: HelpRequest?, deadline: Int64?, now: Int64) {
-        (self.person, self.name, self.request) = (person, name, request)
+    init(person: PersonID, name: String, attempts: [Work], request: HelpRequest?, grade: LabGrade?, now: Int64) {
+        (self.person, self.name, self.request, self.grade) = (person, name, request, grade)
         for attempt in attempts {
             help.hints += attempt.status.hints
             help.revealedBlanks += attempt.status.revealedBlanks
             help.solutions += attempt.status.solutions
         }
         let graded = attempts.filter(\.isGraded)
-        let best = graded.best { $0.status.score(deadline: deadline) }
-        points = best?.status.score(deadline: deadline).points ?? 0
-        if let deadline {
-            let late = graded.filter { $0.lastSeen > deadline }.map(\.status.points)
-            latePoints = max((late.max() ?? 0) - points, 0)
-        }
+        let best = graded.first { grade?.work?.source == .attempt($0.stored.attempt.id) }
         finished = graded.first(where: \.isFinished)
         let latest = Self.latest(attempts)
         isPresent = latest.map { !$0.isFinished && $0.lastSeen > now - LabActivity.awaySeconds } ?? false

@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import LabEngine
 import LabFormat
 import LabLibrary
@@ -59,7 +60,7 @@ struct LearnerTable {
               \(cells)
               \(task(row))
               <td class="remarks">\(remarks(row).joined(separator: ", "))</td>
-              <td class="number">\(row.points)</td>
+              <td class="number">\(row.grade?.isExcused == true ? "excused" : Points.text(row.grade?.points ?? 0))</td>
             </tr>
             """
     }
@@ -114,7 +115,8 @@ struct LearnerTable {
         if row.help.solutions > 0 { remarks.append("saw \(counted(row.help.solutions, "solution"))") }
         if row.help.hints > 0 { remarks.append(counted(row.help.hints, "hint")) }
         if row.help.revealedBlanks > 0 { remarks.append(counted(row.help.revealedBlanks, "revealed blank")) }
-        if row.latePoints > 0 { remarks.append("\(counted(row.latePoints, "point")) late") }
+        if row.grade?.help.hasOpenedDemo == true { remarks.append("opened the demo") }
+        if let late = row.grade?.latePoints, late > 0 { remarks.append("\(counted(late, "point")) late") }
         let header = work.stored.attempt.header
         if header.practice {
             remarks.append("practice")

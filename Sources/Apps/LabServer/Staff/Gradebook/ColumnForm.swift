@@ -42,7 +42,7 @@ struct ColumnForm {
         let problem: Markup? = column.problem.map { "<p class=\"error\" id=\"problem:\(lab.id)\">\($0.message)</p>" }
         let invalid: Markup = " aria-invalid=\"true\" aria-describedby=\"problem:\(lab.id)\""
         let chosen: String = platform.choices[lab.id]?.maxPoints.map { Points.text($0) } ?? ""
-        let maximum: Double = column.maximum ?? Double(lab.maxPoints)
+        let maximum: Double = column.maximum ?? lab.maxPoints
         return """
             <tr><th scope="row" class="wrap">\(title)</th>
               <td class="wrap"><select name="column:\(lab.id)" aria-label="Column for \(title)"\(if: problem != nil, invalid)>
@@ -50,7 +50,7 @@ struct ColumnForm {
                 \(problem)</td>
               <td><input type="number" name="maximum:\(lab.id)" value="\(chosen)" placeholder="\(Points.text(maximum))"
                   min="0.01" step="0.01" aria-label="Maximum for \(title)">
-                \(if: maximum != Double(lab.maxPoints), "<span class=\"dim\">scaled from \(lab.maxPoints)</span>")</td></tr>
+                \(if: maximum != lab.maxPoints, "<span class=\"dim\">scaled from \(Points.text(lab.maxPoints))</span>")</td></tr>
             """
     }
 

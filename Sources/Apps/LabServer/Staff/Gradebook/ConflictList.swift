@@ -3,7 +3,7 @@ import Grading
 import LabViews
 import Wording
 
-/// Every grade in the platform that the class's points would lower or replace.
+/// Every grade in the platform that differs from the class's.
 struct ConflictList {
     let platform: ClassImport
     let address: ClassAddress
@@ -15,17 +15,19 @@ struct ConflictList {
 
     var markup: Markup {
         let conflicts = platform.conflicts
-        let lowered = conflicts.count { $0.grade.isOverwritten }
-        let tag: Markup =
-            lowered == 0
-            ? "<span class=\"tag good\">No grade is lowered</span>"
-            : "<span class=\"tag bad\">\(counted(lowered, "grade is", plural: "grades are")) lowered</span>"
+        let (kept, changed) = (conflicts.count { !$0.grade.isOverwritten }, conflicts.count { $0.grade.isOverwritten })
+        let overruled: Int = conflicts.count { $0.grade.isOverwritten && $0.grade.kind != .ours }
+        let tag: Markup = """
+            \(if: conflicts.isEmpty, "<span class=\"tag good\">None will change</span>")
+            \(if: changed > 0, "<span class=\"tag \(overruled > 0 ? "bad" : "on")\">\(changed) will change</span>")
+            \(if: kept > 0, "<span class=\"tag warn\">\(counted(kept, "differs and is", plural: "differ and are")) kept</span>")
+            """
         let open = conflicts.filter { $0.permission != nil }
         let all: Markup = """
             <form class="buttons" method="post" action="\(address.path("grades"))">
               \(Markup.hidden("shown", Self.digest(of: conflicts)))
               \(if: open.contains { $0.grade.isOverwritten }, "<button class=\"small\" name=\"do\" value=\"keep\">Keep all</button>")
-              \(if: open.contains { !$0.grade.isOverwritten }, "<button class=\"small\" name=\"do\" value=\"replace\">Lower all</button>")
+              \(if: open.contains { !$0.grade.isOverwritten }, "<button class=\"small\" name=\"do\" value=\"replace\">Replace all</button>")
             </form>
             """
         return """
@@ -62,7 +64,7 @@ struct ConflictList {
         return """
             <tr><th scope="row">\(name)</th><td class="wrap">\(lab)</td><td class="number">\(grade.old)</td>
               <td class="number">\(grade.new ?? "")</td>
-              <td><span class="tag\(if: grade.isOverwritten, " bad")">\(Self.outcome(of: grade))</span></td>
+              <td><span class="tag\(if: grade.isOverwritten && grade.kind != .ours, " bad")">\(Self.outcome(of: grade))</span></td>
               <td class="number">\(if: conflict.permission != nil, button)</td></tr>
             """
     }
@@ -72,6 +74,8 @@ struct ConflictList {
         case .excused: "Stays excused"
         case .formula: "Formula removed"
         case .higher: grade.isOverwritten ? "Lowered" : "Kept"
+        case .lower: grade.isOverwritten ? "Raised" : "Kept"
+        case .ours: "Updated"
         case .notANumber: grade.isOverwritten ? "Replaced" : "Kept"
         }
     }

@@ -38,15 +38,16 @@ struct ExportPage {
             """
     }
 
-    private var forms: Markup? {
-        guard let roster = export.roster else { return nil }
-        let isPlain = export.platform == nil
-        return """
-            <nav class="tabs" aria-label="Format">
-              <a href="\(address.path("grades"))"\(if: !isPlain, " aria-current=\"true\"")>For \(roster.platform.name)</a>
-              <a href="\(address.path("grades", GradeExport.plainQuery))"\(if: isPlain, " aria-current=\"true\"")>Plain table</a>
-            </nav>
-            """
+    private var forms: Markup {
+        let all: [(GradeExport.Format, String?)] = [
+            (.platform, export.roster.map { "For \($0.platform.name)" }), (.plain, "Plain table"),
+            (.details, "Details"),
+        ]
+        let links: [Markup] = all.compactMap { form, title in
+            let path: String = address.path("grades", GradeExport.query(form))
+            return title.map { "<a href=\"\(path)\"\(if: form == export.form, " aria-current=\"true\"")>\($0)</a>" }
+        }
+        return "<nav class=\"tabs\" aria-label=\"Format\">\(links)</nav>"
     }
 
     /// It sends the form of the columns, so that a choice that was not saved is not silently ignored.
@@ -56,7 +57,7 @@ struct ExportPage {
                 <button class="main" form="columns" name="download" value="\(digest ?? "")"\(if: digest == nil, " disabled")>Download CSV</button>
                 """
         }
-        let target = address.path("grades.csv", GradeExport.plainQuery + [("preview", digest ?? "")])
+        let target = address.path("grades.csv", export.query + [("preview", digest ?? "")])
         return "<a class=\"button main\" href=\"\(target)\">Download CSV</a>"
     }
 

@@ -27,7 +27,7 @@ struct ExportRoutes: Sendable {
     func add(to router: Router<SiteContext>) {
         let route = "\(ClassAddress.route)/grades"
         router.get("\(route)") { request, context in
-            try await preview(context.membership, isPlain: Self.isPlain(request), Notice(Outcome.self, in: request))
+            try await preview(context.membership, form: Self.form(of: request), Notice(Outcome.self, in: request))
         }
         router.post("\(route)") { request, context in try await correct(request, context.membership) }
         router.get("\(route).csv") { request, context in try await download(request, context.membership) }
@@ -35,17 +35,22 @@ struct ExportRoutes: Sendable {
         router.get("\(route)/people/:person") { _, context in try await matchPage(context) }
     }
 
-    private static func isPlain(_ request: Request) -> Bool { request.query["form"] == "plain" }
+    private static func form(of request: Request) -> GradeExport.Format {
+        request.query["form"].flatMap(GradeExport.Format.init) ?? .platform
+    }
 
     private func preview(
-        _ membership: Membership, isPlain: Bool = false, _ notice: Notice?, status: HTTPResponse.Status = .ok
+        _ membership: Membership, form: GradeExport.Format = .platform, _ notice: Notice?,
+        status: HTTPResponse.Status = .ok
     ) async throws -> Response {
         let html: String = try await services.query(for: membership.queue) { classes in
             let labClass = membership.labClass
-            let export = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes)
+            let export = try GradeExport(of: labClass, form: form, labs: labs, classes)
             let text: String? = export.table?.spreadsheetCSV
             // On a full disk, the download still works if the grades stay the same.
-            if let text { try? classes.addPreview(text, of: labClass.id, clock: WallTime.now()) }
+            if let text {
+                try? classes.addPreview(text, grades: export.written, of: labClass.id, clock: WallTime.now())
+            }
             let digest: String? = text.map(ClassStore.previewDigest)
             return ExportPage(membership: membership, export: export, digest: digest).html(notice: notice)
         }
@@ -54,20 +59,24 @@ struct ExportRoutes: Sendable {
 
     /// Without `preview`, the grades as they are now.
     private func download(_ request: Request, _ membership: Membership) async throws -> Response {
-        let (labClass, digest, isPlain) = (membership.labClass, request.query["preview"], Self.isPlain(request))
+        let (labClass, digest, form) = (membership.labClass, request.query["preview"], Self.form(of: request))
         let text: String? = try await services.query(for: membership.queue) { classes in
-            if let digest, let shown = try classes.preview(digest, of: labClass.id, clock: WallTime.now()) {
-                return shown
+            var file = try digest.flatMap { try classes.preview($0, of: labClass.id, clock: WallTime.now()) }
+            if file == nil {
+                let export = try GradeExport(of: labClass, form: form, labs: labs, classes)
+                file = export.table.map { ($0.spreadsheetCSV, export.written) }
             }
-            let text = try GradeExport(of: labClass, isPlain: isPlain, labs: labs, classes).table?.spreadsheetCSV
-            return digest == nil || digest == text.map(ClassStore.previewDigest) ? text : nil
+            guard let file, digest == nil || digest == ClassStore.previewDigest(of: file.text) else { return nil }
+            // If this fails, the next preview only asks about more grades.
+            try? classes.recordExport(of: file.grades, in: labClass.id)
+            return file.text
         }
         guard let text else {
             let problem =
                 digest == nil
                 ? "Choose a column for every lab first."
                 : "The grades have changed since your preview. Check the new preview, then download."
-            return try await preview(membership, isPlain: isPlain, Notice(problem: problem), status: .conflict)
+            return try await preview(membership, form: form, Notice(problem: problem), status: .conflict)
         }
         return .download(Array(text.utf8), named: "\(labClass.name) grades.csv", type: "text/csv; charset=utf-8")
     }
@@ -76,7 +85,7 @@ struct ExportRoutes: Sendable {
         let fields = try await services.forms.fields(of: request)
         let (labClass, address) = (membership.labClass, ClassAddress(membership.labClass))
         let result: ExportCorrection.Result = try await services.query(for: membership.queue) { classes in
-            guard let platform = try GradeExport(of: labClass, isPlain: false, labs: labs, classes).platform else {
+            guard let platform = try GradeExport(of: labClass, form: .platform, labs: labs, classes).platform else {
                 return .refused("Upload an export of your platform's gradebook first.")
             }
             return try ExportCorrection(platform: platform, classID: labClass.id, classes: classes).apply(fields)

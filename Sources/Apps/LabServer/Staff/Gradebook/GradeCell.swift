@@ -1,3 +1,4 @@
+import Classroom
 import Grading
 import LabViews
 import Storage
@@ -14,21 +15,18 @@ struct GradeCell {
         "<td><div class=\"notes\">\(points)\(notes)</div></td>"
     }
 
+    private var path: String { address.grade(of: person, lab: lab.id) }
+
     private var points: Markup {
-        guard let work = grade?.work else {
-            return
-                "<span class=\"grade\"><span aria-hidden=\"true\">–</span><span class=\"visually-hidden\">No grade</span></span>"
+        guard let grade, let points = grade.points else {
+            return grade?.isExcused == true
+                ? "<a class=\"grade\" href=\"\(path)\">excused</a>"
+                : "<a class=\"grade\" href=\"\(path)\" aria-label=\"No grade\">–</a>"
         }
-        let target: String =
-            switch work.source {
-            case .attempt(let id): address.work(of: person, lab: lab.id, attempt: id)
-            case .upload(let id): address.upload(id)
-            }
-        let style = work.points >= work.maxPoints ? "good" : "on"
         let mark: Markup = "<b class=\"verified\" role=\"img\" aria-label=\"verified\">✓</b>"
         return """
-            <a class="grade \(style)" href="\(target)">\(work.points)\(if: work.maxPoints != lab.maxPoints, " of \(work.maxPoints)")</a>\
-            \(if: work.state == .verified, mark)
+            <a class="grade \(points >= grade.maximum ? "good" : "on")" href="\(path)">\(Points.text(points))</a>\
+            \(if: grade.work?.state == .verified && grade.override == nil, mark)
             """
     }
 
@@ -38,20 +36,27 @@ struct GradeCell {
         if case .differs = grade.work?.state {
             notes.insert("<a class=\"error\" href=\"\(address.path("verify"))\">replay differs</a>", at: 0)
         }
-        if grade.latePoints > 0 { notes.append("<span class=\"late\">+\(grade.latePoints) late</span>") }
+        if grade.override?.points != nil { notes.append("<span>override</span>") }
+        if let work = grade.work, grade.latePoints > 0 {
+            // A number would be misread as points of the grade.
+            let isPlain: Bool = work.latePoints == 0 && Double(work.maxPoints) == grade.maximum
+            notes.append("<span class=\"late\">\(isPlain ? "+\(grade.latePoints) late" : "late work")</span>")
+        }
+        if grade.work?.awaitsCheck == true { notes.append("<span>done, not checked</span>") }
         if case let help = grade.help.text, !help.isEmpty { notes.append("<span>\(help)</span>") }
         if let work = grade.work, case .upload = work.source {
             notes.append("<span>\(work.isFromHome ? "from home" : "uploaded")</span>")
         }
         if grade.work?.state == .changed { notes.append("<span>changed since verified</span>") }
-        return notes + grade.omissions.suffix(2).map(link)
+        return notes + grade.omissions.suffix(1).map(link)
     }
 
     private func link(to omission: LabGrade.Omission) -> Markup {
         switch omission {
-        case .modifiedCopy(let id):
+        case .attempt(let id, .modifiedCopy):
             "<a href=\"\(address.work(of: person, lab: lab.id, attempt: id))\">modified lab not counted</a>"
-        case .fromHome(let id): "<a href=\"\(address.upload(id))\">work from home not counted</a>"
+        case .attempt: "<a href=\"\(path)#other-work\">other work not counted</a>"
+        case .upload(let id): "<a href=\"\(address.upload(id))\">upload not counted</a>"
         }
     }
 }

@@ -3,26 +3,37 @@ import Grading
 import LTI
 import LabHosting
 
-/// The grades of a class as a file: plain, or for the platform that its roster comes from.
+/// The grades of a class as a file: plain, with details, or for the platform that its roster comes from.
 struct GradeExport: Sendable {
+    enum Format: String {
+        /// Without a roster, it is the plain table.
+        case platform
+        case plain, details
+    }
+
+    let form: Format
     let grades: ClassGrades
     let rosterFile: RosterFile?
     /// Nil without a roster, or if it cannot be read.
     let roster: Roster?
-    /// Nil for the plain table.
+    /// Only for the platform's form.
     let platform: ClassImport?
     /// The titles of the columns in a file for Moodle that also receive scores through LTI.
     let passbackColumns: [String]
     /// Nil while a lab has no column.
     let table: GradebookTable?
 
-    static let plainQuery = [("form", "plain")]
+    var written: [ExportedGrade] { platform?.plan.written ?? [] }
+    var query: [(String, String)] { Self.query(form) }
 
-    init(of labClass: LabClass, isPlain: Bool, labs: LabProvider, _ classes: ClassStore) throws {
-        grades = try labs.grades(of: labClass)
+    static func query(_ form: Format) -> [(String, String)] { form == .platform ? [] : [("form", form.rawValue)] }
+
+    init(of labClass: LabClass, form: Format, labs: LabProvider, _ classes: ClassStore) throws {
+        grades = try labs.grader(of: labClass).grades(of: labClass)
         rosterFile = try classes.roster(of: labClass.id)
         roster = rosterFile.flatMap { try? Roster($0) }
-        if let roster, !isPlain {
+        self.form = form == .platform && roster == nil ? .plain : form
+        if let roster, form == .platform {
             let platform = try ClassImport(grades, roster: roster, of: labClass.id, in: classes)
             (self.platform, table) = (platform, try? platform.plan.table())
             let report: PassbackReport = try classes.passbackReport(of: labClass.id)
@@ -33,7 +44,8 @@ struct GradeExport: Sendable {
                 }
             }.map(\.title)
         } else {
-            (platform, table, passbackColumns) = (nil, grades.gradebook.spreadsheet(), [])
+            (platform, passbackColumns) = (nil, [])
+            table = form == .details ? grades.details(roster: roster) : grades.gradebook.spreadsheet()
         }
     }
 }

@@ -10,11 +10,11 @@ struct GradeWarnings {
 
     var markup: Markup {
         let address = ClassAddress(labClass)
-        let states = grades.uploads.map { UploadState($0, in: labClass, schedule: grades.schedule) }
+        let states = grades.uploads.map { UploadState($0, in: grades.schedule) }
         let uploadCounts: [String] = [
             (UploadState.waiting, "is being replayed", "are being replayed"),
             (.unmatched, "is not matched to a learner", "are not matched to a learner"),
-            (.fromHome, "is work from home and does not count", "are work from home and do not count"),
+            (.fromHome, "does not count unless you accept it", "do not count unless you accept them"),
         ].compactMap { (state: UploadState, one: String, many: String) in
             let count = states.count { $0 == state }
             return count == 0 ? nil : counted(count, "upload \(one)", plural: "uploads \(many)")

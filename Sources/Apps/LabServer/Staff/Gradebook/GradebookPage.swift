@@ -57,13 +57,13 @@ struct GradebookPage {
             <thead><tr>
               <th scope="col">Learner</th>
               \(grades.labs.map(heading))
-              <th scope="col" class="number">Total<small>\(counted(grades.maxTotal, "point"))</small></th>
+              <th scope="col" class="number">Total<small>\(Points.counted(grades.maxTotal))</small></th>
             </tr></thead>
             <tbody>\(grades.rows.map(row))</tbody>
             <tfoot><tr><th scope="row">Average</th>\(grades.labs.map(average))<td></td></tr></tfoot>
           </table>
         </div>
-        <p class="dim legend">A grade is the best attempt at the learner's deadline. <span
+        <p class="dim legend">Click a grade for its breakdown, or to change it. <span
           aria-hidden="true"><b class="done">✓</b> Verified by a replay.</span></p>
         """
     }
@@ -71,26 +71,27 @@ struct GradebookPage {
     private func heading(_ lab: ClassGrades.Column) -> Markup {
         let dates = ClassDate(timeZone: membership.labClass.timeZone)
         let due: Markup? = lab.deadline.map { "<small>due \(dates.text($0))</small>" }
-        return "<th scope=\"col\">\(lab.title)<small>\(counted(lab.maxPoints, "point"))</small>\(due)</th>"
+        return "<th scope=\"col\">\(lab.title)<small>\(Points.counted(lab.maxPoints))</small>\(due)</th>"
     }
 
     private func row(_ row: ClassGrades.Row) -> Markup {
         let person = row.member.person
         let cells: [Markup] = grades.labs.map { lab in
-            let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) != lab.deadline
+            let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
             return GradeCell(
                 grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension, address: address
             ).markup
         }
         let name: Markup =
             membership.canGrade ? "<a href=\"\(address.person(person.id))\">\(person.name)</a>" : .text(person.name)
-        return "<tr><th scope=\"row\">\(name)</th>\(cells)<td class=\"number total\">\(row.total)</td></tr>"
+        return
+            "<tr><th scope=\"row\">\(name)</th>\(cells)<td class=\"number total\">\(Points.text(row.total))</td></tr>"
     }
 
     private func average(_ lab: ClassGrades.Column) -> Markup {
-        let points: [Int] = grades.rows.compactMap { $0.grades[lab.id]?.work?.points }
+        let points: [Double] = grades.rows.compactMap { $0.grades[lab.id]?.points }
         guard !points.isEmpty else { return "<td></td>" }
-        let mean = (points.reduce(0.0) { $0 + Double($1) } / Double(points.count) * 10).rounded() / 10
+        let mean = (points.reduce(0, +) / Double(points.count) * 10).rounded() / 10
         return "<td><b>\(Points.text(mean))</b> <small>(\(counted(points.count, "learner")))</small></td>"
     }
 }

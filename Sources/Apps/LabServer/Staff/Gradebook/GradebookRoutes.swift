@@ -37,7 +37,7 @@ struct GradebookRoutes: Sendable {
         let html: String = try await services.query(for: membership.queue) { classes in
             let labClass = membership.labClass
             return GradebookPage(
-                membership: membership, grades: try labs.grades(of: labClass),
+                membership: membership, grades: try labs.grader(of: labClass).grades(of: labClass),
                 progress: try classes.replayProgress(in: labClass.id), passback: try PassbackLink(membership, classes)
             ).html
         }
@@ -71,21 +71,6 @@ struct GradebookRoutes: Sendable {
     private func progress(_ labClass: LabClass, of scope: ReplayMeter.Scope) async throws -> Response {
         let progress = try await services.query { try $0.replayProgress(in: labClass.id) }
         return .page(ReplayMeter(progress, of: scope, in: labClass)?.meter.source ?? "")
-    }
-}
-
-extension LabProvider {
-    /// Unlike `SiteContext.packs`, this asks the store.
-    func includingPacks(of labClass: LabClass) throws -> LabProvider {
-        try including(ClassStore(store).classPacks(of: labClass.id).map { [$0] } ?? [])
-    }
-
-    /// With the labs in the order of the catalogue.
-    func grades(of labClass: LabClass) throws -> ClassGrades {
-        let labs = try includingPacks(of: labClass)
-        let catalogue = labs.catalogue()
-        let listed: [Lab] = catalogue.orderedLabs.compactMap { catalogue.labs[$0] }
-        return try ClassGrades(of: labClass, in: ClassStore(store), rules: labs.courseRules, library: listed)
     }
 }
 

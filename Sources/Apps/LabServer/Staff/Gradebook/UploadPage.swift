@@ -30,7 +30,7 @@ struct UploadPage {
             """
             \(address.backLink(to: "uploads", "Uploads"))
             <div class="page-head"><h1>Upload</h1>
-              <p>\(UploadState(upload, in: labClass, schedule: schedule).tag)</p>\(if: membership.canGrade, buttons)</div>
+              <p>\(UploadState(upload, in: schedule).tag)</p>\(if: membership.canGrade, buttons)</div>
             <div class="columns">
               <dl class="card box upload-facts">\(facts.map { "<dt>\($0)</dt><dd>\($1)</dd>" })</dl>
               \(if: membership.canGrade, forms)
@@ -97,12 +97,14 @@ struct UploadPage {
     private func decision(_ best: UploadResult.Attempt) -> Markup {
         let bySetting = labClass.countsHomeWork ? "yes" : "no"
         let choices: [(value: String, decision: Bool?, label: String)] =
-            best.isFromHome
-            ? [
-                ("default", nil, "Use the class setting (\(bySetting))"), ("yes", true, "Yes"),
-                ("no", false, "No"),
-            ]
-            : [("default", upload.decision == true ? true : nil, "Yes"), ("no", false, "No")]
+            upload.needsDecision(best, in: schedule)
+            ? [("default", nil, "Not decided, so it does not count"), ("yes", true, "Yes"), ("no", false, "No")]
+            : best.isFromHome
+                ? [
+                    ("default", nil, "Use the class setting (\(bySetting))"), ("yes", true, "Yes"),
+                    ("no", false, "No"),
+                ]
+                : [("default", upload.decision == true ? true : nil, "Yes"), ("no", false, "No")]
         let inputs: [Markup] = choices.map { choice in
             """
             <label><input type="radio" name="counts" value="\(choice.value)"\(if: choice.decision == upload.decision, " checked")>

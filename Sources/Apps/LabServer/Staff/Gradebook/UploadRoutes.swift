@@ -37,7 +37,7 @@ struct UploadRoutes: Sendable {
             .page(try await list(context.membership, notice: Notice(Outcome.self, in: request))) as Response
         }
         router.post("\(route)") { request, context in try await receive(request, context.membership) }
-        router.post("\(route)/refused") { request, context in try await deleteRefused(request, context.membership) }
+        router.post("\(route)/refused") { request, context in try await deleteRefused(request, context) }
         router.get("\(route)/:upload") { request, context in
             .page(try await page(upload(context), context.membership, notice: Notice(Outcome.self, in: request)))
                 as Response
@@ -129,16 +129,27 @@ struct UploadRoutes: Sendable {
             let question = Confirmation(
                 title: "Delete this upload?", details: "<p>\(upload.fileName) and its points will be removed.</p>",
                 button: "Delete", action: address.upload(upload.id), fields: [("do", "delete")])
-            return try await delete([upload], after: question, fields, membership)
+            return try await delete([upload], after: question, fields, context)
         }
         let problem: String? = try await services.query { classes in
-            try UploadChange(upload: upload, classID: membership.labClass.id, classes: classes).apply(fields)
+            try recordingGrades(context, reason: "Upload reviewed") {
+                try UploadChange(upload: upload, classID: membership.labClass.id, classes: classes).apply(fields)
+            }
         }
         guard let problem else { return .seeOther(address.path("uploads"), notice: Outcome.saved) }
         return .page(try await page(upload, membership, notice: Notice(problem: problem)), status: .badRequest)
     }
 
-    private func deleteRefused(_ request: Request, _ membership: Membership) async throws -> Response {
+    private func recordingGrades<Value>(_ context: SiteContext, reason: String, _ change: () throws -> Value) throws
+        -> Value
+    {
+        let labClass: LabClass = try context.membership.labClass
+        return try labs.grader(of: labClass).recordingChanges(
+            in: labClass.id, by: context.visitor.person.id, reason: reason, now: WallTime.now(), change)
+    }
+
+    private func deleteRefused(_ request: Request, _ context: SiteContext) async throws -> Response {
+        let membership: Membership = try context.membership
         let fields = try await services.forms.fields(of: request)
         let refused: [Upload] = try await services.query { classes in
             try classes.uploads(in: membership.labClass.id).filter { $0.result?.isRefused == true }
@@ -147,14 +158,17 @@ struct UploadRoutes: Sendable {
         let question = Confirmation(
             title: "Delete \(counted(refused.count, "refused file"))?", details: "<p>No grade will change.</p>",
             button: "Delete", action: address.path("uploads/refused"), back: address.path("uploads"))
-        return try await delete(refused, after: question, fields, membership)
+        return try await delete(refused, after: question, fields, context)
     }
 
     private func delete(
-        _ uploads: [Upload], after question: Confirmation, _ fields: FormFields, _ membership: Membership
+        _ uploads: [Upload], after question: Confirmation, _ fields: FormFields, _ context: SiteContext
     ) async throws -> Response {
+        let membership: Membership = try context.membership
         guard fields.isConfirmed else { return ClassFrame(membership: membership, tab: .gradebook).ask(question) }
-        try await services.query { try $0.delete(uploads) }
+        try await services.query { classes in
+            try recordingGrades(context, reason: "Upload deleted") { try classes.delete(uploads) }
+        }
         return .seeOther(ClassAddress(membership.labClass).path("uploads"), notice: Outcome.deleted)
     }
 }

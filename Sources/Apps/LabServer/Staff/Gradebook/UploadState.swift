@@ -5,7 +5,7 @@ import LabViews
 enum UploadState: Comparable {
     case unmatched, fromHome, refused, otherLab, waiting, excluded, counted
 
-    init(_ upload: Upload, in labClass: LabClass, schedule: Schedule) {
+    init(_ upload: Upload, in schedule: Schedule) {
         guard let result = upload.result else {
             self = .waiting
             return
@@ -21,7 +21,7 @@ enum UploadState: Comparable {
         } else if upload.person == nil {
             self = .unmatched
         } else {
-            self = upload.counts(best, in: labClass) ? .counted : .fromHome
+            self = upload.counts(best, in: schedule) ? .counted : .fromHome
         }
     }
 

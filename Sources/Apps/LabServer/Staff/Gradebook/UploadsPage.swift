@@ -46,7 +46,7 @@ struct UploadsPage {
     }
 
     private var list: Markup {
-        let rows = uploads.map { (state: UploadState($0, in: labClass, schedule: schedule), upload: $0) }
+        let rows = uploads.map { (state: UploadState($0, in: schedule), upload: $0) }
             .sorted { ($0.state, $1.upload.id) < ($1.state, $0.upload.id) }
         let clear: Markup = """
             <form method="post" action="\(address.path("uploads/refused"))">

@@ -1,7 +1,8 @@
 /// What the forms that manage classes report.
 enum Change: String, FormOutcome {
     case created, classDeleted, settings, code, timeZone
-    case labs, extended, extensionRemoved
+    case labs, rules, extended, extensionRemoved, allowance, grade
+    case ended, reopened, copied
     case packChosen, packRemoved, packDiscarded
     case added, renamed, role, merged, revoked, removed, deleted
     case roster, rosterRemoved, matched
@@ -14,7 +15,13 @@ enum Change: String, FormOutcome {
         case .settings: "Settings saved."
         case .code: "The class has a new join code."
         case .timeZone: "Time zone changed."
-        case .labs: "Labs and deadlines saved."
+        case .labs: "Assignments saved."
+        case .rules: "Rules saved."
+        case .allowance: "Extra time saved."
+        case .grade: "Saved."
+        case .ended: "The class has ended."
+        case .reopened: "The class is open again. Choose who can join."
+        case .copied: "This is the copy. Check its dates."
         case .extended: "Extension saved."
         case .extensionRemoved: "Extension removed."
         case .packChosen: "The labs are now part of the class."

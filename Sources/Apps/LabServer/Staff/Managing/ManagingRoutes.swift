@@ -41,6 +41,17 @@ struct ManagingRoutes: Sendable {
         } form: {
             try LabsForm(request: ClassRequest($0)).perform()
         }
+        add("\(base)/labs/:topic/:name", to: router) {
+            try RulesPage(request: ClassRequest($0), form: RulesForm(ClassRequest($0))).html(notice: $1)
+        } form: {
+            var form = try RulesForm(ClassRequest($0))
+            return try form.perform()
+        }
+        add(GradeRequest.route, to: router) {
+            try GradePage(target: GradeRequest(ClassRequest($0))).html(notice: $1)
+        } form: {
+            try GradeForm(target: GradeRequest(ClassRequest($0))).perform()
+        }
         add("\(base)/extensions", to: router) {
             try ExtensionsPage(ClassRequest($0)).html(notice: $1)
         } form: {
@@ -108,7 +119,7 @@ struct ManagingRoutes: Sendable {
         return try await services.query(for: visitor.learner) { classes in
             try handler(
                 StaffRequest(
-                    context: context, visitor: visitor, fields: fields, classes: classes,
+                    context: context, visitor: visitor, fields: fields, classes: classes, labs: labs,
                     catalogue: labs.including(context.packs).catalogue()))
         }
     }

@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import HTTPTypes
 import Hummingbird
 import LabViews
@@ -7,10 +8,12 @@ import Wording
 
 struct SettingsForm {
     enum Action: String, CaseIterable {
-        case save, delete
+        case save, delete, end, reopen, copy
         case timeZone = "time-zone"
         case newCode = "new-code"
     }
+
+    private static let maxMovedDays = 3_660
 
     let request: ClassRequest
 
@@ -19,11 +22,16 @@ struct SettingsForm {
     private var path: String { request.address.path("settings") }
 
     func perform() throws -> Response {
-        switch try request.staff.action(Action.self) {
+        let action: Action = try request.staff.action(Action.self)
+        if labClass.ended != nil, ![.reopen, .copy, .delete].contains(action) { throw SiteError.classHasEnded }
+        return switch action {
         case .save: try save()
         case .timeZone: try setTimeZone()
         case .newCode: try replaceCode()
         case .delete: try delete()
+        case .end: try end()
+        case .reopen: try reopen()
+        case .copy: try copy()
         }
     }
 
@@ -32,10 +40,12 @@ struct SettingsForm {
         guard let admission = request.fields["admission"].flatMap(LabClass.Admission.init(rawValue:)) else {
             throw SiteError(.badRequest, "Choose who can join.")
         }
-        try classes.changeClass(labClass.id) {
-            ($0.name, $0.timeZone, $0.admission) = (name, zone, admission)
-            $0.countsHomeWork = request.fields["home-work"] != nil
+        var change = try RuleChange(request)
+        change.schedule.labClass.countsHomeWork = request.fields["home-work"] != nil
+        if let preview = try change.save(reason: "The setting for work from home changed", from: path, on: .settings) {
+            return preview
         }
+        try classes.changeClass(labClass.id) { ($0.name, $0.timeZone, $0.admission) = (name, zone, admission) }
         return .seeOther(path, notice: Change.settings)
     }
 
@@ -64,6 +74,39 @@ struct SettingsForm {
         return .seeOther(path, notice: Change.code)
     }
 
+    private func end() throws -> Response {
+        guard request.fields.isConfirmed else {
+            let details: Markup = """
+                <p>The class becomes read-only, and nobody can join it. Later work changes no grade, and no more grades are
+                  sent to a learning platform.</p>
+                <p>You can still download the grades, and you can reopen the class.</p>
+                """
+            return request.frame(.settings).ask(confirmation("End \(labClass.name)?", details, "End class", .end))
+        }
+        try classes.setEnded(request.now, of: labClass.id)
+        return .seeOther(path, notice: Change.ended)
+    }
+
+    private func reopen() throws -> Response {
+        try request.grader.recordingChanges(
+            in: labClass.id, by: request.visitor.id, reason: "Class reopened", now: request.now
+        ) {
+            try classes.setEnded(nil, of: labClass.id)
+        }
+        return .seeOther(path, notice: Change.reopened)
+    }
+
+    private func copy() throws -> Response {
+        guard request.visitor.isAdministrator else {
+            throw SiteError(.forbidden, "Only an administrator can create classes.")
+        }
+        guard let days = request.fields.number("days"), (-Self.maxMovedDays...Self.maxMovedDays).contains(days) else {
+            throw SiteError(.badRequest, "Enter a whole number of days, up to \(Self.maxMovedDays).")
+        }
+        let copy: LabClass = try classes.copy(labClass, named: request.staff.name(), days: days, clock: request.now)
+        return .seeOther(ClassAddress(copy).path("labs"), notice: Change.copied)
+    }
+
     private func delete() throws -> Response {
         guard request.fields.isConfirmed else { return .page(try deletionPage(notice: nil)) }
         guard LearnerName.key(request.fields["name"] ?? "") == LearnerName.key(labClass.name) else {
@@ -87,7 +130,7 @@ struct SettingsForm {
             <p>This deletes, permanently:</p>
             <ul>
               \(if: !leaving.isEmpty, "<li>\(people) with all of their work</li>")
-              <li>the roster, deadlines, extensions, help requests and uploaded submissions</li>
+              <li>the roster, assignments, extensions, overrides, help requests and uploaded submissions</li>
             </ul>
             \(if: staying > 0, "<p>Attempts are kept for \(others) with access to another class.</p>")
             <p>You may want to <a href="\(request.address.path("grades"))">download the grades</a> and <a

@@ -15,7 +15,7 @@ struct SettingsPage {
             """
             <div class="page-head"><h1>Settings</h1></div>
             \(TimeZoneChoice.offer(for: labClass, on: .settings))
-            <div class="columns">\(form)<div class="stack">\(joinCode)\(data)</div></div>
+            <div class="columns">\(form)<div class="stack">\(joinCode)\(TermBox(request: request).markup)\(data)</div></div>
             """)
     }
 
@@ -30,6 +30,7 @@ struct SettingsPage {
         }
         return """
             <form class="card box settings" method="post" action="\(path)">
+              \(RuleChange.previewField)
               \(Markup.nameField("Class name", value: sent?["name"] ?? labClass.name))
               <div class="field"><label for="time-zone">Time zone</label>
                 <select id="time-zone" name="time-zone" aria-describedby="zone-note">

@@ -1,5 +1,6 @@
 import Classroom
 import Foundation
+import Grading
 import HTTPTypes
 import Hummingbird
 import LabHosting
@@ -12,6 +13,8 @@ struct StaffRequest {
     /// The form of a POST; otherwise the query.
     let fields: FormFields
     let classes: ClassStore
+    let labs: LabProvider
+    /// With the visitor's packs.
     let catalogue: Catalogue
     let now = WallTime.now()
 
@@ -50,6 +53,7 @@ struct ClassRequest {
     var labClass: LabClass { membership.labClass }
     var address: ClassAddress { ClassAddress(labClass) }
     var dates: ClassDate { ClassDate(timeZone: labClass.timeZone) }
+    var grader: ClassGrader { get throws { try staff.labs.grader(of: labClass) } }
     var isInstructor: Bool { membership.role >= .instructor }
 
     /// The roles that the visitor may give, and whose holders they may remove.

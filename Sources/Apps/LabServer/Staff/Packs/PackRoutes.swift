@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabFormat
 import LabHosting
 import LabLibrary
 import LabViews
@@ -55,7 +56,7 @@ struct PackRoutes: Sendable {
         return try await services.query(for: visitor.learner) { classes in
             let catalogue = try labs.includingPacks(of: labClass).catalogue()
             let staff = StaffRequest(
-                context: context, visitor: visitor, fields: fields, classes: classes, catalogue: catalogue)
+                context: context, visitor: visitor, fields: fields, classes: classes, labs: labs, catalogue: catalogue)
             return try handler(ClassRequest(staff))
         }
     }
@@ -114,7 +115,9 @@ struct PackRoutes: Sendable {
         let (pack, action) = (try pack(in: request), try request.staff.action(Action.self))
         switch (action, pack.state) {
         case (.choose, .current):
-            try request.classes.assign(pack.report?.allLabs(in: request.catalogue) ?? [], to: pack.classID)
+            let labs: [String] = pack.report?.allLabs(in: request.catalogue) ?? []
+            let courses: [Course] = pack.report?.courses.compactMap(request.catalogue.course) ?? []
+            try request.classes.assign(request.catalogue.homework(labs, in: courses), to: request.labClass)
             return .seeOther(request.address.pack(pack.id), notice: Change.packChosen)
         case (.remove, .current) where !request.fields.isConfirmed:
             return request.frame(.labs).ask(PackForm.removal(of: pack, request))

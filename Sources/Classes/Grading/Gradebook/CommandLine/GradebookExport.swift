@@ -1,3 +1,4 @@
+import Classroom
 import SystemIO
 
 /// The gradebook that `verify --csv` writes, and what the instructor should know before using it.
@@ -61,7 +62,7 @@ package struct GradebookExport {
         let namesakes = Dictionary(grouping: gradebook.rows) { NameWords.identifier($0.name) }.filter { $1.count > 1 }
         let scaled = gradebook.labs.compactMap { lab in
             choices.maximum(of: lab.id).map {
-                "\(lab.id) is scaled from \(lab.maxPoints) to \(Points.text($0)) points."
+                "\(lab.id) is scaled from \(Points.text(lab.maxPoints)) to \(Points.text($0)) points."
             }
         }
         let names = namesakes.values.map { $0[0].name }.sorted()

@@ -1,3 +1,4 @@
+import Classroom
 import Foundation
 package import SystemIO
 
@@ -50,6 +51,7 @@ package struct GradebookOptions: Sendable {
     /// The options win over saved choices. A saved permission to replace a grade only holds for the saved column and scale.
     var choices: ImportChoices {
         var choices = given
+        choices.ownGrades = saved.ownGrades
         choices.columns.merge(saved.columns) { given, _ in given }
         if given.defaultMaxPoints == nil { choices.maxPoints.merge(saved.maxPoints) { given, _ in given } }
         if labs.isEmpty, given.defaultMaxPoints == nil { choices.overwritten = saved.overwritten }

@@ -1,3 +1,4 @@
+import Classroom
 import Wording
 
 /// An import plan in words, with the options of `verify` that change it.
@@ -77,12 +78,12 @@ struct ImportPlanText {
         if column.target == .skipped { return "\(column.lab.id) is left out." }
         let start = "\(column.lab.id) goes to the \(column.target == .new ? "new " : "")column \"\(column.title)\""
         let maxPoints = column.lab.maxPoints
-        if let maximum = column.maximum, maximum != Double(maxPoints) {
-            return "\(start), scaled from \(maxPoints) to \(Points.text(maximum)) \(maximum == 1 ? "point" : "points")."
+        if let maximum = column.maximum, maximum != maxPoints {
+            return "\(start), scaled from \(Points.text(maxPoints)) to \(Points.counted(maximum))."
         }
         let isUnknown = column.existing != nil && column.maximum == nil
         let advice = isUnknown ? " If the assignment has a different maximum, use --max-points." : ""
-        return "\(start), out of \(counted(maxPoints, "point")).\(advice)"
+        return "\(start), out of \(Points.counted(maxPoints)).\(advice)"
     }
 
     private func conflicts(in column: ImportColumn) -> [String] {
@@ -104,7 +105,9 @@ struct ImportPlanText {
         }
         return remark("Excused from \(lab), left unchanged", excused)
             + remark("Kept existing grades for \(lab) (use --overwrite-grades to replace them)", kept)
-            + remark("Lowered or replaced grades for \(lab)", replaced)
+            + remark(
+                "\(plan.conflicts.contains { $0.kind == .ours || $0.kind == .lower } ? "Changed" : "Lowered or replaced") grades for \(lab)",
+                replaced)
             + remark("Cleared grades for \(lab) that look like formulas", cleared)
     }
 

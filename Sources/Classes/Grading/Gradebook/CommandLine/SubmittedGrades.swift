@@ -10,7 +10,7 @@ struct SubmittedGrades {
     init(_ results: [VerifiedFile], rosterKeys: [String: String] = [:]) {
         let accepted = results.filter(\.verification.accepted)
         let labs = Dictionary(grouping: accepted, by: \.lab).sorted { $0.key < $1.key }.map { id, files in
-            Gradebook.Lab(id: id, maxPoints: files.compactMap(\.verification.of).max() ?? 0)
+            Gradebook.Lab(id: id, maxPoints: Double(files.compactMap(\.verification.of).max() ?? 0))
         }
         let isUnnamed = { (file: VerifiedFile) in file.learner == SessionIdentity.unnamed }
         let rosterKey = { (file: VerifiedFile) in
@@ -48,7 +48,7 @@ struct SubmittedGrades {
 
     private static func scores(of files: [VerifiedFile]) -> [String: Gradebook.Score] {
         Dictionary(grouping: files, by: \.lab).compactMapValues { files in
-            files.best(by: \.score).map { Gradebook.Score(points: $0.points, of: $0.counting.of ?? 0) }
+            files.best(by: \.score).map { Gradebook.Score(points: Double($0.points), of: Double($0.counting.of ?? 0)) }
         }
     }
 

@@ -1,10 +1,15 @@
+import Classroom
 import DataFiles
 import LabViews
 
-/// A grade in the roster that an import would lower or replace, or cannot copy.
+/// A grade in the roster that an import would change, or cannot copy.
 package struct GradeConflict: Sendable, Hashable {
     package enum Kind: Sendable {
         case higher
+        /// It is lower, and ShardLab did not write it.
+        case lower
+        /// ShardLab wrote it, so it is always updated.
+        case ours
         case notANumber
         /// Canvas's EX, which is always kept.
         case excused
@@ -24,20 +29,33 @@ package struct GradeConflict: Sendable, Hashable {
     package let kind: Kind
     package let isOverwritten: Bool
 
-    package var canChoose: Bool { kind == .higher || kind == .notANumber }
+    package var canChoose: Bool { [.higher, .lower, .notANumber].contains(kind) }
 
-    /// Nil if the grade is a number that the points reach, or can be copied because there are none.
+    /// Nil if there is nothing to report.
+    ///
+    /// - Parameter new: Nil without work. Its points are nil if the learner is excused.
     init?(
-        _ entry: Roster.Entry, row: String, lab: String, old: String, new: (points: Double, text: String)?,
+        _ entry: Roster.Entry, row: String, lab: String, old: String, new: (points: Double?, text: String)?,
         choices: ImportChoices
     ) {
-        let oldPoints = Points.value(old)
-        let isFormula = oldPoints == nil && CSVText.isFormula(old)
-        guard isFormula || new.map({ oldPoints ?? .infinity > $0.points }) == true else { return nil }
+        let own: [String]? = choices.ownGrades.map { $0[row]?[lab] ?? [] }
+        guard let kind = Self.kind(of: old, new: new, own: own) else { return nil }
         (id, self.entry, self.lab, self.old, self.new) = ("\(lab) \(entry.key)", entry, lab, old, new?.text)
-        self.row = row
-        kind = isFormula ? .formula : oldPoints != nil ? .higher : old.uppercased() == "EX" ? .excused : .notANumber
+        (self.row, self.kind) = (row, kind)
         let isChosen = choices.overwritesGrades || choices.overwritten.contains(id)
-        isOverwritten = isFormula || isChosen && kind != .excused
+        isOverwritten = kind == .formula || kind == .ours || isChosen && kind != .excused
+    }
+
+    private static func kind(of old: String, new: (points: Double?, text: String)?, own: [String]?) -> Kind? {
+        let oldPoints: Double? = Points.value(old)
+        if oldPoints == nil, CSVText.isFormula(old) { return .formula }
+        let isSame = { (text: String) -> Bool in
+            oldPoints.map { $0 == Points.value(text) } ?? (old.uppercased() == text)
+        }
+        guard let new, !isSame(new.text) else { return nil }
+        if own?.contains(where: isSame) == true { return .ours }
+        guard let oldPoints else { return old.uppercased() == Gradebook.Score.excusedText ? .excused : .notANumber }
+        if oldPoints > new.points ?? -.infinity { return .higher }
+        return own == nil ? nil : .lower
     }
 }

@@ -1,3 +1,5 @@
+import Classroom
+
 /// What an instructor has decided about an import. Without choices, columns are found by title and no grade is lowered.
 package struct ImportChoices: Sendable {
     package enum Column: Sendable, Hashable {
@@ -10,17 +12,20 @@ package struct ImportChoices: Sendable {
         case skipped
     }
 
-    package static let maxPointsRange = 0.01...1_000_000
+    package static let maxPointsRange = Assignment.maxPointsRange
 
     /// By lab.
     package var columns: [String: Column] = [:]
     /// What points are scaled to, by lab.
     package var maxPoints: [String: Double] = [:]
     package var defaultMaxPoints: Double?
-    /// Whether all higher grades in the roster, and those that are not numbers, are replaced.
+    /// Whether the lab's points replace all grades in the roster that would otherwise be kept.
     package var overwritesGrades = false
     /// The ids of the conflicts in which the lab's points replace the roster's grade.
     package var overwritten: Set<String> = []
+    /// The grades that ShardLab itself has written, by the gradebook's row and lab. Any other grade is kept. Nil outside
+    /// of a class, where that is not known and only higher grades are kept.
+    var ownGrades: [String: [String: [String]]]?
 
     package init() {}
 

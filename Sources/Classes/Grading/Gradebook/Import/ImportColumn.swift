@@ -1,3 +1,5 @@
+import Classroom
+
 /// Where a lab's points go in an import, and at which scale.
 package struct ImportColumn: Sendable {
     package enum Target: Sendable, Hashable {
@@ -29,7 +31,7 @@ package struct ImportColumn: Sendable {
             if value == nil { problem = .invalidMaximum(existing, cell: exported) }
             (maximum, possible) = (value.flatMap { $0 > 0 ? $0 : nil }, exported)
         } else {
-            possible = String(lab.maxPoints)
+            possible = Points.text(lab.maxPoints, decimalComma: roster.grades.usesDecimalComma)
         }
     }
 

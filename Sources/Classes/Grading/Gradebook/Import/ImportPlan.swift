@@ -1,5 +1,7 @@
+package import Classroom
 import DataFiles
 import LabViews
+import Storage
 package import SystemIO
 
 /// What importing a gradebook into Canvas or Moodle would do, so that an instructor can review it first.
@@ -26,6 +28,8 @@ package struct ImportPlan: Sendable {
     package let absent: [Roster.Entry]
     /// By lab, then in the order of the roster.
     package private(set) var conflicts: [GradeConflict] = []
+    /// The cells that get a grade from a class.
+    package private(set) var written: [ExportedGrade] = []
     /// Those with work, who get a row, in the order of the roster.
     private let graded: [Combined]
     /// By lab, a cell for each of `graded`.
@@ -69,15 +73,25 @@ package struct ImportPlan: Sendable {
         for person in graded {
             let scaled = { (row: Gradebook.Row) in row.scores[lab]?.scaled(to: column.maximum) }
             let row = person.rows.max { scaled($0) ?? -.infinity < scaled($1) ?? -.infinity } ?? person.rows[0]
-            let new = scaled(row).map { (points: $0, text: Points.text($0, decimalComma: decimalComma)) }
+            var new: (points: Double?, text: String)? = scaled(row).map {
+                ($0, Points.text($0, decimalComma: decimalComma))
+            }
+            // Moodle cannot import an excuse.
+            if row.scores[lab] == .excused, roster.platform == .canvas { new = (nil, Gradebook.Score.excusedText) }
             let old = existing.flatMap(person.entry.grade)
+            var isOurs = true
+            var isKept = false
             if let old,
                 let conflict = GradeConflict(person.entry, row: row.id, lab: lab, old: old, new: new, choices: choices)
             {
                 conflicts.append(conflict)
+                (isKept, isOurs) = (!conflict.isOverwritten, conflict.kind == .ours)
                 texts.append(conflict.isOverwritten ? new?.text ?? "" : old)
             } else {
                 texts.append(new?.text ?? old ?? "")
+            }
+            if let new, !isKept, let id = PersonID(row.id) {
+                written.append(ExportedGrade(person: id, lab: lab, written: new.text, replaced: isOurs ? old : nil))
             }
         }
         cells[lab] = texts

@@ -1,3 +1,4 @@
+import Classroom
 import Foundation
 
 /// The assignments of an export. Canvas titles them "Lab 1 (4711)", and Moodle "Assignment: Lab 1 (Real)".

@@ -1,3 +1,4 @@
+import Classroom
 import Foundation
 
 /// The header row of an export, and which of its columns identify people.

@@ -29,7 +29,10 @@ enum Campus {
             count += size
         }
         try LargeClass.addWork(on: labs, for: originals, in: store) { ($0 + 1) * $1 / originals.count }
-        try store.write { db in try copyWork(of: originals, db) }
+        try store.write { db in
+            try copyWork(of: originals, db)
+            try ProgressStore.adoptAttempts(where: "member.role = ?", Role.learner.rawValue, db)
+        }
         return filled
     }
 

@@ -6,6 +6,7 @@ import LabScenes
 import LabViews
 import Scenes
 import SimKernel
+import Storage
 
 /// The scene with its caption, menus and controls.
 struct StageView {
@@ -65,7 +66,9 @@ struct StageView {
         if page.goal != nil {
             return "<a id=\"goal-link\" class=\"tool on\" href=\"\(page.address.path())\">Hide goal</a>"
         }
-        guard !page.address.isSandbox, session.offersSolvedState, !page.isOnCopy else { return nil }
+        guard !page.address.isSandbox, session.offersSolvedState, page.limits.allowsHints, !page.isOnCopy else {
+            return nil
+        }
         return "<a id=\"goal-link\" class=\"tool\" href=\"\(page.address.path("", [("show", "goal")]))\">Goal</a>"
     }
 

@@ -13,9 +13,14 @@ enum DeadlineField {
 
     /// Nil if the field is empty.
     ///
-    /// - Parameter subject: Starts the message, such as "The new deadline".
-    static func seconds(_ name: String, in request: ClassRequest, subject: String) throws -> Int64? {
+    /// - Parameters:
+    ///   - subject: Starts the message, such as "The new deadline".
+    ///   - stored: It is returned if the field still shows it, because a field has no seconds.
+    static func seconds(_ name: String, in request: ClassRequest, subject: String, was stored: Int64? = nil)
+        throws(SiteError) -> Int64?
+    {
         guard let text = request.fields[name], !text.isEmpty else { return nil }
+        if text == stored.map(request.dates.fieldValue) { return stored }
         do {
             return try request.dates.seconds(fieldValue: text)
         } catch ClassDate.Problem.skipped {

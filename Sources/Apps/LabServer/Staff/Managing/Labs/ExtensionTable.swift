@@ -31,7 +31,7 @@ struct ExtensionTable {
             """
         return """
             <form method="post" action="\(request.address.path("extensions"))">
-              \(Markup.hidden("do", ExtensionsForm.Action.remove.rawValue))\(if: !showsNames, .hidden("back", "person"))
+              \(RuleChange.previewField)\(Markup.hidden("do", ExtensionsForm.Action.remove.rawValue))\(if: !showsNames, .hidden("back", "person"))
               \(Markup.sheet("Extensions", head: head, rows: rows))
             </form>
             """

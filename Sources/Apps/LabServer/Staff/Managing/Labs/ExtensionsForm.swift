@@ -31,12 +31,13 @@ struct ExtensionsForm {
         }
         guard people.count == chosen.count else { throw SiteError(.notFound, "This person is not in the class.") }
         let lab: String = request.fields["lab"] ?? ""
-        let deadlines = try request.classes.schedule(of: request.labClass).deadlines.filter {
-            lab.isEmpty || $0.key == lab
-        }
+        var change = try RuleChange(request)
+        let deadlines = change.schedule.deadlines.filter { lab.isEmpty || $0.key == lab }
         guard !deadlines.isEmpty else { throw SiteError(.badRequest, "Choose a lab that has a deadline.") }
-        try request.classes.setExtensions(extended(deadlines), for: people, in: classID)
-        return .seeOther(path, notice: Change.extended)
+        let dates: [String: Int64] = try extended(deadlines)
+        for person in people { change.schedule.extensions[person, default: [:]].merge(dates) { _, new in new } }
+        return try change.save(reason: "Extension given", from: path, on: .labs)
+            ?? .seeOther(path, notice: Change.extended)
     }
 
     private func extended(_ deadlines: [String: Int64]) throws -> [String: Int64] {
@@ -63,8 +64,10 @@ struct ExtensionsForm {
     private func remove() throws -> Response {
         let words = (request.fields["extension"] ?? "").split(separator: " ", maxSplits: 1)
         let person = try request.member(words.first.flatMap { PersonID($0) }).person
-        try request.classes.setExtension(nil, of: String(words.last ?? ""), for: person.id, in: classID)
+        var change = try RuleChange(request)
+        change.schedule.extensions[person.id]?[String(words.last ?? "")] = nil
         let back: String = request.fields["back"] == "person" ? request.address.person(person.id) : path
-        return .seeOther(back, notice: Change.extensionRemoved)
+        return try change.save(reason: "Extension removed", from: path, on: .labs)
+            ?? .seeOther(back, notice: Change.extensionRemoved)
     }
 }

@@ -31,7 +31,7 @@ struct ExtensionsPage {
         return request.frame(.labs).page(
             "Extensions", script: "managing.js", notice: notice,
             """
-            <div class="page-head"><a class="crumb" href="\(labs)">Labs and deadlines</a><h1>Extensions</h1></div>
+            <div class="page-head"><a class="crumb" href="\(labs)">Assignments</a><h1>Extensions</h1></div>
             \(body)
             """)
     }
@@ -47,6 +47,7 @@ struct ExtensionsPage {
             "Give an extension",
             """
             <form method="post" action="\(request.address.path("extensions"))">
+              \(RuleChange.previewField)
               <fieldset><legend>Learners</legend><div class="picker">\(people)</div></fieldset>
               <label class="field"><span>Lab</span>
                 <select name="lab">\(Markup.option("All labs with a deadline", value: ""))\(labs)</select>

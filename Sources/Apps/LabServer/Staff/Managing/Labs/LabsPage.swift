@@ -31,17 +31,17 @@ struct LabsPage {
             : "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
         let form: Markup = """
             <form class="stack" id="labs" method="post" action="\(request.address.path("labs"))">
-              \(groups.map(table))
+              \(RuleChange.previewField)\(groups.map(table))
               <div class="save-bar card">
-                <p class="dim">Times are in \(request.labClass.timeZone). Points reached after a deadline do not count.</p>
+                <p class="dim">Times are in \(request.labClass.timeZone). Newly selected labs use the Homework preset. Use the link beside a lab to change its rules.</p>
                 \(Markup.submit(LabsForm.Action.save, "Save", style: "main"))
               </div>
             </form>
             """
         return request.frame(.labs).page(
-            "Labs and deadlines", script: "managing.js", notice: notice,
+            "Assignments", script: "managing.js", notice: notice,
             """
-            <div class="page-head"><h1>Labs and deadlines</h1><p class="dim">\(selection)</p>
+            <div class="page-head"><h1>Assignments</h1><p class="dim">\(selection)</p>
               <p class="buttons"><a class="button" href="\(request.address.path("extensions"))">
                 Extensions\(if: extensions > 0, " (\(extensions))")</a></p>
             </div>
@@ -73,6 +73,7 @@ struct LabsPage {
                 """
         }
         let facts: String = request.catalogue.labs[id].map { "\($0.minutes) min, \(counted($0.points, "point"))" } ?? ""
+        let preset: String = schedule.assignment(of: id)?.preset.title ?? "Rules"
         let name = LabGroup.field(ofLab: id)
         let isTicked: Bool = sent?.all("lab").contains(id) ?? schedule.contains(id)
         let value: String = sent?[name] ?? schedule.deadlines[id].map(request.dates.fieldValue) ?? ""
@@ -81,6 +82,7 @@ struct LabsPage {
               <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
               <span class="dim">\(facts)</span>
               \(DeadlineField.markup(name: name, value: value, label: "Deadline of \(title)"))
+              <a class="rules-link" href="\(request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
             </li>
             """
     }

@@ -8,7 +8,7 @@ import Storage
 /// The forms of one person's page.
 struct PersonForm {
     enum Action: String, CaseIterable {
-        case rename, role, match, link, revoke, merge, remove, delete
+        case rename, role, match, link, revoke, merge, remove, delete, allowance
     }
 
     private let request: ClassRequest
@@ -26,6 +26,9 @@ struct PersonForm {
 
     func perform() throws -> Response {
         let action = try request.staff.action(Action.self)
+        if request.labClass.ended != nil, [.role, .merge, .allowance].contains(action) {
+            throw SiteError.classHasEnded
+        }
         try checkRank()
         if [.rename, .link, .revoke, .merge].contains(action) { try checkAuthority(over: person) }
         switch action {
@@ -36,6 +39,7 @@ struct PersonForm {
             let role = try request.grantedRole()
             return try Appointment(request: request, person: person, former: member.shownRole, role: role, path: path)
                 .perform(action, notice: .role)
+        case .allowance: return try setAllowance()
         case .match: return try match()
         case .link: return try IssuedLink(for: person, request.staff).response(to: request, back: path)
         case .revoke: return try revoke()
@@ -67,6 +71,23 @@ struct PersonForm {
         return .seeOther(path, notice: Change.matched)
     }
 
+    private func setAllowance() throws -> Response {
+        func number(_ name: String, in range: ClosedRange<Int>, _ unit: String) throws -> Int {
+            let text: String = request.fields[name] ?? ""
+            guard let number = text.isEmpty ? 0 : Int(text), range.contains(number) else {
+                throw SiteError(.badRequest, "Enter 0 to \(range.upperBound) \(unit).")
+            }
+            return number
+        }
+        let allowance = Allowance(
+            extraDays: try number("extra-days", in: Allowance.daysRange, "extra days"),
+            extraPercent: try number("extra-percent", in: Allowance.percentRange, "percent of extra time"))
+        var change = try RuleChange(request)
+        change.schedule.allowances[person.id] = allowance == Allowance() ? nil : allowance
+        return try change.save(reason: "Extra time changed", from: path, on: .people)
+            ?? .seeOther(path, notice: Change.allowance)
+    }
+
     private func revoke() throws -> Response {
         // The last administrator would be locked out.
         guard person.id != request.visitor.id else {
@@ -94,14 +115,17 @@ struct PersonForm {
                 try MergePreview(request, from: person, into: target.person).markup, button: "Merge", .merge,
                 fields: [("into", String(target.person.id))])
         }
-        try classes.progress.merge(person: person.id, into: target.person.id)
+        try request.grader.recordingChanges(
+            in: classID, people: [target.person.id], by: request.visitor.id, reason: "Two accounts merged",
+            now: request.now
+        ) { try classes.progress.merge(person: person.id, into: target.person.id) }
         return .seeOther(request.address.person(target.person.id), notice: Change.merged)
     }
 
     private func remove() throws -> Response {
         guard request.fields.isConfirmed else {
             let details: Markup = """
-                <p>They leave the dashboard and the grades. Their extensions, help requests and uploaded submissions in
+                <p>They leave the dashboard and the grades. Their extensions, overrides, help requests and uploaded submissions in
                   this class are deleted.</p>
                 <p>Their attempts stay on the server, and count again if they rejoin.</p>
                 """

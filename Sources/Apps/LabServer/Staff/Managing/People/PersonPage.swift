@@ -25,7 +25,7 @@ struct PersonPage {
     private var person: Person { member.person }
 
     func html(notice: Notice?) throws -> String {
-        var body: Markup = "<div class=\"stack\">\(try attempts())\(extensions)</div>"
+        var body: Markup = "<div class=\"stack\">\(try attempts())\(extensions)\(allowance)</div>"
         if request.isInstructor {
             let boxes = try PersonBoxes(request, member: member).markup()
             body = "<div class=\"columns\">\(body)<div class=\"stack\">\(boxes)</div></div>"
@@ -70,14 +70,40 @@ struct PersonPage {
         ]
         let help = HelpSummary.text(
             hints: status.hints, revealedBlanks: status.revealedBlanks, solutions: status.solutions)
+        let points: Markup = "\(status.points)<span class=\"dim\">\(maximum)</span>"
+        let grade: Markup = """
+            <a href="\(request.address.grade(of: person.id, lab: header.lab))" title="See the grade">\(points)</a>
+            """
         let address = request.address.work(of: person.id, lab: header.lab, attempt: summary.attempt.id)
         return """
             <tr><th scope="row"><a class="attempt" href="\(address)">\(request.catalogue.title(ofLab: header.lab))</a> <span
               class="dim">\(notes.compactMap(\.self).joined(separator: ", "))</span></th>
-              <td>\(progress)</td><td class="number time">\(status.points)<span class="dim">\(maximum)</span></td>
+              <td>\(progress)</td><td class="number time">\(header.isGraded && schedule.isGraded(header.lab) ? grade : points)</td>
               <td class="dim">\(help)</td>
               <td class="dim time">\(status.lastInput.map { Elapsed.ago($0, now: request.now) } ?? "none")</td></tr>
             """
+    }
+
+    private var allowance: Markup? {
+        guard member.shownRole == .learner, request.isInstructor else { return nil }
+        let stored: Allowance = schedule.allowances[person.id] ?? Allowance()
+        func field(_ name: String, _ label: String, _ value: Int, _ range: ClosedRange<Int>) -> Markup {
+            """
+            <label class="field"><span>\(label)</span>
+              <input type="number" name="\(name)" value="\(value)" min="0" max="\(range.upperBound)"></label>
+            """
+        }
+        return .box(
+            "Extra time in all assignments", id: "allowance",
+            """
+            <p class="dim">It also applies to assignments that you add or move later.</p>
+            <form class="field-row" method="post" action="\(request.address.person(person.id))">
+              \(RuleChange.previewField)
+              \(field("extra-days", "Days after each due date", stored.extraDays, Allowance.daysRange))
+              \(field("extra-percent", "Percent added to time limits", stored.extraPercent, Allowance.percentRange))
+              \(Markup.submit(PersonForm.Action.allowance, "Save"))
+            </form>
+            """)
     }
 
     private var extensions: Markup? {

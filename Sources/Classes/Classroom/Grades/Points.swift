@@ -29,7 +29,7 @@ package enum Points {
     }
 
     /// A single comma before three digits separates thousands: the platforms export two decimals.
-    static func hasDecimalComma(_ cell: String) -> Bool {
+    package static func hasDecimalComma(_ cell: String) -> Bool {
         var (hasPoint, digitsAfterComma): (Bool, Int?) = (false, nil)
         for byte in cell.utf8 {
             if byte == UInt8(ascii: ".") {
@@ -44,7 +44,10 @@ package enum Points {
     }
 
     /// To the two decimals that the platforms keep.
-    static func rounded(_ value: Double) -> Double { (value * 100).rounded() / 100 }
+    package static func rounded(_ value: Double) -> Double { (value * 100).rounded() / 100 }
+
+    /// Such as "8.5 points".
+    package static func counted(_ value: Double) -> String { "\(text(value)) \(value == 1 ? "point" : "points")" }
 
     /// With at most two decimals, and without trailing zeros.
     package static func text(_ value: Double, decimalComma: Bool = false) -> String {

@@ -1,0 +1,62 @@
+import Classroom
+import HTTPTypes
+import Hummingbird
+import LabFormat
+import LabHosting
+import Storage
+
+/// Applies a learner's assignments to every route of a lab. The worker checks single inputs against `InputLimits`.
+struct AssignmentMiddleware: RouterMiddleware {
+    typealias Context = SiteContext
+
+    let routes: AssignmentRoutes
+
+    private static let labPage: String = RouterPath(LabAddress.route).description
+    /// These reveal nothing of the lab.
+    private static let openParts: Set<Substring> = [
+        "/\(AssignmentRoutes.part)", "/\(HelpRoutes.part)", "/\(SubmissionRoutes.labPart)",
+    ]
+
+    func handle(
+        _ request: Request, context: Context, next: (Request, Context) async throws -> Response
+    ) async throws -> Response {
+        guard let route = context.endpointPath, route.hasPrefix(Self.labPage), let visitor = context.knownVisitor,
+            case let part = route.dropFirst(Self.labPage.count), !Self.openParts.contains(part)
+        else { return try await next(request, context) }
+        let (address, access, now) = (try LabAddress(request, context), visitor.access, WallTime.now())
+        let isPage: Bool = request.isReadOnly && (part.isEmpty || part == "/\(FinishRoutes.part)")
+        let isGraded: Bool = address.mode.counts && address.seed == nil
+        if isPage, isGraded, !context.classChoices.isEmpty {
+            return .page(MessagePage.classChoice(context.classChoices, for: address, part: String(part.dropFirst())))
+        }
+        // The script of a page that was loaded earlier must not switch to another class unnoticed.
+        if request.isFetched, isGraded, !context.classChoices.isEmpty {
+            throw SiteError(.conflict, "Several of your classes have this lab now. Reload the page to choose one.")
+        }
+        if let reason = access.closedReason(now: now) {
+            guard isPage, access.enrolment != nil else { throw SiteError(.forbidden, reason) }
+            return try await routes.page(address, context, status: .forbidden)
+        }
+        if part.hasPrefix("/images") { return try await next(request, context) }
+        if let refusal = access.refusal(toOpen: address.mode, isPractice: address.seed != nil, now: now) {
+            if isPage, isGraded, request.query["mode"] == nil, let mode = try await routes.firstMode(address, context) {
+                return .seeOther(address.with(mode: mode).path(String(part.dropFirst())))
+            }
+            throw SiteError(.forbidden, refusal)
+        }
+        // Only the Start button may use up an attempt or start the clock.
+        if let own = access.enrolment, own.isLimited, isGraded, request.isReadOnly || request.isFetched,
+            !own.startedModes.contains(address.mode)
+        {
+            guard isPage else { throw SiteError(.conflict, "You have not started this lab yet. Reload the page.") }
+            return try await routes.page(address, context)
+        }
+        let response: Response = try await next(request, context)
+        if address.mode == .demo, response.status.code < 400 {
+            try await routes.services.query(for: visitor.person.learner) {
+                try $0.recordDemo(of: address.lab, by: visitor.person.id, clock: now)
+            }
+        }
+        return response
+    }
+}

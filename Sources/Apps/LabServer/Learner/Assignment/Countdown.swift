@@ -1,0 +1,13 @@
+import LabViews
+import Wording
+
+/// The time that is left in an exam. The page's script counts it down, but only the server's clock decides.
+enum Countdown {
+    static func minutes(_ seconds: Int64) -> String {
+        seconds < 60 ? "less than a minute" : counted(seconds / 60, "minute")
+    }
+
+    static func markup(seconds: Int64) -> Markup {
+        "<span id=\"countdown\" role=\"timer\" data-seconds=\"\(seconds)\">\(minutes(seconds)) left</span>"
+    }
+}

@@ -1,0 +1,77 @@
+import Classroom
+import Grading
+import LabViews
+import Wording
+
+/// How a grade comes about. Learners and staff see the same.
+struct GradeBreakdown {
+    let grade: LabGrade
+    let dates: ClassDate
+
+    var markup: Markup {
+        let total: Markup =
+            grade.points.map { "<b>\(Points.text($0))</b> <span class=\"dim\">of \(Points.text(grade.maximum))</span>" }
+            ?? "<b>\(capitalised(grade.text))</b>"
+        let override: Markup? = grade.override.map {
+            Self.row(
+                $0.points == nil ? "Excused by an instructor" : "Set by an instructor", note: $0.reason,
+                $0.points.map { Points.text($0) } ?? "", isTotal: true)
+        }
+        let none: Markup = Self.row("No work counts", note: grade.omissions.isEmpty ? "" : omitted, "")
+        return """
+            <p class="grade-total" id="grade">\(total)</p>
+            <dl class="breakdown">\(grade.work.map(rows) ?? [none])\(override)</dl>
+            """
+    }
+
+    private var omitted: String { "Other work on this lab only counts if an instructor accepts it." }
+
+    private func rows(_ work: LabGrade.Work) -> [Markup] {
+        let unchecked: String =
+            "including \(counted(work.uncheckedPoints, "point")) for tasks that were done but not checked"
+        let notes: [String] = [
+            grade.latePoints > 0 ? "" : "\(counted(work.passedSteps, "step")) passed", grade.help.text,
+            work.uncheckedPoints > 0 ? unchecked : "",
+            work.awaitsCheck ? "the current step is done but not checked" : "",
+        ]
+        var rows: [Markup] = [
+            Self.row(
+                grade.cutoffs.due.map { "Earned by \(dates.text($0))" } ?? "Earned",
+                note: notes.filter { !$0.isEmpty }.joined(separator: "; "), "\(work.points) of \(work.maxPoints)")
+        ]
+        if work.latePoints > 0 {
+            let percent: String = Points.text(work.lateCredit * 100 / Double(work.latePoints))
+            let note: String = counted(work.latePoints, "point") + (work.reached.map { " by \(dates.text($0))" } ?? "")
+            rows.append(Self.row("Earned late, at \(percent)%", note: note, "+ \(Points.text(work.lateCredit))"))
+        }
+        if case let lost = grade.latePoints - work.latePoints, lost > 0 {
+            rows.append(Self.row("Too late to count", note: counted(lost, "point"), "+ 0"))
+        }
+        if Double(work.maxPoints) != grade.maximum, let scaled = grade.workPoints {
+            let title = "\(Points.text(work.earned)) of \(work.maxPoints), scaled to \(Points.text(grade.maximum))"
+            rows.append(Self.row(title, note: "", Points.text(scaled), isTotal: grade.override == nil))
+        }
+        return rows
+    }
+
+    static func row(_ title: String, note: String, _ value: String, isTotal: Bool = false) -> Markup {
+        """
+        <div\(class: isTotal ? "total" : "")><dt>\(title)\(if: !note.isEmpty, "<span class=\"dim\">\(note)</span>")</dt>
+          <dd>\(value)</dd></div>
+        """
+    }
+}
+
+extension LabGrade {
+    /// Such as "Grade: 5 of 25 (20 late points not counted)". Nil if the grade is simply the lab's points.
+    var remark: String? {
+        if override != nil { return isExcused ? "Excused" : "Grade: \(text), set by an instructor" }
+        guard let work else { return nil }
+        let isScaled: Bool = Double(work.maxPoints) != maximum
+        guard isScaled || latePoints > 0 || work.uncheckedPoints > 0 else { return nil }
+        guard latePoints > 0 else { return "Grade: \(text)" }
+        return isScaled || work.latePoints > 0
+            ? "Grade: \(text), with late work"
+            : "Grade: \(text) (\(counted(latePoints, "late point")) not counted)"
+    }
+}

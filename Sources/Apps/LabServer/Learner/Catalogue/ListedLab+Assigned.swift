@@ -1,0 +1,40 @@
+import Classroom
+import Grading
+
+extension ListedLab {
+    /// What a card says about the learner's assignment.
+    struct Assigned {
+        let due: Int64?
+        let hasPassed: Bool
+        let isExam: Bool
+        /// See `LabGrade.remark`.
+        let grade: String?
+        /// Whether the learner has a grade that an instructor has set, and so nothing left to do.
+        let isSettled: Bool
+        /// Whether work on it can be suggested.
+        var isOpen: Bool
+        /// False if the class only has the lab because it has all labs.
+        var isChosen = true
+        /// The ids of the learner's attempts in it; nil for the staff.
+        var attempts: Set<Int64>?
+        private let opensText: String?
+        private let dueText: String?
+        private let isExtended: Bool
+
+        init(_ rules: Assignment, cutoffs: Cutoffs, grade: LabGrade?, dates: ClassDate, now: Int64) {
+            (due, hasPassed, isExam) = (cutoffs.due, now > cutoffs.due ?? .max, rules.isExam)
+            (self.grade, isSettled) = (grade?.remark, grade?.override != nil)
+            opensText = rules.opens.flatMap { now < $0 ? dates.text($0) : nil }
+            dueText = cutoffs.due.map(dates.text)
+            isExtended = cutoffs.due ?? .min > rules.due ?? .max
+            isOpen = opensText == nil && !isSettled && !(isExam && now > cutoffs.closes ?? .max)
+        }
+
+        func dateText(isOverdue: Bool) -> String? {
+            if let opensText { return "Opens \(opensText)" }
+            let lead: String =
+                isOverdue ? "Overdue:" : isExam && hasPassed ? "Ended" : isExtended ? "Extended to" : "Due"
+            return dueText.map { "\(lead) \($0)" }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+import Classroom
+import LabViews
+import Storage
+
+/// The forms that end a class, reopen it, and copy it for another term.
+struct TermBox {
+    private typealias Action = SettingsForm.Action
+
+    let request: ClassRequest
+
+    /// 52 weeks, which keeps the days of the week.
+    private static let defaultDays = 364
+
+    private var path: String { request.address.path("settings") }
+
+    var markup: Markup {
+        let (text, button): (String, Markup) =
+            request.labClass.ended.map {
+                ("The class ended on \(request.dates.text($0)).", .submit(Action.reopen, "Reopen class"))
+            }
+            ?? ("An ended class is read-only, and its grades are final.", .submit(Action.end, "End class"))
+        return .box(
+            "Term", id: "term",
+            "<p class=\"dim\">\(text)</p><form method=\"post\" action=\"\(path)\">\(button)</form>\(copy)")
+    }
+
+    private var copy: Markup {
+        let sent: FormFields? = request.fields["do"] == Action.copy.rawValue ? request.fields : nil
+        let form: Markup = """
+            <form method="post" action="\(path)">
+              <p class="dim">The copy gets the settings, instructors, packs and assignments, but no learners.</p>
+              \(Markup.nameField("Name of the copy", value: sent?["name"] ?? ""))
+              <label class="field"><span>Move all dates by <span class="dim">days</span></span>
+                <input type="number" name="days" value="\(sent?["days"] ?? String(Self.defaultDays))" required>
+              </label>
+              \(Markup.submit(Action.copy, "Copy class"))
+            </form>
+            """
+        let content: Markup =
+            request.visitor.isAdministrator ? form : "<p class=\"dim\">Only an administrator can create classes.</p>"
+        return "<details\(if: sent != nil, " open")><summary>Copy for another term</summary>\(content)</details>"
+    }
+}

@@ -1,0 +1,66 @@
+import Classroom
+import LabFormat
+import LabViews
+import Storage
+import SystemIO
+
+/// Applies a learner's assignments to `shardlab run` on a server's store, as the server does in a browser.
+struct AssignmentOpening {
+    private let lab: Lab
+    private let learner: String
+    private let className: String?
+    private let mode: Mode
+    private let isPractice: Bool
+    private let classes: ClassStore
+    private let access: LabAccess
+
+    /// - Throws: an error if the lab cannot be opened in this way.
+    init(_ lab: Lab, learner: String, className: String?, mode: Mode, isPractice: Bool, in store: ProgressStore) throws
+    {
+        (self.lab, self.learner, self.className, self.mode, self.isPractice) = (
+            lab, learner, className, mode, isPractice
+        )
+        classes = ClassStore(store)
+        access = try classes.access(of: learner, to: lab.id, className: className)
+        if let refusal = access.refusal(toOpen: mode, isPractice: isPractice, now: WallTime.now()) {
+            throw PlainError(refusal)
+        }
+    }
+
+    var salt: String? { access.enrolment?.salt }
+    var scope: AttemptScope? { access.scope(isPractice: isPractice) }
+
+    /// For anything that shows solutions and is not stored. It also works on a store that cannot be written.
+    func recordDemo() {
+        guard access.learnerEnrolment != nil, let person = try? classes.progress.person(learner: learner) else {
+            return
+        }
+        try? classes.recordDemo(of: lab.id, by: person.id, clock: WallTime.now())
+    }
+
+    /// Asks before the first attempt starts the clock or uses up an attempt.
+    func confirmStart(canAsk: Bool) throws -> Bool {
+        guard canAsk, !isPractice, let own = access.enrolment, own.isLimited, own.startedModes.isEmpty else {
+            return true
+        }
+        try Console.printClean(lines(of: access))
+        return try Console.confirm("Start now?")
+    }
+
+    /// Call it once the attempt has started, because its time limit counts from then. Returns the rules to show.
+    func apply(to session: inout PersistedSession) throws -> [String] {
+        guard !isPractice, access != LabAccess() else { return [] }
+        let started: LabAccess = try classes.access(of: learner, to: lab.id, className: className)
+        session.limits = started.limits(now: WallTime.now())
+        return lines(of: started)
+    }
+
+    /// Empty for an assignment without dates or limits.
+    private func lines(of access: LabAccess) -> [String] {
+        guard let own = access.learnerEnrolment, own.cutoffs.due != nil || own.isLimited,
+            let summary = RuleSummary(access, of: lab)
+        else { return [] }
+        return ["Assigned in \(own.className). Times are in \(own.timeZone)."]
+            + summary.rows.map { "\($0.term): \($0.text)" }
+    }
+}

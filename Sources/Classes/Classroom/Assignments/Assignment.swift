@@ -1,0 +1,104 @@
+import LabEngine
+package import LabFormat
+import SQLDatabase
+
+/// The rules of one lab in one class. Times are seconds since 1970.
+///
+/// The defaults are those of Homework. Without dates, they leave everything open.
+package struct Assignment: Sendable, Hashable, Codable {
+    /// When solutions, the demonstration and practice seeds are available.
+    package enum Solutions: String, Sendable, Codable, CaseIterable {
+        case open
+        /// Once it has closed for everybody; at once if it has no due date.
+        case afterClose = "after-close"
+        case withheld
+    }
+
+    /// A preset only fills in the rules, and is not stored.
+    package enum Preset: String, Sendable, CaseIterable {
+        case practice, homework, exam
+    }
+
+    package var isGraded = true
+    /// Only work that was started under this rule counts, and the lab cannot be opened in any other way.
+    package var isExam = false
+    package var opens: Int64?
+    package var due: Int64?
+    /// Nil if it closes when it is due.
+    package var closes: Int64?
+    /// The credit for points that are earned after it is due and before it closes.
+    package var latePercent = 0
+    package var maxAttempts: Int?
+    /// The time limit, from the start of the first attempt. Only an exam has one.
+    package var minutes: Int?
+    package var modes = Set(Mode.allCases)
+    package var hasHints = true
+    package var solutions = Solutions.afterClose
+    /// What grades are scaled to; nil for the lab's own points.
+    package var maxPoints: Double?
+    /// The due date that the class's learning platform has reported.
+    package var platformDue: Int64?
+    /// Whether `due` changes with `platformDue`.
+    package var followsPlatform = false
+
+    package init(due: Int64? = nil) { self.due = due }
+
+    /// Homework in the modes of the courses that have the lab.
+    package init(homework lab: Lab, courses: [Course]) {
+        let allowed = Set<Mode>(courses.filter { $0.labs.contains { $0.lab.name == lab.id } }.flatMap(\.modes))
+        if lab.modes.contains(where: { $0.counts && allowed.contains($0) }) { modes = allowed }
+    }
+
+    /// The preset that these rules are closest to.
+    package var preset: Preset { !isGraded ? .practice : isExam ? .exam : .homework }
+
+    /// The lab's graded modes that are allowed, easiest first.
+    package func gradedModes(of lab: Lab) -> [Mode] {
+        Mode.allCases.filter { $0.counts && modes.contains($0) && lab.modes.contains($0) }
+    }
+
+    package func maximum(for lab: Lab) -> Double {
+        maxPoints ?? Double(lab.points(in: (gradedModes(of: lab).first ?? .lab).rawValue))
+    }
+
+    /// The rules of a preset. The dates and the maximum stay.
+    package func applying(_ preset: Preset, to lab: Lab, courses: [Course]) -> Assignment {
+        var rules = Assignment(homework: lab, courses: courses)
+        (rules.opens, rules.due, rules.closes, rules.maxPoints) = (opens, due, closes, maxPoints)
+        (rules.platformDue, rules.followsPlatform) = (platformDue, followsPlatform)
+        switch preset {
+        case .homework: break
+        case .practice: (rules.isGraded, rules.modes, rules.solutions) = (false, Set(Mode.allCases), .open)
+        case .exam:
+            rules.modes = Set(rules.gradedModes(of: lab).prefix(1) + [.demo])
+            (rules.isExam, rules.maxAttempts, rules.hasHints, rules.solutions) = (true, 1, false, .withheld)
+            (rules.closes, rules.minutes) = (nil, 2 * lab.minutes)
+        }
+        return rules
+    }
+}
+
+extension Assignment {
+    init(_ row: Row) throws {
+        (isGraded, isExam) = (try row.decode(forColumn: "is_graded"), try row.decode(forColumn: "is_exam"))
+        (opens, due) = (try row.decode(forColumn: "opens"), try row.decode(forColumn: "due"))
+        (closes, latePercent) = (try row.decode(forColumn: "closes"), try row.decode(forColumn: "late_percent"))
+        (maxAttempts, minutes) = (try row.decode(forColumn: "max_attempts"), try row.decode(forColumn: "minutes"))
+        let names: String = try row.decode(forColumn: "modes")
+        modes = Set(names.split(separator: " ").compactMap { Mode(rawValue: String($0)) })
+        (hasHints, maxPoints) = (try row.decode(forColumn: "has_hints"), try row.decode(forColumn: "max_points"))
+        solutions = Solutions(rawValue: try row.decode(forColumn: "solutions")) ?? .withheld
+        platformDue = try row.decode(forColumn: "platform_due")
+        followsPlatform = try row.decode(forColumn: "follows_platform")
+    }
+
+    var columns: KeyValuePairs<String, (any SQLConvertible)?> {
+        [
+            "is_graded": isGraded, "is_exam": isExam, "opens": opens, "due": due, "closes": closes,
+            "late_percent": latePercent, "max_attempts": maxAttempts, "minutes": minutes,
+            "modes": modes.map(\.rawValue).sorted().joined(separator: " "), "has_hints": hasHints,
+            "solutions": solutions.rawValue, "max_points": maxPoints, "platform_due": platformDue,
+            "follows_platform": followsPlatform,
+        ]
+    }
+}

@@ -1,0 +1,86 @@
+import SQLDatabase
+package import Storage
+
+extension ClassStore {
+    package func schedule(of labClass: LabClass) throws(ProgressError) -> Schedule {
+        try progress.read { db in try Schedule(labClass, db) }
+    }
+
+    /// Stores the differences between two versions of a schedule, so that other changes made meanwhile are kept.
+    package func save(_ new: Schedule, replacing old: Schedule) throws(ProgressError) {
+        let id: ClassID = new.labClass.id
+        try progress.write { db in
+            if new.labClass != old.labClass, var stored = try Self.labClass(id: id, db) {
+                if new.hasAllLabs != old.hasAllLabs { stored.hasAllLabs = new.hasAllLabs }
+                if new.labClass.countsHomeWork != old.labClass.countsHomeWork {
+                    stored.countsHomeWork = new.labClass.countsHomeWork
+                }
+                try Self.update(stored, db)
+            }
+            for (lab, assignment) in new.assignments.changes(since: old.assignments) {
+                try Self.change(old.assignments[lab] ?? Assignment(), to: assignment, of: lab, in: id, db)
+            }
+            for (person, allowance) in new.allowances.changes(since: old.allowances) {
+                try Self.replaceRow(
+                    in: "allowance", ["class": id, "person": person],
+                    with: allowance.map { ["extra_days": $0.extraDays, "extra_percent": $0.extraPercent] }, db)
+            }
+            for (table, dates) in [("extension", \Schedule.extensions), ("platform_due", \Schedule.platformDues)] {
+                for (person, own) in new[keyPath: dates].changes(since: old[keyPath: dates]) {
+                    for (lab, due) in (own ?? [:]).changes(since: old[keyPath: dates][person] ?? [:]) {
+                        try Self.replaceRow(
+                            in: table, ["class": id, "person": person, "lab": lab], with: due.map { ["due": $0] }, db)
+                    }
+                }
+            }
+            if new.labs != old.labs { try ProgressStore.adoptAttempts(where: "class.id = ?", id, db) }
+            try ProgressStore.recordGradeChange(in: id, db)
+            try ProgressStore.markSchedulesChanged(of: id, db)
+        }
+    }
+
+    /// Only writes the columns that differ. The table's defaults are those of `Assignment`.
+    static func change(_ old: Assignment, to new: Assignment?, of lab: String, in classID: ClassID, _ db: Database)
+        throws
+    {
+        guard let new else { return try replaceRow(in: "assignment", ["class": classID, "lab": lab], with: nil, db) }
+        try db.execute(
+            sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING", arguments: [classID, lab])
+        for (before, after) in zip(old.columns, new.columns) where before.value?.sqlValue != after.value?.sqlValue {
+            try db.execute(
+                sql: "UPDATE assignment SET \(after.key) = ? WHERE class = ? AND lab = ?",
+                arguments: [after.value, classID, lab])
+        }
+    }
+
+    /// Adds assignments for the labs that the class has not chosen yet, unless it has ended.
+    package func assign(_ assignments: [String: Assignment], to labClass: LabClass) throws(ProgressError) {
+        let old: Schedule = try schedule(of: labClass)
+        var new: Schedule = old
+        new.assignments.merge(assignments.mapValues(old.applyingDefaults)) { chosen, _ in chosen }
+        if new != old, labClass.ended == nil { try save(new, replacing: old) }
+    }
+
+    typealias Columns = KeyValuePairs<String, (any SQLConvertible)?>
+
+    /// Deletes the row with this key, and inserts one with these values unless they are nil.
+    static func replaceRow(in table: String, _ key: Columns, with values: Columns?, _ db: Database) throws {
+        let condition: String = key.map { "\($0.key) = ?" }.joined(separator: " AND ")
+        try db.execute(
+            sql: "DELETE FROM \(table) WHERE \(condition)",
+            arguments: StatementArguments(key.map { $0.value?.sqlValue ?? .null }))
+        guard let values else { return }
+        let all: [Columns.Element] = Array(key) + Array(values)
+        let (names, marks) = (all.map(\.key).joined(separator: ", "), all.map { _ in "?" }.joined(separator: ", "))
+        try db.execute(
+            sql: "INSERT INTO \(table) (\(names)) VALUES (\(marks))",
+            arguments: StatementArguments(all.map { $0.value?.sqlValue ?? .null }))
+    }
+}
+
+extension Dictionary where Value: Equatable {
+    /// The keys that were added, changed or removed, with their new values.
+    fileprivate func changes(since old: Self) -> [(Key, Value?)] {
+        Set(keys).union(old.keys).filter { self[$0] != old[$0] }.map { ($0, self[$0]) }
+    }
+}

@@ -1,0 +1,95 @@
+import LabEngine
+package import LabFormat
+package import Storage
+
+/// The assignment in which a person works on a lab.
+package struct Enrolment: Sendable, Hashable, Codable {
+    package let classID: ClassID
+    package let className: String
+    package let role: Role
+    package let timeZone: String
+    package let salt: String
+    package let assignment: Assignment
+    package let hasEnded: Bool
+    package let override: GradeOverride?
+    /// With the person's exceptions, and with their time limit once `startedModes` has been loaded.
+    package private(set) var cutoffs: Cutoffs
+    /// The mode of each of their attempts. It is only loaded if `isLimited`.
+    package private(set) var startedModes: [Mode] = []
+
+    package init?(of person: Person, lab: String, in scheduled: ScheduledClass) {
+        let (labClass, schedule) = (scheduled.membership.labClass, scheduled.schedule)
+        guard let assignment = schedule.assignment(of: lab) else { return nil }
+        (classID, className, timeZone) = (labClass.id, labClass.name, labClass.timeZone)
+        (role, self.assignment) = (scheduled.membership.role, assignment)
+        hasEnded = scheduled.hasEnded
+        salt = labClass.salt(learner: person.learner, lab: lab)
+        override = schedule.overrides[person.id]?[lab]
+        cutoffs = schedule.cutoffs(of: lab, for: person.id)
+    }
+
+    package var dates: ClassDate { ClassDate(timeZone: timeZone) }
+
+    /// Whether starting an attempt uses up attempts or time. The staff are not bound by any rule.
+    package var isLimited: Bool { role == .learner && (assignment.maxAttempts != nil || assignment.minutes != nil) }
+
+    package var hasAttemptsLeft: Bool { !isLimited || startedModes.count < assignment.maxAttempts ?? .max }
+
+    package var scope: AttemptScope {
+        guard role == .learner else { return AttemptScope(classID: classID, isExam: false) }
+        return AttemptScope(
+            classID: classID, isExam: assignment.isExam,
+            limit: assignment.maxAttempts.map { .init(attempts: $0, modes: assignment.modes) })
+    }
+
+    /// Call it if `isLimited`.
+    package mutating func loadAttempts(of person: Person, lab: String, in store: ProgressStore) throws(ProgressError) {
+        let attempts: [SavedAttempt] = try store.gradedAttempts(of: person.learner, lab: lab, in: scope).filter {
+            assignment.allows(modeOf: $0)
+        }
+        startedModes = attempts.compactMap { Mode(rawValue: $0.header.mode) }
+        cutoffs = cutoffs.started(at: attempts.map(\.began).min())
+    }
+}
+
+extension Assignment {
+    package func allows(modeOf attempt: SavedAttempt) -> Bool {
+        Mode(rawValue: attempt.header.mode).map(modes.contains) == true
+    }
+}
+
+/// One of a person's classes, with its assignments.
+package struct ScheduledClass: Sendable {
+    package let membership: Membership
+    package let schedule: Schedule
+
+    package init(membership: Membership, schedule: Schedule) {
+        (self.membership, self.schedule) = (membership, schedule)
+    }
+
+    package var labClass: LabClass { membership.labClass }
+    package var hasEnded: Bool { labClass.ended != nil }
+}
+
+extension [ScheduledClass] {
+    /// The classes in which a person can work on a lab. Those that they teach are only included if there is no other.
+    ///
+    /// The last is the default: the one that they launched last from a platform, or else the newest.
+    package func assigning(_ lab: String) -> [ScheduledClass] {
+        let all: [ScheduledClass] = filter { !$0.hasEnded && $0.schedule.contains(lab) }
+            .sorted { $0.membership.lastLaunch < $1.membership.lastLaunch }
+        let attended: [ScheduledClass] = all.filter { $0.membership.role == .learner }
+        return attended.isEmpty ? all : attended
+    }
+}
+
+extension ClassStore {
+    /// Oldest class first.
+    package func scheduledClasses(of person: Person) throws(ProgressError) -> [ScheduledClass] {
+        var classes: [ScheduledClass] = []
+        for membership in try memberships(of: person) {
+            classes.append(ScheduledClass(membership: membership, schedule: try schedule(of: membership.labClass)))
+        }
+        return classes
+    }
+}

@@ -1,0 +1,139 @@
+package import LabFormat
+package import Storage
+import Wording
+
+/// What a person may do with a lab. It depends on all of their classes, and never on how the lab is opened.
+package struct LabAccess: Sendable, Hashable, Codable {
+    private struct OtherExam: Sendable, Hashable, Codable {
+        let className: String
+        let closes: Int64
+    }
+
+    /// Nil if none of their classes has the lab.
+    package var enrolment: Enrolment?
+    /// See `Schedule.solutionsWithheldUntil`.
+    package private(set) var solutionsWithheldUntil: Int64?
+    /// When the last exam on this lab closes for everybody.
+    private var lastExamCloses: Int64?
+    /// An exam in another of their classes.
+    private var otherExam: OtherExam?
+
+    private var attendsClass = false
+
+    /// Without any rules.
+    package init() {}
+
+    /// - Parameters:
+    ///   - chosen: The class in which the lab is opened.
+    ///   - classes: At least those in which the person is a learner.
+    package init(of person: Person, lab: String, in chosen: ScheduledClass?, classes: [ScheduledClass]) {
+        enrolment = chosen.flatMap { Enrolment(of: person, lab: lab, in: $0) }
+        for other in classes where other.membership.role == .learner {
+            attendsClass = true
+            // An ended class keeps its solutions secret, until another class assigns the lab.
+            guard let assignment = other.schedule.assignment(of: lab), !other.hasEnded || enrolment == nil else {
+                continue
+            }
+            if let until = other.schedule.solutionsWithheldUntil(for: lab) {
+                solutionsWithheldUntil = max(until, solutionsWithheldUntil ?? until)
+            }
+            guard assignment.isExam, !other.hasEnded else { continue }
+            lastExamCloses = max(other.schedule.lastClose(of: lab) ?? .max, lastExamCloses ?? .min)
+            let closes: Int64 = other.schedule.cutoffs(of: lab, for: person.id).closes ?? .max
+            // Two exams on one lab must not block each other.
+            if other.labClass.id != enrolment?.classID, enrolment?.assignment.isExam != true,
+                closes > otherExam?.closes ?? .min
+            {
+                otherExam = OtherExam(className: other.labClass.name, closes: closes)
+            }
+        }
+    }
+
+    /// The assignment whose rules apply; nil for staff.
+    package var learnerEnrolment: Enrolment? { enrolment?.role == .learner ? enrolment : nil }
+
+    package func offersSolutions(now: Int64) -> Bool { now > solutionsWithheldUntil ?? .min }
+
+    /// Whether an exam on the lab has yet to close for everybody. Until then no submission is offered, because it would
+    /// reveal its seed.
+    package func hasExam(now: Int64) -> Bool { now <= lastExamCloses ?? .min }
+
+    package func limits(now: Int64) -> InputLimits {
+        var limits = InputLimits()
+        limits.allowsSolutions = offersSolutions(now: now)
+        guard let own = learnerEnrolment else { return limits }
+        let isOver: Bool = limits.allowsSolutions && now > own.cutoffs.closes ?? .max
+        limits.allowsHints = own.assignment.hasHints || isOver
+        // Further answers would reveal the right ones.
+        if own.assignment.isExam, !limits.allowsSolutions { limits.end = own.cutoffs.closes }
+        return limits
+    }
+
+    /// Why the lab cannot be opened at all; nil if it can.
+    package func closedReason(now: Int64) -> String? {
+        if let otherExam, now <= otherExam.closes {
+            return
+                "This lab is an exam in \(otherExam.className). Until the exam closes, you can open the lab only in that class."
+        }
+        guard let own = learnerEnrolment else { return nil }
+        if own.hasEnded { return "The class \(own.className) has ended." }
+        if let opens = own.assignment.opens, now < opens {
+            return "This lab opens on \(own.dates.text(opens))."
+        }
+        guard now > limits(now: now).end ?? .max else { return nil }
+        return own.isLimited && own.startedModes.isEmpty ? "This exam has closed." : InputLimits.timeIsUp
+    }
+
+    /// Why the lab cannot be opened in this way; nil if it can.
+    package func refusal(toOpen mode: Mode, isPractice: Bool, now: Int64) -> String? {
+        if let reason = closedReason(now: now) { return reason }
+        if mode == .demo || isPractice, !offersSolutions(now: now) {
+            let subject: String = mode == .demo ? "The demo" : "Practice"
+            return "\(subject) is not available until the solutions of this lab are released."
+        }
+        guard let own = learnerEnrolment, !own.assignment.modes.contains(mode) else { return nil }
+        return "This assignment does not allow \(mode.rawValue) mode."
+    }
+
+    /// The lab's modes that can be opened now.
+    package func modes(of lab: Lab, now: Int64) -> [Mode] {
+        lab.modes.filter { mode in
+            let canStart: Bool = enrolment.map { $0.hasAttemptsLeft || $0.startedModes.contains(mode) } ?? true
+            return refusal(toOpen: mode, isPractice: false, now: now) == nil && (canStart || !mode.counts)
+        }
+    }
+
+    /// The scope of an attempt. Practice belongs to no assignment.
+    package func scope(isPractice: Bool) -> AttemptScope? {
+        isPractice ? nil : enrolment?.scope ?? (attendsClass ? .unassigned : nil)
+    }
+}
+
+extension ClassStore {
+    /// For a command on a server's store. Somebody who is not stored has no rules.
+    ///
+    /// - Parameter className: The name or join code of the class; nil for the default one.
+    package func access(of learner: String, to lab: String, className: String? = nil) throws(ProgressError) -> LabAccess
+    {
+        let person: Person? = try progress.person(learner: learner)
+        var classes: [ScheduledClass] = []
+        if let person { classes = try scheduledClasses(of: person) }
+        let named: [ScheduledClass] = classes.filter { scheduled in
+            className.map { name in
+                LearnerName.key(name) == LearnerName.key(scheduled.labClass.name)
+                    || JoinCode(name) == scheduled.labClass.code
+            } ?? true
+        }.assigning(lab)
+        if let className, named.isEmpty {
+            let names: [String] = classes.assigning(lab).map { "\"\($0.labClass.name)\"" }
+            let advice: String = names.isEmpty ? "Omit --class." : "Choose \(listed(names, "or"))."
+            throw .rejected("You are not in an active class named \"\(className)\" that assigns \(lab). \(advice)")
+        }
+        guard let person else { return LabAccess() }
+        var access = LabAccess(of: person, lab: lab, in: named.last, classes: classes)
+        if access.enrolment?.isLimited == true {
+            try access.enrolment?.loadAttempts(of: person, lab: lab, in: progress)
+        }
+        return access
+    }
+}

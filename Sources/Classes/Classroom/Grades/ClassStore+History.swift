@@ -1,0 +1,66 @@
+import SQLDatabase
+package import Storage
+
+/// A grade before and after a change that did not come from the learner's own work.
+package struct GradeChange: Sendable, Hashable {
+    package static let platformReason = "Due date changed on the learning platform"
+
+    package let person: PersonID
+    package let lab: String
+    /// Such as "8.5 of 10", "excused" or "no grade".
+    package let old: String
+    package let new: String
+
+    package init(person: PersonID, lab: String, old: String, new: String) {
+        (self.person, self.lab, self.old, self.new) = (person, lab, old, new)
+    }
+}
+
+package struct HistoryEntry: Sendable, Hashable {
+    package let change: GradeChange
+    /// In seconds since 1970.
+    package let time: Int64
+    /// Nil for a learning platform, or somebody who has been deleted.
+    package let author: String?
+    package let reason: String
+}
+
+extension ClassStore {
+    /// Newest first.
+    package func history(of lab: String, for person: PersonID, in classID: ClassID) throws(ProgressError)
+        -> [HistoryEntry]
+    {
+        let query = """
+            SELECT old_grade, new_grade, changed, name, reason
+            FROM grade_history LEFT JOIN learner ON learner.person = author
+            WHERE class = ? AND grade_history.person = ? AND lab = ? ORDER BY grade_history.id DESC
+            """
+        return try progress.read { db in
+            try Row.fetchAll(db, sql: query, arguments: [classID, person, lab]).map { row in
+                HistoryEntry(
+                    change: GradeChange(
+                        person: person, lab: lab, old: try row.decode(atIndex: 0), new: try row.decode(atIndex: 1)),
+                    time: try row.decode(atIndex: 2), author: try row.decode(atIndex: 3),
+                    reason: try row.decode(atIndex: 4))
+            }
+        }
+    }
+
+    /// Skips people who have left the class.
+    package func addToHistory(
+        _ changes: [GradeChange], by author: PersonID?, reason: String, in classID: ClassID, clock: Int64
+    ) throws(ProgressError) {
+        guard !changes.isEmpty else { return }
+        try progress.write { db in
+            for change in changes {
+                try db.execute(
+                    sql: """
+                        INSERT INTO grade_history (class, person, lab, changed, author, reason, old_grade, new_grade)
+                        SELECT class, person, ?, ?, (SELECT person FROM learner WHERE person = ?), ?, ?, ?
+                        FROM member WHERE class = ? AND person = ?
+                        """,
+                    arguments: [change.lab, clock, author, reason, change.old, change.new, classID, change.person])
+            }
+        }
+    }
+}

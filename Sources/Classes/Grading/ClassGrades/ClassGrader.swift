@@ -1,0 +1,142 @@
+package import Classroom
+import LabEngine
+package import LabFormat
+package import LabLibrary
+package import Storage
+
+/// Computes the grades of a class from stored facts. Nothing is replayed.
+///
+/// Every page, download and score gets its grades from here.
+package struct ClassGrader: Sendable {
+    package let classes: ClassStore
+    let rules: CourseRules
+    /// The ids of the listed labs, in the order of the gradebook's columns.
+    let order: [String]
+    private let listed: [String: Lab]
+
+    /// - Parameter rules: With the class's packs.
+    package init(_ classes: ClassStore, rules: CourseRules, listed: [String: Lab] = [:], order: [String] = []) {
+        (self.classes, self.rules, self.listed, self.order) = (classes, rules, listed, order)
+    }
+
+    /// Nil if neither the server nor the class has any version of it.
+    package func lab(_ id: String) -> Lab? { listed[id] ?? rules.latestLab(id) }
+
+    /// By person and lab, also for assignments that are not graded. It has no entry for a learner who has neither
+    /// worked nor been given a grade.
+    package func grades(
+        for work: StoredWork, in schedule: Schedule, now: Int64
+    ) throws(ProgressError) -> [PersonID: [String: LabGrade]] {
+        var parts: [PersonID: [String: StoredWork.Part]] = work.parts
+        for (person, overrides) in schedule.overrides where work.people?.contains(person) != false {
+            for lab in overrides.keys where lab == work.lab ?? lab && parts[person]?[lab] == nil {
+                parts[person, default: [:]][lab] = StoredWork.Part()
+            }
+        }
+        var (grades, maxima): ([PersonID: [String: LabGrade]], [String: Double]) = ([:], [:])
+        for (person, labs) in parts {
+            for (id, part) in labs {
+                guard let assignment = schedule.assignment(of: id) else { continue }
+                if maxima[id] == nil { maxima[id] = try maximum(of: id, assignment, work) }
+                var grade = LabGrade(
+                    override: schedule.overrides[person]?[id], maximum: maxima[id] ?? 0,
+                    cutoffs: schedule.cutoffs(of: id, for: person))
+                try add(part, to: &grade, assignment, in: schedule, checks: work.checks, now: now)
+                if grade.work != nil || grade.override != nil || !grade.omissions.isEmpty {
+                    grades[person, default: [:]][id] = grade
+                }
+            }
+        }
+        return grades
+    }
+
+    /// One learner's grade; nil if they have neither worked nor been given one.
+    package func grade(
+        of person: PersonID, lab: String, in schedule: Schedule, now: Int64
+    ) throws(ProgressError) -> LabGrade? {
+        let work = try StoredWork(of: schedule.labClass.id, in: classes, people: [person], lab: lab)
+        return try grades(for: work, in: schedule, now: now)[person]?[lab]
+    }
+
+    /// For a lab that no longer exists, it is that of the edition in which the newest attempt was played.
+    func maximum(of id: String, _ assignment: Assignment, _ work: StoredWork) throws(ProgressError) -> Double {
+        if let lab = lab(id) { return assignment.maximum(for: lab) }
+        if let header = work.attempts.last(where: { $0.attempt.header.lab == id })?.attempt.header,
+            let played = try rules.playedLab(header)
+        {
+            return assignment.maximum(for: played)
+        }
+        let uploaded: Int? = work.uploads.last { $0.result?.lab == id }?.result?.attempts.first?.maxPoints
+        return assignment.maxPoints ?? Double(uploaded ?? 0)
+    }
+
+    private func add(
+        _ part: StoredWork.Part, to grade: inout LabGrade, _ assignment: Assignment, in schedule: Schedule,
+        checks: [Int64: AttemptCheck], now: Int64
+    ) throws(ProgressError) {
+        var (help, candidates): (HelpTally, [(GradeCandidate, Cutoffs)]) = (HelpTally(), [])
+        let untimed: Cutoffs = grade.cutoffs
+        // A file that an instructor has excluded may be somebody else's, so its help is ignored too.
+        for upload in part.uploads where upload.decision != false {
+            guard let result = upload.result, let best = result.attempts.first else { continue }
+            help.add(result)
+            if !upload.counts(best, in: schedule) { grade.omissions.append(.upload(upload.id)) }
+            for attempt in result.attempts where upload.counts(attempt, in: schedule) {
+                let candidate = GradeCandidate(
+                    source: .upload(upload.id), history: attempt.history, passedSteps: attempt.passedSteps,
+                    maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result))
+                candidates.append((candidate, untimed))
+            }
+        }
+        var used = 0
+        for work in part.attempts {
+            help.add(work)
+            guard work.attempt.header.isGraded else { continue }
+            let reason: LabGrade.Reason? = Self.reason(toOmit: work, from: assignment, earlierAttempts: used)
+            if reason == nil {
+                if used == 0 { grade.cutoffs = untimed.started(at: work.attempt.began) }
+                used += 1
+            }
+            guard work.status.inputs > 0 else { continue }
+            if let reason, !work.isAccepted {
+                grade.omissions.append(.attempt(work.attempt.id, reason))
+            } else if let candidate = try candidate(work, check: checks[work.attempt.id]) {
+                candidates.append((candidate, reason == nil ? grade.cutoffs : untimed))
+            } else {
+                grade.omissions.append(.attempt(work.attempt.id, .modifiedCopy))
+            }
+        }
+        let ended: Int64? = schedule.labClass.ended
+        // Of equal attempts the last one counts, which prefers stored ones to uploads.
+        for (candidate, cutoffs) in candidates {
+            let work = candidate.work(cutoffs: cutoffs, latePercent: assignment.latePercent, ended: ended, now: now)
+            if grade.work.map(work.isWorse) != true { grade.work = work }
+        }
+        let scale: Int = max(grade.work?.maxPoints ?? 0, 1)
+        let most: Int = candidates.map { ($0.0.history.last?.points ?? 0) * scale / max($0.0.maxPoints, 1) }.max() ?? 0
+        grade.latePoints = max(most - (grade.work?.points ?? 0), grade.work?.latePoints ?? 0)
+        grade.help = help.total
+        grade.help.hasOpenedDemo =
+            part.demoOpened.map { $0 <= min(grade.cutoffs.closes ?? .max, ended ?? .max) } ?? false
+    }
+
+    private static func reason(
+        toOmit work: MemberAttempt, from assignment: Assignment, earlierAttempts: Int
+    ) -> LabGrade.Reason? {
+        if work.origin == .other { return .otherClass }
+        if assignment.isExam, work.origin != .exam { return .beforeExam }
+        if !assignment.allows(modeOf: work.attempt) { return .mode }
+        return earlierAttempts < assignment.maxAttempts ?? .max ? nil : .tooManyAttempts
+    }
+
+    /// Nil for work in a modified copy of the lab, unless a replay has shown that the changes do not matter.
+    private func candidate(_ work: MemberAttempt, check: AttemptCheck?) throws(ProgressError) -> GradeCandidate? {
+        let (header, status): (JournalHeader, AttemptStatus) = (work.attempt.header, work.status)
+        let state = VerificationState(status, check: check)
+        guard try rules.isKnownEdition(header) || state == .verified else { return nil }
+        return GradeCandidate(
+            source: .attempt(work.attempt.id), history: status.history, uncheckedHistory: status.uncheckedHistory,
+            passedSteps: status.passedSteps, maxPoints: try rules.playedLab(header)?.points(in: header.mode) ?? 0,
+            doneUncheckedSince: status.isDoneUnchecked ? status.lastInput : nil, state: state)
+    }
+}

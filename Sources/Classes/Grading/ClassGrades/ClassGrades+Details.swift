@@ -1,0 +1,34 @@
+import Classroom
+import DataFiles
+import Storage
+
+extension ClassGrades {
+    /// A row for each grade, with its breakdown and the help that was used.
+    ///
+    /// - Parameter roster: Its identifiers tell namesakes apart.
+    package func details(roster: Roster?) -> GradebookTable {
+        let header: [String] = [
+            "learner", "roster IDs", "lab", "title", "grade", "maximum", "points on time", "of which not checked",
+            "late points", "late credit", "lab maximum", "reason for override", "help used",
+        ]
+        let matches: [RosterMatch]? = roster.map { RosterMatching($0, members: rows.map(\.member)).matches }
+        let cells: [[String]] = rows.enumerated().flatMap { index, row -> [[String]] in
+            let person: [String] = [
+                row.member.person.name, matches?[index].entry?.identifiers.joined(separator: " ") ?? "",
+            ]
+            return labs.compactMap { lab in
+                guard let grade = row.grades[lab.id], grade.work != nil || grade.override != nil else { return nil }
+                let work: LabGrade.Work? = grade.work
+                let numbers: [Double?] = [
+                    grade.maximum, work.map { Double($0.points) }, work.map { Double($0.uncheckedPoints) },
+                    Double(grade.latePoints), work?.lateCredit, work.map { Double($0.maxPoints) },
+                ]
+                return (person + [lab.id, lab.title]).map(CSVText.plain)
+                    + [grade.points.map { Points.text($0) } ?? Gradebook.Score.excusedText]
+                    + numbers.map { $0.map { Points.text($0) } ?? "" }
+                    + [grade.override?.reason ?? "", grade.help.text].map(CSVText.plain)
+            }
+        }
+        return GradebookTable(rows: [header] + cells)
+    }
+}

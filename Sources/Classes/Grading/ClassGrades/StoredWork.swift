@@ -1,0 +1,58 @@
+package import Classroom
+import LabEngine
+package import Storage
+
+/// The stored facts that the grades of a class are computed from.
+package struct StoredWork: Sendable {
+    /// Of one learner on one lab.
+    struct Part: Sendable {
+        /// Oldest first.
+        var attempts: [MemberAttempt] = []
+        var uploads: [Upload] = []
+        var demoOpened: Int64?
+    }
+
+    /// Oldest first.
+    package let attempts: [MemberAttempt]
+    let uploads: [Upload]
+    let checks: [Int64: AttemptCheck]
+    /// By person and lab.
+    private(set) var parts: [PersonID: [String: Part]] = [:]
+    let people: [PersonID]?
+    let lab: String?
+
+    /// - Parameters:
+    ///   - people: Nil for all learners.
+    ///   - lab: Nil for all labs.
+    package init(of classID: ClassID, in classes: ClassStore, people: [PersonID]? = nil, lab: String? = nil)
+        throws(ProgressError)
+    {
+        (self.people, self.lab) = (people, lab)
+        attempts = try classes.attempts(in: classID, lab: lab, people: people)
+        checks = try classes.checks(in: classID, attempts: people == nil ? nil : attempts.map(\.attempt.id))
+        uploads = try classes.uploads(in: classID, people: people)
+        for work in attempts {
+            parts[work.person, default: [:]][work.attempt.header.lab, default: Part()].attempts.append(work)
+        }
+        for upload in uploads {
+            guard let person = upload.person, let id = upload.result?.lab, id == lab ?? id else { continue }
+            parts[person, default: [:]][id, default: Part()].uploads.append(upload)
+        }
+        for (person, views) in try classes.demoViews(in: classID, people: people) {
+            for (lab, time) in views { parts[person]?[lab]?.demoOpened = time }
+        }
+    }
+
+    /// How many attempts and accepted uploads did not replay when the class was verified.
+    func differingCount(in schedule: Schedule) -> Int {
+        let stored: Int = attempts.count {
+            checks[$0.attempt.id]?.problem != nil && $0.isInClass && schedule.contains($0.attempt.header.lab)
+        }
+        return stored + uploads.compactMap(\.result).count { !$0.isRefused && $0.problem != nil }
+    }
+}
+
+extension MemberAttempt {
+    /// False for practice, demonstrations, and a lab that was only opened.
+    package var isGradedWork: Bool { attempt.header.isGraded && status.inputs > 0 }
+}

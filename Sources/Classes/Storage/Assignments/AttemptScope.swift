@@ -1,0 +1,59 @@
+package import LabFormat
+
+/// How an attempt came to a class.
+package enum AttemptOrigin: String, Sendable {
+    /// It was started in the class, or outside of any class.
+    case regular
+    /// It was started in the class, under the rules of an exam.
+    case exam
+    /// It belongs to another class.
+    case other
+}
+
+/// The assignment in which a lab is opened. Only its own attempts are continued, and a new attempt is added to it.
+package struct AttemptScope: Sendable, Hashable, Codable {
+    package struct Limit: Sendable, Hashable, Codable {
+        let attempts: Int
+        /// Attempts in other modes are not graded, so they do not use up the limit.
+        let modes: Set<Mode>
+
+        package init(attempts: Int, modes: Set<Mode>) { (self.attempts, self.modes) = (attempts, modes) }
+    }
+
+    /// For a learner none of whose classes has the lab. It leaves out exams, and classes that are over for them.
+    package static let unassigned = AttemptScope(classID: nil, isExam: false)
+
+    let classID: ClassID?
+    private let isExam: Bool
+    package var limit: Limit?
+
+    /// - Parameter isExam: Whether to leave out the attempts that were not started under the rules of an exam.
+    package init(classID: ClassID?, isExam: Bool, limit: Limit? = nil) {
+        (self.classID, self.isExam, self.limit) = (classID, isExam, limit)
+    }
+
+    package func includes(_ origin: AttemptOrigin) -> Bool { origins.contains(origin) }
+
+    /// That of a new attempt.
+    var origin: AttemptOrigin { isExam ? .exam : .regular }
+
+    private var origins: [AttemptOrigin] { isExam ? [.exam] : [.regular, .exam] }
+
+    /// SQL for the table `attempt`, with the argument `:class`.
+    var condition: String {
+        guard classID != nil else {
+            return """
+                NOT lost_class AND NOT EXISTS (SELECT 1 FROM class_attempt JOIN class ON class.id = class_attempt.class
+                    WHERE class_attempt.attempt = attempt.id AND class_attempt.origin <> 'other'
+                    AND (class_attempt.origin = 'exam' OR ended IS NOT NULL OR NOT EXISTS (
+                        SELECT 1 FROM member JOIN learner AS owner USING (person)
+                        WHERE member.class = class.id AND owner.id = attempt.learner)))
+                """
+        }
+        let names: String = origins.map { "'\($0.rawValue)'" }.joined(separator: ", ")
+        return """
+            EXISTS (SELECT 1 FROM class_attempt
+                WHERE class_attempt.attempt = attempt.id AND class = :class AND class_attempt.origin IN (\(names)))
+            """
+    }
+}

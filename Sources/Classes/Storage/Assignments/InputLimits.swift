@@ -1,0 +1,24 @@
+package import LabEngine
+
+/// The inputs that a learner's assignments allow in a lab.
+package struct InputLimits: Sendable, Hashable, Codable {
+    /// Also the answers to blanks, and the picture of a step's goal.
+    package var allowsHints = true
+    package var allowsSolutions = true
+    /// The last second in which inputs are accepted.
+    package var end: Int64?
+
+    package static let timeIsUp = "Time is up. Your work is saved."
+
+    package init() {}
+
+    /// Nil if the input is allowed.
+    package func refusal(of input: Input, now: Int64) -> String? {
+        if now > end ?? .max { return Self.timeIsUp }
+        return switch input {
+        case .hint, .reveal: allowsHints ? nil : "Hints are turned off for this assignment."
+        case .solution: allowsSolutions ? nil : "The solutions of this lab have not been released."
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,68 @@
+import LabEngine
+import LabFormat
+package import SQLDatabase
+import Wording
+
+/// An attempt counts in the classes that `class_attempt` lists for it.
+extension ProgressStore {
+    /// A learner's graded attempts in an assignment, in all modes, oldest first.
+    package func gradedAttempts(
+        of learner: String, lab: String, in scope: AttemptScope
+    ) throws(ProgressError) -> [SavedAttempt] {
+        try read { db in try Self.attempts(of: learner, lab: lab, in: scope, db).filter(\.header.isGraded) }
+    }
+
+    /// Oldest first. Without a scope, those of all classes.
+    static func attempts(
+        of learner: String, lab: String, in scope: AttemptScope?, _ db: Database
+    ) throws -> [SavedAttempt] {
+        try Row.fetchAll(
+            db,
+            sql: "SELECT * FROM attempt WHERE learner = :learner AND lab = :lab AND \(scope?.condition ?? "TRUE")",
+            arguments: ["learner": learner, "lab": lab, "class": scope?.classID]
+        ).map(attempt).sorted { $0.id < $1.id }
+    }
+
+    /// Adds a new attempt to its assignment.
+    ///
+    /// - Throws: `ProgressError.rejected` if the learner has used up their attempts.
+    static func add(_ attempt: SavedAttempt, to scope: AttemptScope?, _ db: Database) throws {
+        guard let scope, scope.classID != nil else { return try adoptAttempts(where: "attempt.id = ?", attempt.id, db) }
+        if let limit = scope.limit {
+            let used: Int = try attempts(of: attempt.owner, lab: attempt.header.lab, in: scope, db).count {
+                $0.header.isGraded && Mode(rawValue: $0.header.mode).map(limit.modes.contains) == true
+            }
+            guard used < limit.attempts else {
+                throw ProgressError.rejected(
+                    "This assignment allows \(counted(limit.attempts, "attempt")), so you cannot start another.")
+            }
+        }
+        try db.execute(
+            sql: "INSERT INTO class_attempt (class, attempt, origin) SELECT id, ?, ? FROM class WHERE id = ?",
+            arguments: [attempt.id, scope.origin.rawValue, scope.classID])
+    }
+
+    /// SQL for the table `attempt`.
+    package static let hasNoClass =
+        "NOT lost_class AND NOT EXISTS (SELECT 1 FROM class_attempt AS link WHERE link.attempt = attempt.id)"
+
+    /// Adds attempts that belong to no class to those classes of their learner that have the lab.
+    ///
+    /// Call it whenever a class gains a member or a lab.
+    ///
+    /// - Parameter condition: SQL for the tables `class`, `member` and `attempt`, with `id` as its argument.
+    package static func adoptAttempts(where condition: String, _ id: some SQLConvertible, _ db: Database) throws {
+        try db.execute(
+            sql: """
+                INSERT INTO class_attempt (class, attempt, origin)
+                SELECT class.id, attempt.id, '\(AttemptOrigin.regular.rawValue)'
+                FROM class JOIN member ON member.class = class.id JOIN learner ON learner.person = member.person
+                    JOIN attempt ON attempt.learner = learner.id
+                WHERE \(condition) AND ended IS NULL AND \(hasNoClass)
+                    AND (attempt.lab IN (SELECT lab FROM assignment WHERE assignment.class = class.id)
+                        OR has_all_labs AND (attempt.lab NOT IN (SELECT lab FROM private_lab) OR attempt.lab IN (
+                            SELECT item FROM pack JOIN pack_item ON pack = pack.id WHERE pack.class = class.id)))
+                """,
+            arguments: [id])
+    }
+}

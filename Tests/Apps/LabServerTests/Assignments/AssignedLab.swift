@@ -1,0 +1,109 @@
+import Classroom
+import Grading
+import LabEngine
+import LabHosting
+import SQLDatabase
+import Storage
+import TestSupport
+import Testing
+
+@testable import LabServer
+
+/// A class with one learner, and a lab whose hints, solutions and answers all contain "secret".
+final class AssignedLab {
+    static let id = "sample/vault"
+    static let path = "/labs/\(id)"
+    static let text = """
+        ---
+        title: The Vault
+        difficulty: beginner
+        minutes: 5
+        modes: [lab, demo, challenge]
+        sandbox: { shards: 1 }
+        ---
+        ## Fill it
+        ```step
+        minutes: 5
+        points: 8
+        ```
+        ```shell
+        db.items.insertOne({ _id: {{"secret-blank" | a name}} })
+        ```
+        ```quiz points=2
+        ask: Which one?
+        text: secret-answer
+        ```
+        ```check points=6 "An item"
+        db.items.countDocuments() == 1   // There is no item.
+        ```
+        ```hint
+        Use the secret-hint.
+        ```
+        ```shell solution
+        db.items.insertOne({ _id: "secret-solution" })
+        ```
+        """
+
+    let managed: ManagedSite
+    let learner: ManagedSite.User
+
+    init() throws {
+        let course = "---\ntitle: Vaults\nlabs: [\(Self.id)]\nmodes: [lab, challenge, demo]\n---\n"
+        managed = try ManagedSite(files: ["\(Self.id).md": Self.text, "courses/vaults.md": course])
+        learner = try managed.add("Learner 07")
+    }
+
+    var rulesPath: String { managed.path("labs/\(Self.id)") }
+    var gradePath: String { managed.path("people/\(learner.id)/grades/\(Self.id)") }
+
+    /// By default it opened an hour ago, and is due in a week.
+    func assign(
+        _ preset: Assignment.Preset, in classID: ClassID? = nil, _ change: (inout Assignment) -> Void = { _ in }
+    ) throws {
+        var rules = Assignment(due: WallTime.now() + 7 * 86_400)
+        rules.opens = WallTime.now() - 3_600
+        rules = rules.applying(preset, to: try managed.site.labs.edition(of: Self.id).lab, courses: [])
+        change(&rules)
+        try managed.classes.changeSchedule(of: classID ?? managed.classID) { $0.assignments[Self.id] = rules }
+    }
+
+    /// Another class of the learner, which has all labs.
+    func joinSecondClass() throws -> ClassID {
+        let other = try managed.classes.addClass(named: "Spring", clock: 0).id
+        try managed.classes.set(.learner, of: learner.person.id, in: other, clock: 0)
+        return other
+    }
+
+    func get(_ suffix: String = "") async throws -> Site.Answer {
+        try await managed.get(Self.path + suffix, as: learner)
+    }
+
+    /// Sends a form of the page as it is now.
+    @discardableResult
+    func send(_ fields: [String: String], _ query: String = "") async throws -> Site.Answer {
+        let version = try await get(query).version
+        return try await managed.site.post(
+            Self.path + query, fields.merging(["n": version]) { $1 }, headers: learner.headers,
+            isFetched: fields["do"] != "start")
+    }
+
+    func type(_ lines: String..., query: String = "") async throws {
+        for line in lines { try #require(try await send(["do": "line", "line": line], query).status == 200) }
+    }
+
+    /// Earns 6 of 8 points.
+    func insert(query: String = "") async throws { try await type("db.items.insertOne({})", ":check", query: query) }
+
+    /// Such as "6 of 8".
+    func grade(in classID: ClassID? = nil) throws -> String? {
+        let labClass = try #require(try managed.classes.labClass(id: classID ?? managed.classID))
+        return try managed.site.labs.grader(of: labClass).grades(of: labClass).rows.first?.grades[Self.id]?.text
+    }
+
+    /// Makes the learner's attempts this much older.
+    func age(by seconds: Int64) throws {
+        try managed.site.host.store.write {
+            try $0.execute(sql: "UPDATE attempt SET began = began - ?", arguments: [seconds])
+        }
+    }
+}

@@ -1,0 +1,260 @@
+import Classroom
+import Foundation
+import HTTPTypes
+import HummingbirdCore
+import LabEngine
+import LabFormat
+import LabHosting
+import LabLibrary
+import NIOCore
+import SimKernel
+import Storage
+import TestSupport
+import Testing
+
+@testable import Grading
+@testable import LabServer
+
+@Suite("Every place that shows a grade agrees with a reference model")
+struct GradeModelTests {
+    @Test(arguments: UInt64(1)...3)
+    func randomTerm(seed: UInt64) async throws {
+        let term = try RandomTerm(seed: seed)
+        var grades: Set<Double> = []
+        for _ in 0..<70 {
+            let event = try await term.playEvent()
+            grades.formUnion(try await term.compare(after: event))
+        }
+        #expect(grades.count >= 4, "The term has too few different grades to prove anything.")
+    }
+}
+
+/// Two classes with one lab. Rules change through the pages; inputs are stored directly, with times in the past.
+private final class RandomTerm {
+    private static let lab = "sample/shop"
+    private let site: Site
+    private let classes: [LabClass]
+    private let staff: [String: String]
+    private var model = GradeModel()
+    private var generator: Generator
+    private var people: [Int: (person: Person, headers: [String: String])] = [:]
+    private var sessions: [(session: Session, saved: SavedAttempt)] = []
+    /// A whole minute, because the fields of dates have no seconds.
+    private var clock = (WallTime.now() - 400 * 86_400) / 60 * 60
+
+    private static let text: String =
+        "---\ntitle: Steps\ndifficulty: beginner\nminutes: 4\nmodes: [lab, challenge]\nsandbox: { shards: 1 }\n---\n"
+        + (1...4).map { number in
+            """
+            ## Step \(number)
+            ```step
+            minutes: 1
+            \(number == 4 ? "modes: [challenge]" : "")
+            ```
+            Insert a document.
+            ```check points=\(number) "It is there"
+            db.t.countDocuments() == \(number)   // It is missing.
+            ```
+
+            """
+        }.joined()
+
+    init(seed: UInt64) throws {
+        generator = Generator(seed: seed)
+        let site = try Site(learner: nil, access: .personalLinks(hostNames: []), text: Self.text)
+        _ = try site.classStore.addClass(named: "Spring", clock: 0)
+        for labClass in try site.classStore.classes() {
+            try site.classStore.changeClass(labClass.id) { $0.timeZone = "UTC" }
+            try site.classStore.setAssignments([Self.lab: nil], of: labClass.id, hasAllLabs: false)
+        }
+        (self.site, classes) = (site, try site.classStore.classes())
+        staff = try site.session(of: site.classStore.setUp(clock: 0))
+        // Two of them are namesakes in different classes.
+        for (number, term, name) in [
+            (0, 0, "Learner A"), (1, 0, "Learner B"), (2, 1, "Learner C"), (3, 1, "Learner A"),
+        ] {
+            let person = try site.newMember(name, of: classes[term])
+            people[number] = (person, try site.session(of: person))
+            model.terms[term].members.insert(number)
+        }
+    }
+
+    private func pick<Value>(_ values: [Value]) -> Value { values[Int(generator.next() % UInt64(values.count))] }
+
+    private func field(_ time: Int64?) -> String { time.map(ClassDate(timeZone: "UTC").fieldValue) ?? "" }
+
+    private func post(_ part: String, in term: Int, _ fields: [(String, String)]) async throws {
+        let body = fields.map { "\($0)=\(LabAddress.encoded($1))" }.joined(separator: "&")
+        let answer = try await site.send(
+            .post, "/classes/\(classes[term].id)/\(part)", staff, .init(buffer: .init(string: body)))
+        try #require(answer.status == 303, "\(part) \(fields): \(answer.notice ?? "")")
+    }
+
+    // MARK: Events
+
+    func playEvent() async throws -> String {
+        clock += pick([0, 60, 60, 120, 600, 86_400])
+        let term = pick([0, 1])
+        let person = pick(model.terms[term].members.sorted())
+        let id = try #require(people[person]).person.id
+        let gradePath = "people/\(id)/grades/\(Self.lab)"
+        var kind = pick(
+            Array(repeating: "work", count: 14)
+                + ["start", "start", "start", "rules", "rules", "rules", "extend", "allowance", "override", "clear"]
+                + ["accept", "join", "end", "merge"])
+        if model.attempts.isEmpty { kind = "start" }
+        if model.terms[term].ended != nil, kind != "work" { kind = "reopen" }
+        switch kind {
+        case "start": try start(person, in: term)
+        case "work": for _ in 0..<pick([1, 2, 3]) { try work(on: pick(Array(model.attempts.indices.suffix(3)))) }
+        case "rules": try await changeRules(of: term)
+        case "extend":
+            guard let due = model.terms[term].rules.due else { break }
+            let later = due + pick([60, 600, 86_400])
+            try await post("extensions", in: term, [("do", "extend"), ("person", "\(id)"), ("due", field(later))])
+            model.terms[term].extensions[person] = later
+        case "allowance":
+            let (days, percent): (Int64, Int64) = (pick([0, 1, 2]), pick([50, 100]))
+            try await post(
+                "people/\(id)", in: term,
+                [("do", "allowance"), ("extra-days", "\(days)"), ("extra-percent", "\(percent)")])
+            model.terms[term].allowances[person] = (days, percent)
+        case "override":
+            let points = pick([-1, 0, 2.5])
+            try await post(
+                gradePath, in: term, [("do", points < 0 ? "excuse" : "set"), ("points", "\(points)"), ("reason", "r")])
+            model.terms[term].overrides[person] = points
+        case "clear":
+            for number in model.terms[term].overrides.keys.sorted() {
+                guard let other = people[number]?.person.id else { continue }
+                try await post("people/\(other)/grades/\(Self.lab)", in: term, [("do", "clear")])
+            }
+            model.terms[term].overrides = [:]
+        case "accept":
+            guard let index = model.attempts.lastIndex(where: { $0.person == person && !$0.inputs.isEmpty }) else {
+                break
+            }
+            let action = model.attempts[index].acceptedIn.contains(term) ? "exclude" : "accept"
+            try await post(gradePath, in: term, [("do", action), ("attempt", "\(sessions[index].saved.id)")])
+            model.attempts[index].acceptedIn.formSymmetricDifference([term])
+        case "join":
+            try site.classStore.set(.learner, of: id, in: classes[1 - term].id, clock: clock)
+            model.terms[1 - term].members.insert(person)
+        case "end", "reopen":
+            model.terms[term].ended = kind == "end" ? clock : nil
+            try site.classStore.setEnded(model.terms[term].ended, of: classes[term].id)
+        default:
+            guard people.count == 4, case let target = pick(people.keys.sorted()), target != person else { break }
+            try site.host.store.merge(person: id, into: #require(people[target]).person.id)
+            model.merge(person, into: target)
+            people[person] = nil
+        }
+        return "\(kind) by \(person) in class \(term) at \(clock)"
+    }
+
+    private func changeRules(of term: Int) async throws {
+        var rules = GradeModel.Rules()
+        rules.due = pick([nil, clock - 60, clock, clock + 120, clock + 86_400, clock + 900 * 86_400])
+        rules.closes = rules.due.flatMap { pick([nil, $0 + 600, $0 + 2 * 86_400]) }
+        rules.latePercent = rules.closes == nil ? 0 : pick([0, 50, 75])
+        rules.isExam = rules.due != nil && pick([false, false, true])
+        rules.minutes = rules.isExam ? pick([nil, 2, 10]) : nil
+        (rules.attempts, rules.maximum) = (pick([nil, nil, 1, 2]), pick([nil, 5, 100]))
+        rules.modes = pick([["lab", "challenge"], ["lab", "challenge"], ["lab"], ["challenge"]])
+        var fields = [("do", "save"), ("graded", "on"), ("due", field(rules.due)), ("closes", field(rules.closes))]
+        fields += [("late-percent", "\(rules.latePercent)"), ("attempts", rules.attempts.map { "\($0)" } ?? "")]
+        fields += [
+            ("minutes", rules.minutes.map { "\($0)" } ?? ""), ("max-points", rules.maximum.map { "\($0)" } ?? ""),
+        ]
+        fields +=
+            rules.modes.map { ("mode", $0) } + (rules.isExam ? [("exam", "on"), ("opens", "2001-01-01T00:00")] : [])
+        try await post("labs/\(Self.lab)", in: term, fields)
+        model.terms[term].rules = rules
+    }
+
+    private func start(_ person: Int, in term: Int) throws {
+        let (store, rules, learner) = (
+            site.host.store, model.terms[term].rules, try #require(people[person]).person.learner
+        )
+        let own = try #require(
+            site.classStore.access(of: learner, to: Self.lab, className: classes[term].name).enrolment)
+        let mode = try #require(Mode(rawValue: pick(rules.modes)))
+        let requested = SessionIdentity(lab: Self.lab, learner: learner, salt: own.salt)
+        let texts = try site.labs.library.texts(of: Self.lab)
+        let session = try Session(
+            PlayableLab.edition(texts).lab,
+            identity: store.identity(opening: requested, mode: mode, again: true, scope: own.scope), mode: mode)
+        let saved = try? store.begin(session.journal.header, texts: texts, clock: clock, scope: own.scope)
+        try #require((saved != nil) == (model.ownAttempts(of: person, in: term).count < rules.attempts ?? .max))
+        guard let saved else { return }
+        sessions.append((session, saved))
+        model.attempts.append(
+            .init(person: person, term: term, isExam: rules.isExam, mode: mode.rawValue, began: clock))
+    }
+
+    /// Does the next step's task, or checks it and goes on.
+    private func work(on index: Int) throws {
+        let attempt = model.attempts[index]
+        let (points, ifChecked) = attempt.inputs.last.map { ($0.points, $0.ifChecked) } ?? (0, 0)
+        guard points < GradeModel.maximum(in: attempt.mode) else { return }
+        for input in points == ifChecked ? [Input.command("db.t.insertOne({})")] : [.check, .next] {
+            let before = sessions[index].session
+            let effects = sessions[index].session.handle(input, clock: clock)
+            let session = sessions[index].session
+            var line = try #require(PendingLine(after: before, in: session, to: sessions[index].saved))
+            line.outcome = InputOutcome(session: session, effects: effects, verdicts: session.currentVerdicts)
+            try #require(try site.host.store.append([line]) == [nil])
+        }
+        let step = attempt.inputs.count / 2 + 1
+        model.attempts[index].inputs.append(
+            points == ifChecked ? (clock, points, points + step) : (clock, ifChecked, ifChecked))
+    }
+
+    // MARK: Places
+
+    /// Returns the grades.
+    func compare(after event: String) async throws -> [Double] {
+        var all: [Double] = []
+        for term in classes.indices {
+            let labClass = try #require(try site.classStore.labClass(id: classes[term].id))
+            let path = "/classes/\(labClass.id)"
+            let gradebook = try await site.get("\(path)/gradebook", headers: staff)
+            let dashboard = try await site.get("\(path)?lab=\(Self.lab)", headers: staff)
+            let plain = try await site.get("\(path)/grades.csv", headers: staff).body.split(separator: "\n")
+            let stored = try StoredClass(labClass, in: site.classStore, at: .folder(""), library: site.labs.library)
+            let verified = try stored.gradeLines(VerifiedBatch([]))
+            let grades = try site.labs.grader(of: labClass).grades(of: labClass)
+            for (row, entry) in grades.rows.enumerated() {
+                let (number, member) = try #require(people.first { $0.value.person.id == entry.member.person.id })
+                let (id, grade) = (member.person.id, model.grade(of: number, in: term, now: WallTime.now()))
+                let wanted = grade.map { $0 < 0 ? "excused" : Points.text($0) }
+                let comment: Comment = "person \(number) in class \(term), after \(event)"
+                let lab = "people/\(id)/grades/\(Self.lab)"
+                try #require(gradebook.text(after: "\(lab)\">") == wanted, comment)
+                try #require(
+                    dashboard.text(after: "learner-\(id)\"", "<td class=\"number\">") == wanted ?? "0", comment)
+                let cell = plain[row + 2].split(separator: ",", omittingEmptySubsequences: false)[1]
+                try #require(cell == (wanted == "excused" ? "EX" : wanted ?? ""), comment)
+                let full = wanted.map { $0 == "excused" ? $0 : "\($0) of \(Points.text(model.maximum(in: term)))" }
+                let line = "Grade of \(member.person.name) in \(Self.lab): \(full ?? "")"
+                try #require(full == nil || verified.contains { $0.hasPrefix(line) }, comment)
+                if let grade, grade > 0 {
+                    let score = grades.scores(now: WallTime.now())[id]?[Self.lab]
+                    try #require(score?.points == grade && score?.maxPoints == model.maximum(in: term), comment)
+                }
+                let pages = [
+                    ("\(path)/\(lab)", staff), ("/labs/\(Self.lab)/assignment?class=\(labClass.id)", member.headers),
+                ]
+                for (page, headers) in pages {
+                    let answer = try await site.get(page, headers: headers)
+                    let shown = answer.text(after: "id=\"grade\"><b>")?.lowercased()
+                    try #require(answer.status == 200, comment)
+                    try #require(shown ?? "no grade" == wanted ?? "no grade", comment)
+                }
+                all += grade.map { [$0] } ?? []
+            }
+            try #require(grades.rows.count == model.terms[term].members.count)
+        }
+        return all
+    }
+}

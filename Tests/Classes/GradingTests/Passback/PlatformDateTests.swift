@@ -1,0 +1,87 @@
+import Classroom
+import Grading
+import LabEngine
+import SQLDatabase
+import Storage
+import Synchronization
+import SystemIO
+import TestSupport
+import Testing
+
+@testable import LTI
+
+@Suite("Assignments and a platform")
+struct PlatformDateTests {
+    private let course: PlatformCourse
+    private let ada: Person
+
+    init() throws {
+        course = try PlatformCourse()
+        ada = try course.launch("ada")
+    }
+
+    private var rules: Assignment? {
+        get throws {
+            try course.classes.schedule(of: #require(try course.classes.labClass(id: course.id))).assignments["t/base"]
+        }
+    }
+
+    private func setDue(_ text: String?) throws {
+        course.platform.state.withLock { $0.due = text }
+        try course.launch("grace", as: "Instructor")
+        for _ in ["fetch", "regrade"] { try course.run() }
+    }
+
+    @Test(
+        arguments: [
+            ("2026-10-01T18:00:00Z", 1_790_877_600), ("2026-10-01T20:00:00.5+02:00", 1_790_877_600),
+            ("2026-10-01T12:30:00-0530", 1_790_877_600), ("$ResourceLink.submission.endDateTime", nil),
+            ("2026-10-01T18:00:00", nil), ("0001-01-01T00:00:00Z", nil),
+        ] as [(String, Int64?)])
+    func dates(text: String, seconds: Int64?) { #expect(PlatformDate.seconds(text) == seconds) }
+
+    @Test func theDueDateFollowsTheColumn() throws {
+        try course.classes.assign(["t/base": Assignment()], to: #require(try course.classes.labClass(id: course.id)))
+        try course.solve(as: ada)
+        try setDue("2026-09-28T07:00:00Z")
+        #expect(course.platform.percent(of: "ada") == 0)
+        try setDue(nil)
+        #expect(course.platform.percent(of: "ada") == 25)
+        #expect(
+            try course.classes.history(of: "t/base", for: ada.id, in: course.id).map(\.change.new) == [
+                "1 of 4", "0 of 4",
+            ])
+    }
+
+    @Test func aClassFromAnEarlierReleaseOnlyNotesTheDate() throws {
+        try course.classes.progress.write { try $0.execute(sql: "UPDATE class SET adopts_dates = FALSE") }
+        try course.classes.assign(["t/base": Assignment()], to: #require(try course.classes.labClass(id: course.id)))
+        try setDue("2026-10-01T18:00:00Z")
+        #expect(try [rules?.due, rules?.platformDue] == [nil, 1_790_877_600])
+    }
+
+    @Test func aZeroWaitsUntilTheLabIsDue() throws {
+        try course.classes.setAssignments(["t/base": course.platform.now + 100], of: course.id)
+        try course.enter([.command("1")], as: ada)
+        try course.run(after: 100)
+        #expect(course.platform.scores.isEmpty)
+        try course.run(after: 5)
+        #expect(course.platform.percent(of: "ada") == 0)
+    }
+
+    @Test func anOverrideIsSentButAnExcuseIsNot() throws {
+        for override in [GradeOverride(points: 2.5, reason: "r"), GradeOverride(points: nil, reason: "r")] {
+            try course.classes.setOverride(override, of: "t/base", for: ada.id, in: course.id)
+            try course.run()
+            #expect(course.platform.percent(of: "ada") == 62.5)
+        }
+        #expect(try course.log == [.sent])
+    }
+
+    @Test func anEndedClassSendsNothing() throws {
+        try course.solve(as: ada)
+        try course.classes.setEnded(course.platform.now, of: course.id)
+        try course.run()
+        #expect(course.platform.scores.isEmpty)
+    }
+}

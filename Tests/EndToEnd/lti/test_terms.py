@@ -1,0 +1,116 @@
+"""Assignments in a class that comes from a platform."""
+
+import re
+from datetime import UTC, datetime, timedelta
+
+from support.accessibility import findings
+from support.waiting import eventually
+
+from .lms import Canvas, Moodle
+from .people import Class, Visitor
+from .servers import LAB
+
+
+def field_value(days: float) -> str:
+    return f"{datetime.now(UTC) + timedelta(days=days):%Y-%m-%dT%H:%M}"
+
+
+def test_repeated_course(world):
+    """Work in a later course starts afresh, and does not change the grade of the earlier one."""
+    lesson = Class(world, Moodle())
+    learner = lesson.learner()
+    learner.solve_steps()
+    lesson.wait_for_grade(learner, 25)
+    copy = lesson.platform.add_course("Next term", copy_of=lesson.course)
+    repeater = Visitor(lesson.platform, copy.links[0], copy.enrol(learner.user))
+    assert "0 of 20 points" in repeater.page.text
+    repeater.solve_steps(2)
+    eventually(lambda: copy.line_items[0].grade(learner.user) == 50, "the grade in the copy")
+    lesson.instructor.wait_until_idle()
+    assert lesson.column.grade(learner.user) == 25
+
+
+def test_due_dates(world):
+    """The class gets the column's due date, and a learner their own."""
+    lesson = Class(world, Canvas())
+    lesson.column.due = "2020-01-01T12:00:00Z"
+    late, excepted = lesson.learner(), lesson.course.enrol("Learner 02")
+    lesson.column.own_dues[excepted.id] = "2090-06-15T12:00:00+02:00"
+    punctual = Visitor(lesson.platform, lesson.link, excepted)
+    assert "Jun 2090" in punctual.page.text
+    lesson.instructor.press("send")
+    eventually(lambda: "Jan 2020" in lesson.instructor.get(f"{lesson.instructor.path}/gradebook").text, "the date")
+    for learner, grade in ((late, 0), (punctual, 25)):
+        learner.solve_steps()
+        lesson.wait_for_grade(learner, grade)
+
+
+def test_exam(world, browser, screenshot):
+    """An instructor creates an exam, a learner takes it, and an overridden grade reaches the platform."""
+    lesson, problems = Class(world, Moodle()), []
+    teacher, learner = (browser.person(width=1366, height=768, reduced_motion="reduce") for _ in range(2))
+    user = lesson.course.enrol("Learner 07")
+
+    def check(person, name: str):
+        person.page.wait_for_load_state()
+        problems.extend(f"{name}: {finding}" for finding in findings(person))
+        screenshot(person, f"exam-{name}")
+
+    def follow(person, name: str | re.Pattern):
+        person.page.get_by_role("link", name=name, exact=True).first.click()
+        person.page.wait_for_load_state()
+
+    def launch(person, who):
+        person.open(lesson.platform.launch(lesson.link, who).url)
+        person.page.wait_for_url(f"**/labs/{LAB}*")
+
+    launch(teacher, lesson.instructor.user)
+    follow(teacher, "Back to the dashboard")
+    follow(teacher, "Assignments")
+    check(teacher, "assignments")
+    follow(teacher, re.compile("rules of Four items"))
+    teacher.page.get_by_role("button", name=re.compile("^Exam")).click()
+    teacher.press("Save")
+    assert "An exam needs an opening date." in teacher.text
+    check(teacher, "mistakes")
+    for name, value in (("Opens", field_value(-2)), ("Due", field_value(2)), ("Time limit", "90"), ("Worth", "10")):
+        teacher.page.get_by_label(name, exact=True).fill(value)
+    teacher.press("Save")
+    check(teacher, "rules")
+
+    launch(learner, user)
+    assert "You will have 90 minutes." in learner.text
+    check(learner, "start")
+    learner.press("Start")
+    for line in ("db.items.insertOne({})", ":check"):
+        learner.type(line)
+    learner.page.get_by_role("timer").filter(has_text=re.compile(r"^1:\d\d:\d\d left")).wait_for()
+    check(learner, "lab")
+    eventually(lambda: lesson.column.grade(user) == 25, "the grade")
+
+    teacher.page.get_by_label("Due", exact=True).fill(field_value(-1))
+    teacher.press("Save")
+    assert "Raised: 0. Lowered: 1." in teacher.text
+    check(teacher, "preview")
+    teacher.press("Save")
+    learner.page.reload()
+    assert "Time is up." in learner.text
+    check(learner, "time-is-up")
+
+    follow(teacher, "Gradebook")
+    follow(teacher, "0")
+    teacher.page.get_by_label("Grade of 10").fill("8.5")
+    teacher.page.get_by_label("Reason").fill("The network failed during the exam.")
+    teacher.press("Set grade")
+    eventually(lambda: lesson.column.grade(user) == 85, "the overridden grade")
+    check(teacher, "grade")
+    follow(teacher, "Gradebook")
+    check(teacher, "gradebook")
+    follow(teacher, "Learner 07")
+    check(teacher, "person")
+    follow(teacher, "Settings")
+    check(teacher, "settings")
+    follow(learner, "All labs")
+    assert "Grade: 8.5 of 10" in learner.text
+    check(learner, "catalogue")
+    assert problems == []
