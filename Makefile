@@ -1,6 +1,6 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
-.PHONY: run serve demo build package install uninstall setup setup-integration build-tests lint test test-integration \
+.PHONY: run serve demo build dev package install uninstall setup setup-integration build-tests lint test test-integration \
 	test-all record record-release screenshots format clean
 
 # Start the first lab at a terminal. Without a terminal, play the SCALE-OUT labs and show each verdict.
@@ -30,6 +30,10 @@ export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>
 
 build: setup $(FRONTEND)
 	$(BUILD) --product shardlab
+
+# The incremental debug build. TEST runs a Swift test target, a pytest file or `record` against it.
+dev: setup
+	@$(ALLOCATOR) .ci/dev '$(TEST)' '$(FILTER)'
 
 # Swift looks for its libraries next to the frontend.
 $(FRONTEND): .ci/swift-frontend
@@ -82,11 +86,8 @@ test-integration: setup-integration build-tests
 test-all: setup-integration build-tests
 	@.ci/test all $(SELECTION)
 
-# Regenerate the files that the tests compare against: the generated docs, diagnostics, transcripts and pictures.
 record: build-tests
-	SHARDLAB_WRITE_DOCS=1 SHARDLAB_RECORD=1 .build/release/ShardLabPackageTests.xctest --testing-library swift-testing \
-		--filter 'ReferenceTests|SpecificationTests|ScriptTests|TranscriptTests|WrongAnswerTests|LabViewsTests|ReportTests|ScenesTests|BundledLabsTests'
-	git status --short
+	@.ci/record .build/release
 
 SCRIPT := PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=Tests/EndToEnd .build/tools/python/bin/python -m
 

@@ -138,10 +138,10 @@ let package = Package(
         classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"]),
         classes.module("Grading", ["Classroom", "LabViews"]),
         classes.tests("SQLDatabaseTests", ["SQLDatabase"]),
-        classes.tests("StorageTests", ["Storage", grdb]),
-        classes.tests("ClassroomTests", ["Classroom", grdb]),
+        classes.tests("StorageTests", ["Storage", "StoreTestSupport", grdb]),
+        classes.tests("ClassroomTests", ["Classroom", "StoreTestSupport", grdb]),
         classes.tests("LTITests", ["LTI"]),
-        classes.tests("GradingTests", ["Grading", grdb]),
+        classes.tests("GradingTests", ["Grading", "StoreTestSupport", grdb]),
 
         wire.module("MongoWire", ["BSON", "CZlib"]),
         wire.module("WireServer", ["MongoWire", "LabSandbox"] + sockets),
@@ -160,11 +160,13 @@ let package = Package(
         apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "Authoring", "Grading", "CZlib"] + web),
         apps.module("StaticPages", ["Grading", "LabMarkup"]),
         apps.tests(
-            "CommandLineTests", ["StaticPages", grdb],
+            "CommandLineTests", ["StaticPages", "StoreTestSupport", grdb],
             fixtures: ["Transcripts", "WrongAnswers", "Labs", "Packs"]),
         apps.tests("LabTerminalTests", ["LabTerminal"]),
-        apps.tests("LabHostingTests", ["LabHosting", grdb]),
-        apps.tests("LabServerTests", ["LabServer", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
+        apps.tests("LabHostingTests", ["LabHosting", "StoreTestSupport", grdb]),
+        apps.tests(
+            "LabServerTests",
+            ["LabServer", "StoreTestSupport", .product(name: "NIOEmbedded", package: "swift-nio")] + web),
         apps.tests("StaticPagesTests", ["StaticPages"], fixtures: ["Evidence/Golden"]),
 
         tools.module("Benchmarks", ["Grading", "LabTerminal", "Swarms", "WireServer", "CPeerHeap"]),
@@ -188,8 +190,10 @@ let package = Package(
         system.cModule("CPeerHeap"),
         system.tests("SystemIOTests", ["SystemIO"]),
 
+        // Every test target depends on TestSupport, so a dependency here would recompile all of them when it changes.
+        .target(name: "TestSupport", path: "Tests/Support", exclude: ["Released"], swiftSettings: testSettings),
         .target(
-            name: "TestSupport", dependencies: ["Classroom"], path: "Tests/Support", exclude: ["Released"],
+            name: "StoreTestSupport", dependencies: ["Classroom"], path: "Tests/Classes/StoreTestSupport",
             swiftSettings: testSettings),
     ]
 )

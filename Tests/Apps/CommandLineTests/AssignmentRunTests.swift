@@ -1,6 +1,7 @@
 import Classroom
 import Foundation
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -2,6 +2,7 @@ import GRDB
 import LabEngine
 import LabHosting
 import SQLDatabase
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -1,6 +1,7 @@
 import LabEngine
 import LabFormat
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

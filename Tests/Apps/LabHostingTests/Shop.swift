@@ -4,6 +4,7 @@ import LabFormat
 import LabHosting
 import LabLibrary
 import Storage
+import StoreTestSupport
 import TestSupport
 
 /// A host with one lab, `sample/shop`, and a data folder of its own.

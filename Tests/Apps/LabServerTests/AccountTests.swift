@@ -3,6 +3,7 @@ import Foundation
 import HTTPTypes
 import LabHosting
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

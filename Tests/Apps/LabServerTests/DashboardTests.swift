@@ -4,6 +4,7 @@ import LabFormat
 import LabHosting
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -2,6 +2,7 @@ import Classroom
 import HTTPTypes
 import LabHosting
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import Dispatch
 import HTTPTypes
 import Hummingbird
 import NIOCore
+import StoreTestSupport
 import Synchronization
 import TestSupport
 import Testing

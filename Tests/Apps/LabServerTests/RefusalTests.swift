@@ -1,6 +1,7 @@
 import Foundation
 import Hummingbird
 import NIOCore
+import StoreTestSupport
 import TestSupport
 import Testing
 

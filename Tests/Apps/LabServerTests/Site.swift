@@ -11,6 +11,7 @@ import Logging
 import NIOCore
 import NIOEmbedded
 import Storage
+import StoreTestSupport
 import TestSupport
 
 @testable import LabServer

@@ -3,6 +3,7 @@ import HTTPTypes
 import LabHosting
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

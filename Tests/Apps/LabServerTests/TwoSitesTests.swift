@@ -4,6 +4,7 @@ import LabEngine
 import LabHosting
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import Synchronization
 import TestSupport
 import Testing

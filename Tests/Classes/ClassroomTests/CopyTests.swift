@@ -1,6 +1,7 @@
 import Classroom
 import Foundation
 import SQLDatabase
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -5,6 +5,7 @@ import LabEngine
 import LabLibrary
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

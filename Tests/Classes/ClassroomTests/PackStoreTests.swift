@@ -3,6 +3,7 @@ import Foundation
 import LabLibrary
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import Foundation
 import LabEngine
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

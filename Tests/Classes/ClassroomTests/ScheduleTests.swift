@@ -1,5 +1,6 @@
 import Classroom
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -4,6 +4,7 @@ import LabFormat
 import LabLibrary
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import SystemIO
 import TestSupport
 import Testing

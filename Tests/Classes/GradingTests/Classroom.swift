@@ -4,6 +4,7 @@ import LabEngine
 import LabFormat
 import LabLibrary
 import Storage
+import StoreTestSupport
 import SystemIO
 import TestSupport
 import Testing

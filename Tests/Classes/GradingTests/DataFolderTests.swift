@@ -3,6 +3,7 @@ import Grading
 import LabEngine
 import LabLibrary
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

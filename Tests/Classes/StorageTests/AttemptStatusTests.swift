@@ -2,6 +2,7 @@ import Foundation
 import LabEngine
 import LabFormat
 import SQLDatabase
+import StoreTestSupport
 import TestSupport
 import Testing
 

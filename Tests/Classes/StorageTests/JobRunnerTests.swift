@@ -1,5 +1,6 @@
 import Dispatch
 import SQLDatabase
+import StoreTestSupport
 import Synchronization
 import TestSupport
 import Testing

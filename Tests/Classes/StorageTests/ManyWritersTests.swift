@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import StoreTestSupport
 import Synchronization
 import TestSupport
 import Testing

@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import LabFormat
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -1,4 +1,5 @@
 import SQLDatabase
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -2,6 +2,7 @@ import Classroom
 import Foundation
 import HTTPTypes
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import HTTPTypes
 import LabFormat
 import LabHosting
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

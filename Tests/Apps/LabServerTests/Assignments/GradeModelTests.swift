@@ -9,6 +9,7 @@ import LabLibrary
 import NIOCore
 import SimKernel
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

@@ -1,6 +1,7 @@
 import Classroom
 import HTTPTypes
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

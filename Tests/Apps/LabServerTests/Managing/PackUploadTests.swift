@@ -5,6 +5,7 @@ import HTTPTypes
 import LabHosting
 import LabLibrary
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

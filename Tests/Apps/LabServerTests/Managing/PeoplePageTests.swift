@@ -2,6 +2,7 @@ import Classroom
 import Grading
 import HTTPTypes
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 

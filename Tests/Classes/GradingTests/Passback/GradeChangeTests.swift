@@ -3,6 +3,7 @@ import Grading
 import LTI
 import LabEngine
 import Storage
+import StoreTestSupport
 import Synchronization
 import SystemIO
 import TestSupport

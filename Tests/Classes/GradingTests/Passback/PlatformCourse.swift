@@ -7,6 +7,7 @@ import LabFormat
 import LabLibrary
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import Synchronization
 import SystemIO
 import TestSupport

@@ -3,6 +3,7 @@ import Grading
 import LabEngine
 import SQLDatabase
 import Storage
+import StoreTestSupport
 import Synchronization
 import SystemIO
 import TestSupport

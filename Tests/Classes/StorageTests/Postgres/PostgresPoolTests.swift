@@ -1,6 +1,7 @@
 import Foundation
 import LabEngine
 import SQLDatabase
+import StoreTestSupport
 import Synchronization
 import TestSupport
 import Testing

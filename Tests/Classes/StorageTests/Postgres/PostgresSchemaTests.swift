@@ -1,5 +1,6 @@
 import Foundation
 import SQLDatabase
+import StoreTestSupport
 import TestSupport
 import Testing
 
