@@ -7,7 +7,7 @@ import ShardCluster
 ///
 /// It goes up by one whenever a rule of the simulation, the shell or the scoring changes; the golden traces fail until it does.
 package enum Behaviour {
-    package static let current = 13
+    package static let current = 14
 }
 
 /// What inputs mean under a behaviour. A recorded input keeps the meaning that it had when the learner typed it.

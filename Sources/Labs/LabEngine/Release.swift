@@ -4,16 +4,17 @@ package struct Release: Sendable, Hashable {
     package let behaviour: Int
 
     /// The version of this program.
-    package static let version = "0.4.0"
+    package static let version = "0.5.0"
     package static let current = Release(version: version, behaviour: Behaviour.current)
 
-    /// Oldest first. Each has a folder of its name in `Sources/System/CEmbeddedLabs/released` and in `Tests/Support/Released`.
+    /// Oldest first. Each has a folder of its name in `Tests/Support/Released`.
     package static let earlier = [
         Release(version: "0.1.0", behaviour: 7),
         // A build between two releases; it reported its version as 0.1.0.
         Release(version: "0.1.0+202612230745", behaviour: 8),
         Release(version: "0.2.0", behaviour: 9),
         Release(version: "0.3.0", behaviour: 12),
+        Release(version: "0.4.0", behaviour: 13),
     ]
 
     /// Oldest first.
