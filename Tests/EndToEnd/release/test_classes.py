@@ -1,5 +1,6 @@
-"""The classes that release 0.3.0 stored open unchanged, in SQLite and in PostgreSQL."""
+"""The classes that releases stored open unchanged, in SQLite and in PostgreSQL."""
 
+import csv
 import json
 import lzma
 import re
@@ -11,13 +12,18 @@ from support.paths import RELEASED
 from support.server import Server
 from support.visitor import Visitor
 
-FOLDER = RELEASED / "0.3.0"
+VERSIONS = sorted(file.parent.name for file in RELEASED.glob("*/classes.json"))
 # These depend on the time at which they are read.
 CHANGING = {"stuck"}
 
 
-def recorded(name):
-    return json.loads((FOLDER / name).read_text())
+@pytest.fixture(params=VERSIONS)
+def folder(request):
+    return RELEASED / request.param
+
+
+def recorded(folder, name):
+    return json.loads((folder / name).read_text())
 
 
 def assert_contains(found, expected, path="$"):
@@ -35,15 +41,15 @@ def assert_contains(found, expected, path="$"):
 
 
 @pytest.fixture(params=[pytest.param("sqlite", marks=pytest.mark.quick), "postgres"])
-def store(request, tmp_path):
+def store(request, tmp_path, folder):
     """The options that name a copy of the released store."""
+    (tmp_path / "data").mkdir()
+    shutil.copy(folder / "progress.sqlite", tmp_path / "data")
     if request.param == "sqlite":
-        (tmp_path / "data").mkdir()
-        shutil.copy(FOLDER / "progress.sqlite", tmp_path / "data")
         return ["--data-dir", "data"]
     postgres = request.getfixturevalue("postgres")
     url, dump = postgres.new_database(), postgres.folder / "released.sql"
-    dump.write_bytes(lzma.decompress((FOLDER / "store.pgdump.sql.xz").read_bytes()))
+    dump.write_bytes(lzma.decompress((folder / "store.pgdump.sql.xz").read_bytes()))
     postgres.run("psql", "--no-psqlrc", "--quiet", "-v", "ON_ERROR_STOP=1", "-f", dump, url)
     return ["--store", url]
 
@@ -54,35 +60,43 @@ def server(program, store):
         yield server
 
 
-def signed_in(server, name):
-    return Visitor(server.port).sign_in(recorded("links.json")[name])
+def signed_in(server, folder, name):
+    return Visitor(server.port).sign_in(recorded(folder, "links.json")[name])
 
 
-def test_progress_is_the_same(program, store):
-    assert_contains(program.json("progress", *store), recorded("progress.json"))
+def test_progress_is_the_same(program, store, folder):
+    assert_contains(program.json("progress", *store), recorded(folder, "progress.json"))
 
 
-def test_links_join_codes_and_grades_are_the_same(server):
-    for name in recorded("links.json").keys() - {"(administrator)"}:
-        assert name in signed_in(server, name).get("/account")
-    for title, entry in recorded("classes.json").items():
+def test_links_join_codes_and_grades_are_the_same(server, folder):
+    for name in recorded(folder, "links.json").keys() - {"(administrator)"}:
+        assert name in signed_in(server, folder, name).get("/account")
+    for title, entry in recorded(folder, "classes.json").items():
         assert title in Visitor(server.port).get(f"/join/{entry['code']}")
-    administrator = signed_in(server, "(administrator)")
+    administrator = signed_in(server, folder, "(administrator)")
     for name, path in {
         "grades-class-1.csv": "/classes/1/grades.csv?form=plain",
         "grades-class-2.csv": "/classes/2/grades.csv?form=plain",
         "grades-class-1-import.csv": "/classes/1/grades.csv",
     }.items():
-        assert administrator.get(path) == (FOLDER / name).read_bytes().decode(), name
+        assert administrator.get(path) == (folder / name).read_bytes().decode(), name
 
 
-def test_unfinished_attempts_continue(program, store, server):
-    before = recorded("progress.json")
+def test_verify_and_class_report_the_grades(program, store, folder):
+    header, _, *rows = csv.reader((folder / "grades-class-2.csv").read_text("utf-8-sig").splitlines())
+    expected = {(row[0], lab): float(cell) for row in rows for lab, cell in zip(header[1:-1], row[1:]) if cell}
+    source = [store[1], "--class", list(recorded(folder, "classes.json"))[1]]
+    for grades in program.json("class", *source)["grades"], [each["grade"] for each in program.json("verify", *source)]:
+        assert {(grade["learner"], grade["lab"]): grade["points"] for grade in grades} == expected
+
+
+def test_unfinished_attempts_continue(program, store, server, folder):
+    before = recorded(folder, "progress.json")
     latest = {(row["learner"], row["course"], row["lab"], row["mode"]): row for row in before if not row["practice"]}
     unfinished = [row for row in latest.values() if row["passed"] < row["steps"]]
     assert len(unfinished) >= 5
     for row in unfinished:
-        learner = signed_in(server, row["learner"])
+        learner = signed_in(server, folder, row["learner"])
         path = f"/labs/{row['lab']}?" + urlencode({key: row[key] for key in ("mode", "course") if row[key]})
         version = re.search(r'data-version="(\d+)"', learner.get(path))[1]
         learner.post(path, {"do": "line", "line": "6 * 7", "n": version})
@@ -91,16 +105,16 @@ def test_unfinished_attempts_continue(program, store, server):
     assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
 
 
-def test_stored_work_is_submitted_and_verified_with_the_same_points(program, store):
+def test_stored_work_is_submitted_and_verified_with_the_same_points(program, store, folder):
     program.output("submit", "--all", "-o", "submissions", *store)
-    program.output("add", FOLDER / "depot-basics.labs", "--data-dir", "packs")
+    program.output("add", folder / "depot-basics.labs", "--data-dir", "packs")
     found = program.json("verify", "submissions", "--data-dir", "packs")
     assert {each["file"]: each["result"]["steps"] for each in found} == {
-        each["file"]: each["result"]["steps"] for each in recorded("verify.json")}
+        each["file"]: each["result"]["steps"] for each in recorded(folder, "verify.json")}
 
 
 @pytest.mark.quick
-def test_submissions_verify_with_the_same_results(program):
-    shutil.copytree(FOLDER / "submissions", program.folder / "submissions")
-    program.output("add", FOLDER / "depot-basics.labs", "--data-dir", "packs")
-    assert_contains(program.json("verify", "submissions", "--data-dir", "packs"), recorded("verify.json"))
+def test_submissions_verify_with_the_same_results(program, folder):
+    shutil.copytree(folder / "submissions", program.folder / "submissions")
+    program.output("add", folder / "depot-basics.labs", "--data-dir", "packs")
+    assert_contains(program.json("verify", "submissions", "--data-dir", "packs"), recorded(folder, "verify.json"))
