@@ -24,7 +24,8 @@ extension ClassStore {
         return json + Data("\n]}\n".utf8)
     }
 
-    /// Removes a member with their extensions, help requests and uploads. The person and their attempts stay.
+    /// Removes a member with their extensions, help requests and uploads. The person, their attempts and the history of
+    /// their grades stay.
     package func removeMember(_ person: PersonID, from classID: ClassID) throws(ProgressError) {
         try progress.erase { db in
             try Self.removeMember(person, from: classID, db)
@@ -88,12 +89,13 @@ extension ClassStore {
         try db.execute(sql: "DELETE FROM member WHERE class = ? AND person = ?", arguments: [classID, person])
         guard db.changesCount == 1 else { throw notAMember }
         // These rows refer to the class and the attempt, both of which stay.
-        try db.execute(
-            sql: """
-                DELETE FROM attempt_check WHERE class = ? AND attempt IN (
-                    SELECT attempt.id FROM attempt JOIN learner ON learner.id = attempt.learner WHERE person = ?)
-                """,
-            arguments: [classID, person])
+        for table in ["attempt_check", "regrade"] {
+            try db.execute(
+                sql: """
+                    DELETE FROM \(table) WHERE class = ? AND attempt IN (
+                        SELECT attempt.id FROM attempt JOIN learner ON learner.id = attempt.learner WHERE person = ?)
+                    """, arguments: [classID, person])
+        }
     }
 
     /// Nil for all labs.

@@ -15,7 +15,7 @@ extension ClassStore {
     }
 
     /// A new class with the settings, instructors, packs and assignments of another. Solutions that were released
-    /// after an exam are withheld again.
+    /// for graded work are withheld again.
     ///
     /// - Parameter days: How much later all dates are. Their times of day stay the same.
     package func copy(_ source: LabClass, named name: String, days: Int, clock: Int64) throws(ProgressError) -> LabClass
@@ -27,6 +27,9 @@ extension ClassStore {
             copy.timeZone = source.timeZone
             try Self.update(copy, db)
             try Self.copyPacks(of: source.id, to: copy.id, clock: clock, db)
+            try db.execute(
+                sql: "INSERT INTO hidden_lab (class, lab) SELECT ?, lab FROM hidden_lab WHERE class = ?",
+                arguments: [copy.id, source.id])
             let schedule = try Schedule(source, db)
             let removed: Set<String> = schedule.uploadedLabs.subtracting(try Self.uploadedLabs(in: copy.id, db))
             for (lab, original) in schedule.assignments where !removed.contains(lab) {
@@ -35,7 +38,7 @@ extension ClassStore {
                     rules[keyPath: date] = original[keyPath: date].map { dates.adding(days: days, to: $0) }
                 }
                 (rules.platformDue, rules.followsPlatform) = (nil, false)
-                if rules.isExam, rules.solutions == .open { rules.solutions = .withheld }
+                if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
                 try Self.change(Assignment(), to: rules, of: lab, in: copy.id, db)
             }
             let query = "SELECT person FROM member WHERE class = ? AND role = '\(Role.instructor.rawValue)'"

@@ -5,11 +5,13 @@ package import Storage
 /// A stored attempt of a member of a class.
 package struct MemberAttempt: Sendable, Hashable {
     package let person: PersonID
-    package let attempt: SavedAttempt
-    package let status: AttemptStatus
+    package var attempt: SavedAttempt
+    package var status: AttemptStatus
     package let origin: AttemptOrigin
     /// Whether an instructor lets it count regardless of its origin and the assignment's rules.
     package let isAccepted: Bool
+    /// When its time ended, if the learner has been given a retake since.
+    package let cutoff: Int64?
 
     /// Whether it is shown on the dashboard and verified with the class.
     package var isInClass: Bool { origin != .other || isAccepted }
@@ -50,7 +52,7 @@ extension ClassStore {
                 AND (SELECT ended IS NULL FROM class WHERE class.id = member.class) THEN 'regular' END) AS origin
             """
         let query =
-            "SELECT member.person, \(origin), is_accepted, attempt.* \(Self.learnersAttempts)"
+            "SELECT member.person, \(origin), is_accepted, cutoff, attempt.* \(Self.learnersAttempts)"
             + (lab == nil ? "" : " AND attempt.lab = ?2")
         let rows = try progress.read { db in
             let owners: String = db.dialect.isAmong("member.person", people)
@@ -76,7 +78,7 @@ extension ClassStore {
                 SELECT attempt.lab, COUNT(DISTINCT member.person) AS started,
                     COUNT(DISTINCT CASE WHEN last_input > ? THEN member.person END) AS active,
                     MAX(COALESCE(last_input, began)) AS last
-                \(Self.learnersAttempts) AND origin IS NOT NULL GROUP BY attempt.lab
+                \(Self.learnersAttempts) AND (origin <> 'other' OR is_accepted) GROUP BY attempt.lab
                 """
             var labs: [String: LabActivity] = [:]
             for row in try Row.fetchAll(db, sql: query, arguments: [now - LabActivity.awaySeconds, classID]) {
@@ -117,6 +119,7 @@ extension MemberAttempt {
         self.init(
             person: try row.decode(forColumn: "person"), attempt: attempt, status: status,
             origin: origin.flatMap(AttemptOrigin.init) ?? .other,
-            isAccepted: try row.decode(Bool?.self, forColumn: "is_accepted") ?? false)
+            isAccepted: try row.decode(Bool?.self, forColumn: "is_accepted") ?? false,
+            cutoff: try row.decode(forColumn: "cutoff"))
     }
 }

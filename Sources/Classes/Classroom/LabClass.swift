@@ -26,8 +26,9 @@ package struct LabClass: Sendable, Hashable {
     package var timeZone: String
     /// When an instructor ended it, in seconds since 1970.
     package internal(set) var ended: Int64?
-    /// Whether new assignments follow the due dates of a platform. Classes from releases that ignored those do not.
-    let adoptsDates: Bool
+    /// Whether new assignments follow the due dates of a platform. Classes from Open edX, and from releases that
+    /// ignored those dates, do not.
+    package internal(set) var adoptsDates: Bool
     private let secret: String
 
     init(_ row: Row) throws {

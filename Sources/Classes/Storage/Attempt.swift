@@ -20,12 +20,16 @@ package final class Attempt: Sendable {
     package let change: LabChange?
     /// What was replayed on opening because it was recorded under an earlier behaviour; nil otherwise.
     package let replayed: ReplayOffer?
+    /// Nil unless the attempt stays in an earlier edition, and the learner may move it.
+    package let editionOffer: EditionOffer?
+    /// Whether it stays in an earlier edition until an instructor regrades it.
+    let needsRegrade: Bool
     private let store: ProgressStore
     private let lock: (any StoreLock)?
 
     /// Replays the learner's attempt, or begins one; `clock` is the wall time in seconds since 1970.
     ///
-    /// If the lab has changed, the attempt continues with the present edition where its inputs lead to the same results,
+    /// If the lab has changed, the attempt continues with the present edition where its results and maximum are the same,
     /// and otherwise with the edition that was stored. If an earlier behaviour recorded the attempt and its inputs earn
     /// something else now, it is only opened with `replaying`; without it, the error offers the replay. `watch` sees the
     /// inputs that are replayed. Without `addsLearner`, the learner must already be stored.
@@ -58,6 +62,7 @@ package final class Attempt: Sendable {
         let lines = try Self.stored { () throws(ProgressError) in try store.lines(of: held) }
         if let begun, lines.isEmpty, held.header == header {
             (session, remainingLines, saved, change, replayed) = (begun, [], held, nil, nil)
+            (editionOffer, needsRegrade) = (nil, false)
             return
         }
         let offer = ReplayOffer(held.header, lines)
@@ -84,6 +89,14 @@ package final class Attempt: Sendable {
                 try store.append(line, after: lines.last, to: saved)
             }
         }
+        needsRegrade =
+            change == .keptOld ? try Self.stored { () throws(ProgressError) in try store.countsInClass(held) } : false
+        let canMove: Bool = change == .keptOld && !needsRegrade
+        editionOffer =
+            canMove
+            ? EditionOffer(
+                saved, session.journal.lines + remainingLines, from: played.lab, to: edition.lab, texts: texts,
+                present: header) : nil
     }
 
     /// The line is on disk when this returns.

@@ -13,9 +13,14 @@ extension Attempt {
         switch change {
         case .adopted:
             lines.append("The lab has changed since you started. Your work so far carries over to the new edition.")
+        case .keptOld where editionOffer != nil: break
+        case .keptOld where needsRegrade:
+            lines.append(
+                "The lab has changed since you started. You will continue with the old edition until your instructor regrades it. A new attempt uses the new edition."
+            )
         case .keptOld:
             lines.append(
-                "The lab has changed since you started, and your work so far gives different results in the new edition. You will continue with the old edition; your instructor may need it to verify your work."
+                "The lab has changed since you started, and your work so far gives different results in the new edition. You will continue with the old edition; your instructor may need it to verify your work. A new attempt uses the new edition."
             )
         case .rehashed, nil: break
         }

@@ -64,8 +64,8 @@ extension ProgressStore {
                 try Self.updateStatus(with: pending, stored: row.decode(forColumn: "status"), db)
                 let json = try pending.json.line ?? JSONLine.encode(pending.line)
                 try db.execute(
-                    sql: "INSERT INTO line (attempt, n, json) VALUES (?, ?, ?)",
-                    arguments: [pending.attempt.id, pending.line.n, json])
+                    sql: "INSERT INTO line (attempt, n, json, unchecked) VALUES (?, ?, ?, ?)",
+                    arguments: [pending.attempt.id, pending.line.n, json, pending.outcome?.uncheckedPoints ?? 0])
                 return nil
             }
         }

@@ -62,7 +62,8 @@ package struct ProgressStore: Sendable {
     package func write<T>(
         _ kind: TransactionKind, savesInput: Bool = false, _ body: (Database) throws -> T
     ) throws(ProgressError) -> T {
-        try backend.transaction(kind, savesInput: savesInput, body)
+        if let outer = OuterTransaction.current { return try outer.join(store: name, body) }
+        return try backend.transaction(kind, savesInput: savesInput, body)
     }
 
     package func write<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
@@ -70,7 +71,8 @@ package struct ProgressStore: Sendable {
     }
 
     package func read<T>(_ body: (Database) throws -> T) throws(ProgressError) -> T {
-        try backend.transaction(.reading, savesInput: false, body)
+        if let outer = OuterTransaction.current { return try outer.join(store: name, body) }
+        return try backend.transaction(.reading, savesInput: false, body)
     }
 
     /// Finds out, before any work is lost, whether writing is possible.

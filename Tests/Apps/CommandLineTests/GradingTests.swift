@@ -66,6 +66,25 @@ extension CommandLineTests {
                     "You will continue with the old edition; your instructor may need it"))
         }
 
+        @Test("Work that a corrected lab gives more points moves there on request, and then verifies")
+        func corrected() throws {
+            let shardlab = try Shardlab()
+            try shardlab.write(SampleLab.shop.replacing("== 1", with: "== 2"), to: "labs/sample/shop.md")
+            _ = try shardlab(
+                "run", "sample/shop", "--learner", "ann", "--script", "-", input: "db.items.insertOne({})\n:check\n")
+            _ = try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "old.jsonl")
+            try shardlab.write(SampleLab.shop, to: "labs/sample/shop.md")
+            #expect(try shardlab("verify", "old.jsonl").output.contains("they earn 4 of 4 points instead of 0"))
+            #expect(
+                try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-").output.contains(
+                    "would have 4 of 4 in the new edition"))
+            #expect(
+                try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", "--new-edition").output
+                    .contains("Done: 4 of 4 points."))
+            _ = try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "new.jsonl")
+            #expect(try shardlab("verify", "new.jsonl").output.contains("4 of 4 points, 1 of 1 steps passed."))
+        }
+
         @Test("Rewording a lab costs no points, and attempts continue in the new edition")
         func reworded() throws {
             let shardlab = try Shardlab()

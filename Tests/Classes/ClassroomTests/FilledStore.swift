@@ -33,6 +33,7 @@ final class FilledStore {
         try classes.setRoster(RosterFile(name: name, bytes: [0xFF, 0xFE], uploaded: 1), of: labClass.id)
         try execute(
             """
+            INSERT INTO hidden_lab (class, lab) VALUES (:class, 't/hidden');
             INSERT INTO replay_run (class, total) VALUES (:class, 1);
             INSERT INTO grade_column (class, lab, target) VALUES (:class, 't/base', :text);
             INSERT INTO platform_context (class, platform, deployment, context) SELECT :class, id, '1', :text FROM platform;
@@ -97,6 +98,10 @@ final class FilledStore {
                 VALUES (:class, :person, 'work', :text, 1, FALSE, :bytes);
             INSERT INTO replaced_grade (class, person, lab, old_grade) VALUES (:class, :person, 't/base', :text);
             INSERT INTO allowance (class, person, extra_days, extra_percent) VALUES (:class, :person, 1, 50);
+            INSERT INTO exam_time (class, person, lab, extra_minutes) VALUES (:class, :person, 't/base', 5);
+            INSERT INTO regrade (class, attempt, lab, logic, state, problem)
+                SELECT :class, attempt.id, lab, '', 'stayed', :text FROM attempt JOIN learner ON learner = learner.id
+                WHERE person = :person;
             INSERT INTO platform_due (class, person, lab, due) VALUES (:class, :person, 't/base', 7);
             INSERT INTO grade_override (class, person, lab, reason) VALUES (:class, :person, 't/base', :text);
             INSERT INTO grade_history (class, person, lab, changed, author, reason, old_grade, new_grade)

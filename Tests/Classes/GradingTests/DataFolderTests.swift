@@ -26,7 +26,7 @@ struct DataFolderTests {
 
     private func verify(_ source: any WorkSource, due: [String] = []) throws -> VerifiedBatch {
         let grader = Grader.inProcess(GradingEditions(library: room.library))
-        return source.verify(with: grader, deadlines: try Deadlines(due: due), lab: nil) { _ in }
+        return try source.verify(with: grader, deadlines: try Deadlines(due: due), lab: nil) { _ in }
     }
 
     private func csv(due: [String] = []) throws -> String {

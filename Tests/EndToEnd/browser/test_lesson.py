@@ -52,7 +52,7 @@ class Lesson:
         instructor.press("Save")
         self.check(instructor, "settings")
         self.follow("Assignments")
-        page.get_by_label(f"Deadline of {TITLE}").fill("2099-06-01T18:00")
+        page.get_by_label(f"Due date of {TITLE}").fill("2099-06-01T18:00")
         instructor.button("Save").first.click()
         self.check(instructor, "labs")
         self.follow("People")

@@ -7,7 +7,7 @@ from .samples import SHARED, serve
 from .terminal import verified_points
 
 
-def test_uploaded_lab(browser, program, tmp_path):
+def test_uploaded_lab(browser, program, tmp_path, screenshot):
     """A learner can work on a lab that the instructor has uploaded."""
     with serve(program, *SHARED) as site:
         instructor = browser.person(site.address)
@@ -22,6 +22,8 @@ def test_uploaded_lab(browser, program, tmp_path):
             found = findings(instructor)
             assert not found, f"{result}: " + "\n".join(found)
 
+        screenshot(instructor, "pack-hidden")
+        instructor.press("Assign all as Homework")
         learner = browser.person(site.address, "Learner 07")
         learner.open("/labs/mine/item")
         learner.type(SOLUTION)

@@ -21,7 +21,7 @@ def test_one_link(world, kind):
         "type": "ltiResourceLink",
         "title": "Four items",
         "url": f"{lesson.server.url}/lti/launch",
-        "custom": {"lab": LAB, "due": names.DUE_VARIABLE},
+        "custom": {"lab": LAB, "due": names.DUE_VARIABLE, "user_due": names.USER_DUE_VARIABLE},
         "lineItem": {"scoreMaximum": 20, "label": "Four items", "resourceId": LAB},
         "window": {"targetName": "_blank"},
     }

@@ -8,7 +8,7 @@ from support.waiting import eventually
 
 from .lms import Canvas, Moodle
 from .people import Class, Visitor
-from .servers import LAB
+from .servers import LAB, lab_text
 
 
 def field_value(days: float) -> str:
@@ -40,9 +40,50 @@ def test_due_dates(world):
     assert "Jun 2090" in punctual.page.text
     lesson.instructor.press("send")
     eventually(lambda: "Jan 2020" in lesson.instructor.get(f"{lesson.instructor.path}/gradebook").text, "the date")
-    for learner, grade in ((late, 0), (punctual, 25)):
+    # A link without a column says nothing about her date.
+    Visitor(lesson.platform, lesson.course.add_item({"title": LAB, "custom": lesson.link.custom}), excepted)
+    undated = lesson.course.enrol("Learner 03")
+    lesson.column.own_dues[undated.id] = None
+    for learner, grade in ((late, 0), (punctual, 25), (Visitor(lesson.platform, lesson.link, undated), 25)):
         learner.solve_steps()
         lesson.wait_for_grade(learner, grade)
+
+
+def test_regrade(world, browser, screenshot):
+    """An instructor corrects a faulty check, and the better grade reaches the platform."""
+    server = world.own_server()
+    file = world.program.folder / f"labs/{LAB}.md"
+    file.write_text(lab_text("Four items").replace(">= 1", "== 2"))
+    lesson, problems = Class(world, Moodle(), server), []
+    hit = lesson.learner()
+    hit.solve_steps()
+    teacher, other = (browser.person(width=1366, height=768, reduced_motion="reduce") for _ in range(2))
+    for person, user in ((teacher, lesson.instructor.user), (other, lesson.course.enrol("Learner 07"))):
+        person.open(lesson.platform.launch(lesson.link, user).url)
+        person.page.wait_for_url(f"**/labs/{LAB}*")
+    for line in ("db.items.insertMany([{}, {}])", ":check"):
+        other.type(line)
+
+    def check(name: str, text: str):
+        teacher.page.get_by_text(text).first.wait_for()
+        teacher.page.wait_for_load_state()
+        problems.extend(f"{name}: {finding}" for finding in findings(teacher))
+        screenshot(teacher, f"regrade-{name}")
+
+    file.write_text(lab_text("Four items").replace(">= 1", "== 1"))
+    gradebook = f"{lesson.instructor.path}/gradebook"
+    eventually(lambda: "earlier edition" in lesson.instructor.get(gradebook).text, "the new edition")
+    teacher.page.get_by_role("link", name="Back to the dashboard").click()
+    check("dashboard", "2 attempts are still graded by an earlier edition")
+    teacher.page.get_by_role("link", name="Regrade").click()
+    check("start", "You will see a preview")
+    teacher.press("Preview regrade")
+    check("preview", "Step 1 would no longer pass.")
+    assert lesson.column.grade(hit.user) is None
+    teacher.press("Confirm regrade")
+    check("result", "Regrade saved.")
+    lesson.wait_for_grade(hit, 25)
+    assert problems == []
 
 
 def test_exam(world, browser, screenshot):
@@ -75,6 +116,9 @@ def test_exam(world, browser, screenshot):
     check(teacher, "mistakes")
     for name, value in (("Opens", field_value(-2)), ("Due", field_value(2)), ("Time limit", "90"), ("Worth", "10")):
         teacher.page.get_by_label(name, exact=True).fill(value)
+    teacher.press("Save")
+    assert "Anybody in another class" in teacher.text
+    check(teacher, "exposure")
     teacher.press("Save")
     check(teacher, "rules")
 

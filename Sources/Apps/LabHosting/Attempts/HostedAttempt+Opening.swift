@@ -13,11 +13,13 @@ extension HostedAttempt {
         /// With the identity of the new attempt, if it is stored.
         case startingOver(SessionIdentity?)
         case resuming(Int64)
+        /// Accepts the offer of a new edition, if it still stands.
+        case movingToNewEdition
 
         var isSwitch: Bool {
             switch self {
             case .startingOver, .resuming: true
-            case .current, .replaying: false
+            case .current, .replaying, .movingToNewEdition: false
             }
         }
     }
@@ -90,9 +92,9 @@ extension HostedAttempt {
         let lab = try labs.lab(key.lab)
         let opened: (LiveAttempt, SavedAttempt?)
         if case .startingOver(let identity?) = opening {
-            opened = try openStored(lab, identity, replaying: false)
+            opened = try openStored(lab, identity, .current)
         } else if key.isStored {
-            opened = try openStored(lab, identity(), replaying: opening == .replaying)
+            opened = try openStored(lab, identity(), opening)
         } else {
             // If the graded attempt changes in between, the next request notices that.
             let head: WorkHead = try head(of: nil)
@@ -128,18 +130,22 @@ extension HostedAttempt {
     }
 
     private func openStored(
-        _ lab: ParsedLab, _ identity: SessionIdentity, replaying: Bool
+        _ lab: ParsedLab, _ identity: SessionIdentity, _ opening: Opening
     ) throws(HostingError) -> (LiveAttempt, SavedAttempt) {
         var exchanges: [Exchange] = []
         let attempt: Attempt
         do throws(AttemptError) {
             attempt = try Attempt(
                 lab.edition, texts: lab.texts, identity: identity, mode: key.mode, store: host.store,
-                clock: WallTime.now(), replaying: replaying, addsLearner: host.addsLearners,
+                clock: WallTime.now(), replaying: opening == .replaying, addsLearner: host.addsLearners,
                 opener: .server(replayingLast: [Exchange].maxCount), scope: key.scope
             ) { session, event in exchanges.record(event, in: session) }
         } catch {
             throw HostingError(error)
+        }
+        if opening == .movingToNewEdition, let offer = attempt.editionOffer, !StopRequest.current.isMade {
+            do { try offer.accept(in: host.store) } catch { throw .progress(error) }
+            return try openStored(lab, identity, .current)
         }
         host.replayCount.add(attempt.session.journal.lines.count, ordering: .relaxed)
         var live: LiveAttempt
@@ -148,7 +154,7 @@ extension HostedAttempt {
         } catch {
             throw .attempt(.replay(error))
         }
-        live.notices = attempt.notices
+        (live.notices, live.editionOffer) = (attempt.notices, attempt.editionOffer?.description)
         let head: WorkHead = try head(of: attempt.saved)
         try updateOtherAttempts(of: &live, saved: attempt.saved, from: head)
         try updateCopy(of: &live, from: head)

@@ -28,6 +28,16 @@ extension HostedAttempt {
         return try await switchAttempt(.resuming(id), version: version, isRepeated: isRepeated)
     }
 
+    /// Accepts `LiveAttempt.editionOffer`.
+    package func moveToNewEdition() async throws(HostingError) -> LiveAttempt {
+        try await acquireLock()
+        defer { slot.lock.release() }
+        let live: LiveAttempt = try await current()
+        guard live.editionOffer != nil else { return live }
+        return try await compute(.repeatable) { () throws(HostingError) -> LiveAttempt in try open(.movingToNewEdition)
+        }
+    }
+
     private func switchAttempt(
         _ opening: Opening, version: PageVersion?, isRepeated: Bool
     ) async throws(HostingError) -> LiveAttempt {

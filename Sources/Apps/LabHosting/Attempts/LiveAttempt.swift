@@ -13,6 +13,8 @@ package struct LiveAttempt: Sendable {
     private var verdicts: LazyVerdicts
     /// What the learner should know about how the attempt was resumed.
     package internal(set) var notices: [String] = []
+    /// The text of the offer to move the attempt to a new edition of its lab.
+    package internal(set) var editionOffer: String?
     /// The learner's other attempts at this lab in this mode, oldest first.
     package internal(set) var otherAttempts: [OtherAttempt] = []
     private var storedBox = CopyOnWrite(Stored())
@@ -66,6 +68,9 @@ package struct LiveAttempt: Sendable {
         guard added > 0 else { return self }
         var next = self
         (next.own, next.trial, next.stored.trialToken, next.notices) = (workspace, nil, nil, [])
+        if next.session.points != session.points, editionOffer != nil {
+            next.editionOffer = "The lab has changed since you started."
+        }
         if added > 1 {
             next.verdicts = LazyVerdicts(next.session.currentVerdicts)
         } else if next.exchanges.last?.isExternal == true {

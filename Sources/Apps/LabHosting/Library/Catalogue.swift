@@ -53,6 +53,19 @@ package struct Catalogue: Sendable {
         if !others.isEmpty { groups.append(Group(course: nil, title: title, labs: others)) }
     }
 
+    /// Without these labs, and without the courses that have no others.
+    package func hiding(_ hidden: Set<String>) -> Catalogue {
+        guard !hidden.isEmpty else { return self }
+        var shown: Catalogue = self
+        shown.groups = groups.map { group in
+            Group(course: group.course, title: group.title, labs: group.labs.filter { !hidden.contains($0) })
+        }.filter { !$0.labs.isEmpty }
+        shown.courses = shown.groups.compactMap(\.course)
+        shown.labs = labs.filter { !hidden.contains($0.key) }
+        shown.orderedLabs.removeAll(where: hidden.contains)
+        return shown
+    }
+
     package func course(_ id: String) -> Course? { courses.first { $0.id == id } }
 
     /// The id itself for a lab that is not listed.

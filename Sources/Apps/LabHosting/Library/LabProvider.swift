@@ -65,6 +65,11 @@ package final class LabProvider: Sendable {
 
     package func edition(of id: String) throws(HostingError) -> LabEdition { try lab(id).edition }
 
+    package func editionWithTexts(of id: String) throws(HostingError) -> (LabEdition, LogicTexts) {
+        let parsed: ParsedLab = try lab(id)
+        return (parsed.edition, parsed.texts)
+    }
+
     /// Only finds labs that a folder lists, so an id from a request is never used as a path.
     func lab(_ id: String) throws(HostingError) -> ParsedLab {
         guard let folder = parsed.folders.first(where: { $0.folder.hasLab(id) }) else {

@@ -5,6 +5,14 @@ import Logging
 import Storage
 
 extension LabSite {
+    /// Stores the maximums of the classes that an earlier release has left without any. Call it before the first
+    /// request, because work in a newer edition of a lab could change them.
+    package func storeMissingMaximums() throws {
+        for labClass in try ClassStore(labs.store).classesWithoutMaximums() {
+            _ = try labs.grader(of: labClass).grades(of: labClass)
+        }
+    }
+
     /// Starts deleting expired rows and, for classes, sending grades. Pack checks and replays start with their routes.
     package func startJobs() {
         let store = labs.store

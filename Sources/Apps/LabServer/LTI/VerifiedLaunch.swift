@@ -59,10 +59,14 @@ struct VerifiedLaunch: Sendable {
     private func adoptDueDate(of lab: String, labs: LabProvider) throws {
         let old: Schedule = try ClassStore(labs.store).schedule(of: labClass)
         var new: Schedule = old
-        if labClass.ended == nil { new.setPlatformDue(launch.due, of: lab, for: person.id) }
+        guard labClass.ended == nil else { return }
+        switch launch.due {
+        case .unknown: return
+        case .never: new.setPlatformDue(nil, of: lab, for: person.id)
+        case .date(let due): new.setPlatformDue(due, of: lab, for: person.id)
+        }
         guard new != old else { return }
-        try labs.grader(for: old).save(
-            new, replacing: old, by: nil, reason: GradeChange.platformReason, people: [person.id], now: WallTime.now())
+        try labs.grader(for: old).savePlatformDates(new, replacing: old, people: [person.id], now: WallTime.now())
     }
 
     /// Where the browser goes once it is signed in. The staff see a lab as its learners do, or else the dashboard.

@@ -29,6 +29,19 @@ package struct AttemptOpening {
     }
 
     /// Nil if the learner declines the replay; the stored work is then unchanged.
+    ///
+    /// - Parameter moving: Whether to accept the offer of a new edition without asking.
+    package func attempt(replaying: Bool, moving: Bool) throws -> Attempt? {
+        // The scope releases the attempt's lock before it is opened again.
+        do {
+            let opened: Attempt? = try attempt(replaying: replaying)
+            guard let offer = opened?.editionOffer else { return opened }
+            guard try moving || canAsk && Console.confirm("\(offer) Move your work there?") else { return opened }
+            try offer.accept(in: store)
+        }
+        return try attempt(replaying: replaying)
+    }
+
     package func attempt(replaying: Bool) throws -> Attempt? {
         do {
             return try open(replaying: replaying)

@@ -26,6 +26,8 @@ package struct LabRun {
     package var startsAgain = false
     /// Whether work that another version recorded is replayed without asking.
     package var replays = false
+    /// Whether the offer of a new edition is accepted without asking.
+    package var movesToNewEdition = false
     /// The name or join code of the class whose assignment is opened.
     package var className: String?
 
@@ -79,11 +81,13 @@ package struct LabRun {
         let opening = AttemptOpening(
             edition: edition, texts: texts, identity: identity, mode: mode, store: store, scope: assignment.scope,
             canAsk: player.isTyped)
-        guard let attempt = try opening.attempt(replaying: replays) else { return .success }
+        guard let attempt = try opening.attempt(replaying: replays, moving: movesToNewEdition) else { return .success }
         var session = PersistedSession(attempt)
         let rules: [String] = try assignment.apply(to: &session)
+        let offer: [String] = attempt.editionOffer.map { ["\($0) Add --new-edition to move your work there."] } ?? []
         let notice: [String] =
-            (before?.introduction(to: edition.lab.id) ?? []) + rules + attempt.notices + notices(texts, identity)
+            (before?.introduction(to: edition.lab.id) ?? []) + rules + attempt.notices + offer
+            + notices(texts, identity)
         if player.isTyped, !player.isPlain { store.createHistoryFolder() }
         let result = try player.play(
             session, player.display(call), resumeCommand: call.text, notice: notice,

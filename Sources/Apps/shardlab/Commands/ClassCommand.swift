@@ -33,6 +33,7 @@ struct ClassCommand: ParsableCommand {
         let source = try work.source(in: library)
         let batch = try work.verify(source, in: library)
         var report = ClassReport(batch.results)
+        report.grades = batch.grades
         report.notStarted = try source.notStarted(batch, roster: roster)
         for remark in source.remarks { Console.printCleanError(remark) }
         if json { return try Console.printJSON(report) }

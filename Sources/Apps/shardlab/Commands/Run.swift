@@ -62,6 +62,12 @@ struct Run: ParsableCommand {
     )
     var replay = false
 
+    @Flag(
+        help:
+            "If the lab has changed, move your work to its new edition, unless that costs points. Not for work in a class."
+    )
+    var newEdition = false
+
     @Flag(help: "Start a new attempt with different values. Earlier attempts are kept.")
     var again = false
 
@@ -87,6 +93,7 @@ struct Run: ParsableCommand {
         run.attempt = attempt
         run.startsAgain = again
         run.replays = replay
+        run.movesToNewEdition = newEdition
         run.className = className
         try checkCombination(in: run.mode, isStored: run.isStored)
         var player = SessionPlayer(library: library, script: script, isJSON: json, isPlain: plain)

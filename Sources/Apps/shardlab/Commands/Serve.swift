@@ -89,6 +89,7 @@ struct Serve: ParsableCommand {
         var site = LabSite(
             labs: LabProvider(library, store: store), access: address.access, workers: pool,
             trustedProxies: trustedProxies.compactMap(AddressRange.init))
+        if address.access != .owner { try site.storeMissingMaximums() }
         site.metricsToken = metricsToken
         site.drivers = drivers.map { DriverGateway(port: $0, workers: pool) }
         let server = SiteServer(

@@ -100,7 +100,7 @@ struct Verify: ParsableCommand {
         let batch = try work.verify(source, in: library, deadlines: deadlines, lab: lab)
         if json { try Console.printJSON(batch.results) }
         try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + source.remarks + batch.remarks)
-        if !json, csv != "-" { try show(source.gradeLines(batch)) }
+        if !json, csv != "-" { try show(batch.grades?.map(\.line) ?? []) }
         if batch.results.isEmpty { throw PlainError("No submissions found in \(work.paths).") }
         if csv != nil {
             let export = try source.export(batch, roster: roster, options: options)

@@ -43,11 +43,12 @@ struct Worker: ParsableCommand {
             guard let store, let memoryBytes else { throw PlainError("--store and --memory-bytes are required.") }
             let labs = LabProvider(library, store: store)
             SiteWorker(labs: labs, addsLearners: role == .singleUser, memory: MemoryBudget(bytes: memoryBytes)).run()
-        case .replay:
+        case .replay, .regrade:
             let all =
                 try store.map { try ClassStore($0).library(library, withPacksOf: classID.map(ClassID.init(number:))) }
                 ?? library
-            try ReplayWorker.run(editions: GradingEditions(folder: onlyLabs, library: all))
+            let editions = try GradingEditions(folder: onlyLabs, library: all)
+            try role == .replay ? ReplayWorker.run(editions: editions) : RegradeWorker.run(editions: editions)
         case .packCheck:
             try PackCheckWorker.run(library: library)
         }

@@ -91,8 +91,8 @@ struct WorkOptions: ParsableArguments {
         let grader = Grader.workers(try workerCommand(library))
         let done = Mutex(0)
         let text = { @Sendable in "\(done.withLock { $0 }) of \(source.count) files verified" }
-        return ProgressLine.during(text, isShown: TerminalFacts.canRedrawErrors) {
-            source.verify(with: grader, deadlines: deadlines, lab: lab) {
+        return try ProgressLine.during(text, isShown: TerminalFacts.canRedrawErrors) {
+            try source.verify(with: grader, deadlines: deadlines, lab: lab) {
                 count in
                 done.withLock { $0 = max($0, count) }
             }

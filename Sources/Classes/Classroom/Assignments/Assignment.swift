@@ -34,7 +34,7 @@ package struct Assignment: Sendable, Hashable, Codable {
     package var modes = Set(Mode.allCases)
     package var hasHints = true
     package var solutions = Solutions.afterClose
-    /// What grades are scaled to; nil for the lab's own points.
+    /// What grades are scaled to; nil until the assignment first appears in the grades.
     package var maxPoints: Double?
     /// The due date that the class's learning platform has reported.
     package var platformDue: Int64?
@@ -59,6 +59,28 @@ package struct Assignment: Sendable, Hashable, Codable {
 
     package func maximum(for lab: Lab) -> Double {
         maxPoints ?? Double(lab.points(in: (gradedModes(of: lab).first ?? .lab).rawValue))
+    }
+
+    /// A lab that a class has only because it has all labs allows every mode. With its first due date it becomes
+    /// Homework in the modes of its courses, unless other modes are chosen.
+    package mutating func limitModesIfFirstDue(since old: Assignment, lab: Lab, courses: [Course]) {
+        guard old.due == nil, due != nil, preset == .homework, old.modes == Set(Mode.allCases), modes == old.modes
+        else { return }
+        modes = Assignment(homework: lab, courses: courses).modes
+    }
+
+    /// The names of the rules that differ from the closest preset.
+    package func deviations(for lab: Lab, courses: [Course]) -> [String] {
+        let usual: Assignment = applying(preset, to: lab, courses: courses)
+        let allowed: [Mode] = gradedModes(of: lab)
+        let isOpen: Bool = due == nil && modes == Set(Mode.allCases)
+        let rules: [(String, Bool)] = [
+            ("late work", isExam && latePercent > 0), ("time limit", (minutes == nil) != (usual.minutes == nil)),
+            ("attempts", maxAttempts != usual.maxAttempts),
+            ("modes", isExam ? allowed.count > 1 : !isOpen && allowed != usual.gradedModes(of: lab)),
+            ("hints", hasHints != usual.hasHints), ("solutions", solutions != usual.solutions),
+        ]
+        return rules.filter(\.1).map(\.0)
     }
 
     /// The rules of a preset. The dates and the maximum stay.

@@ -17,22 +17,36 @@ extension ClassStore {
                 }
                 try Self.update(stored, db)
             }
+            // In a class with all labs, storing a maximum may have added assignments since `old` was read.
+            let added: [String: Assignment] = try Schedule(old.labClass, db).assignments.filter {
+                old.assignments[$0.key] == nil
+            }
             for (lab, assignment) in new.assignments.changes(since: old.assignments) {
-                try Self.change(old.assignments[lab] ?? Assignment(), to: assignment, of: lab, in: id, db)
+                var before: Assignment = old.assignments[lab] ?? Assignment()
+                before.followsPlatform = added[lab]?.followsPlatform ?? before.followsPlatform
+                try Self.change(before, to: assignment, of: lab, in: id, db)
+            }
+            for (lab, rules) in added where old.contains(lab) && !new.contains(lab) {
+                try Self.change(rules, to: nil, of: lab, in: id, db)
             }
             for (person, allowance) in new.allowances.changes(since: old.allowances) {
                 try Self.replaceRow(
                     in: "allowance", ["class": id, "person": person],
                     with: allowance.map { ["extra_days": $0.extraDays, "extra_percent": $0.extraPercent] }, db)
             }
-            for (table, dates) in [("extension", \Schedule.extensions), ("platform_due", \Schedule.platformDues)] {
-                for (person, own) in new[keyPath: dates].changes(since: old[keyPath: dates]) {
-                    for (lab, due) in (own ?? [:]).changes(since: old[keyPath: dates][person] ?? [:]) {
+            func saveRows<Value: Equatable>(
+                _ table: String, _ values: KeyPath<Schedule, [PersonID: [String: Value]]>, columns: (Value) -> Columns
+            ) throws {
+                for (person, own) in new[keyPath: values].changes(since: old[keyPath: values]) {
+                    for (lab, value) in (own ?? [:]).changes(since: old[keyPath: values][person] ?? [:]) {
                         try Self.replaceRow(
-                            in: table, ["class": id, "person": person, "lab": lab], with: due.map { ["due": $0] }, db)
+                            in: table, ["class": id, "person": person, "lab": lab], with: value.map(columns), db)
                     }
                 }
             }
+            try saveRows("extension", \.extensions) { ["due": $0] }
+            try saveRows("platform_due", \.platformDues) { ["due": $0] }
+            try saveRows("exam_time", \.examTimes) { ["extra_minutes": $0.extraMinutes, "ends": $0.ends] }
             if new.labs != old.labs { try ProgressStore.adoptAttempts(where: "class.id = ?", id, db) }
             try ProgressStore.recordGradeChange(in: id, db)
             try ProgressStore.markSchedulesChanged(of: id, db)

@@ -6,13 +6,32 @@ package struct Cutoffs: Sendable, Hashable, Codable {
     package let closes: Int64?
     /// In seconds.
     package let timeLimit: Int64?
+    /// The time limit does not run out before this; see `ExamTime.ends`.
+    var earliestEnd: Int64?
+
+    package static let unlimited = Cutoffs(due: nil, closes: nil, timeLimit: nil)
 
     /// With the time limit counted from `start`, which is nil if the person has not started.
     package func started(at start: Int64?) -> Cutoffs {
         guard let start, let timeLimit else { return self }
-        let end: Int64 = start + timeLimit
+        return ending(at: max(start + timeLimit, earliestEnd ?? .min))
+    }
+
+    /// No later than `end`.
+    package func ending(at end: Int64?) -> Cutoffs {
+        guard let end else { return self }
         return Cutoffs(due: min(due ?? end, end), closes: min(closes ?? end, end), timeLimit: timeLimit)
     }
+}
+
+/// More time for one person in one exam.
+package struct ExamTime: Sendable, Hashable {
+    /// Given before the start, and added to the time limit and the dates.
+    package var extraMinutes: Int
+    /// Given after the start: they can work at least until then.
+    package var ends: Int64?
+
+    package init(extraMinutes: Int = 0, ends: Int64? = nil) { (self.extraMinutes, self.ends) = (extraMinutes, ends) }
 }
 
 /// More time for one person, in all present and future assignments of a class.
@@ -22,7 +41,7 @@ package struct Allowance: Sendable, Hashable {
 
     /// Added to due and closing dates.
     package let extraDays: Int
-    /// Added to time limits.
+    /// Added to time limits. The due and closing dates move by the same number of minutes.
     package let extraPercent: Int
 
     package init(extraDays: Int = 0, extraPercent: Int = 0) {

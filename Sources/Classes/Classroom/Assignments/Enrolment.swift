@@ -72,6 +72,11 @@ package struct ScheduledClass: Sendable {
 }
 
 extension [ScheduledClass] {
+    /// The uploaded labs that none of the classes shows yet.
+    package var hiddenLabs: Set<String> {
+        Set(flatMap(\.schedule.hiddenUnlessAssigned).filter { lab in !contains { $0.schedule.contains(lab) } })
+    }
+
     /// The classes in which a person can work on a lab. Those that they teach are only included if there is no other.
     ///
     /// The last is the default: the one that they launched last from a platform, or else the newest.

@@ -4,9 +4,10 @@ import Wording
 
 /// What a person may do with a lab. It depends on all of their classes, and never on how the lab is opened.
 package struct LabAccess: Sendable, Hashable, Codable {
-    private struct OtherExam: Sendable, Hashable, Codable {
-        let className: String
-        let closes: Int64
+    /// Why the lab cannot be opened here, and the last second for which that holds.
+    private struct Block: Sendable, Hashable, Codable {
+        let reason: String
+        let until: Int64
     }
 
     /// Nil if none of their classes has the lab.
@@ -15,8 +16,9 @@ package struct LabAccess: Sendable, Hashable, Codable {
     package private(set) var solutionsWithheldUntil: Int64?
     /// When the last exam on this lab closes for everybody.
     private var lastExamCloses: Int64?
-    /// An exam in another of their classes.
-    private var otherExam: OtherExam?
+    private var hintsWithheldUntil = Int64.min
+    /// Set by an exam in another of their classes, or by a pack that hides the lab.
+    private var block: Block?
 
     private var attendsClass = false
 
@@ -28,24 +30,31 @@ package struct LabAccess: Sendable, Hashable, Codable {
     ///   - classes: At least those in which the person is a learner.
     package init(of person: Person, lab: String, in chosen: ScheduledClass?, classes: [ScheduledClass]) {
         enrolment = chosen.flatMap { Enrolment(of: person, lab: lab, in: $0) }
+        // A class that has chosen the lab is not blocked by an exam that is over, as for a learner who repeats a course.
+        let isChosen: Bool =
+            chosen.map { !$0.hasEnded && ($0.membership.role > .learner || $0.schedule.hasChosen(lab)) } ?? false
         for other in classes where other.membership.role == .learner {
             attendsClass = true
-            // An ended class keeps its solutions secret, until another class assigns the lab.
-            guard let assignment = other.schedule.assignment(of: lab), !other.hasEnded || enrolment == nil else {
-                continue
+            if enrolment == nil, other.schedule.hides(lab) {
+                block = Block(reason: "This lab has not been assigned yet.", until: .max)
             }
-            if let until = other.schedule.solutionsWithheldUntil(for: lab) {
-                solutionsWithheldUntil = max(until, solutionsWithheldUntil ?? until)
-            }
-            guard assignment.isExam, !other.hasEnded else { continue }
+            guard let rules = other.schedule.assignment(of: lab), !other.hasEnded || !isChosen else { continue }
+            let withheld: Int64 = other.schedule.solutionsWithheldUntil(for: lab) ?? .min
+            if withheld > solutionsWithheldUntil ?? .min { solutionsWithheldUntil = withheld }
+            let closes: Int64 = min(
+                other.schedule.cutoffs(of: lab, for: person.id).closes ?? .max, other.labClass.ended ?? .max)
+            if !rules.hasHints { hintsWithheldUntil = max(hintsWithheldUntil, closes, withheld) }
+            guard rules.isExam else { continue }
             lastExamCloses = max(other.schedule.lastClose(of: lab) ?? .max, lastExamCloses ?? .min)
-            let closes: Int64 = other.schedule.cutoffs(of: lab, for: person.id).closes ?? .max
             // Two exams on one lab must not block each other.
-            if other.labClass.id != enrolment?.classID, enrolment?.assignment.isExam != true,
-                closes > otherExam?.closes ?? .min
-            {
-                otherExam = OtherExam(className: other.labClass.name, closes: closes)
-            }
+            guard other.labClass.id != enrolment?.classID, enrolment?.assignment.isExam != true,
+                case let until = isChosen ? closes : max(closes, withheld), until > block?.until ?? .min
+            else { continue }
+            let end: String = until > closes ? "its solutions are released" : "the exam closes"
+            block = Block(
+                reason:
+                    "This lab is an exam in \(other.labClass.name). Until \(end), you cannot open it outside the exam.",
+                until: until)
         }
     }
 
@@ -58,12 +67,16 @@ package struct LabAccess: Sendable, Hashable, Codable {
     /// reveal its seed.
     package func hasExam(now: Int64) -> Bool { now <= lastExamCloses ?? .min }
 
+    /// A lab's thumbnail shows its solved state.
+    package func hidesThumbnail(now: Int64) -> Bool {
+        hasExam(now: now) || lastExamCloses != nil && !offersSolutions(now: now) || now <= block?.until ?? .min
+    }
+
     package func limits(now: Int64) -> InputLimits {
         var limits = InputLimits()
         limits.allowsSolutions = offersSolutions(now: now)
+        limits.allowsHints = now > hintsWithheldUntil
         guard let own = learnerEnrolment else { return limits }
-        let isOver: Bool = limits.allowsSolutions && now > own.cutoffs.closes ?? .max
-        limits.allowsHints = own.assignment.hasHints || isOver
         // Further answers would reveal the right ones.
         if own.assignment.isExam, !limits.allowsSolutions { limits.end = own.cutoffs.closes }
         return limits
@@ -71,10 +84,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     /// Why the lab cannot be opened at all; nil if it can.
     package func closedReason(now: Int64) -> String? {
-        if let otherExam, now <= otherExam.closes {
-            return
-                "This lab is an exam in \(otherExam.className). Until the exam closes, you can open the lab only in that class."
-        }
+        if let block, now <= block.until { return block.reason }
         guard let own = learnerEnrolment else { return nil }
         if own.hasEnded { return "The class \(own.className) has ended." }
         if let opens = own.assignment.opens, now < opens {

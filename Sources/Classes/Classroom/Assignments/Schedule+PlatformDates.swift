@@ -2,19 +2,22 @@ package import Storage
 
 /// Due dates from a learning platform. Nil means that the platform has none.
 extension Schedule {
+    /// In `platformDues`, it marks a learner who has no due date although the class has one.
+    static let noDueDate = Int64.max
+
     /// A column of the platform's gradebook has the due date of the class.
     package mutating func setPlatformDue(_ due: Int64?, of lab: String) {
         guard var rules = assignments[lab], rules.platformDue != due else { return }
         rules.platformDue = due
         if rules.followsPlatform { rules.due = due }
         assignments[lab] = rules
-        for (person, own) in platformDues where own[lab] == due { platformDues[person]?[lab] = nil }
+        for (person, own) in platformDues where own[lab] == due ?? Self.noDueDate { platformDues[person]?[lab] = nil }
     }
 
     /// Sets a learner's due date from a launch. A date equal to the class's is not stored, so that the learner follows
     /// later changes to the class's date.
     package mutating func setPlatformDue(_ due: Int64?, of lab: String, for person: PersonID) {
-        guard let rules = assignments[lab], case let own = due == rules.platformDue ? nil : due,
+        guard let rules = assignments[lab], case let own = due == rules.platformDue ? nil : due ?? Self.noDueDate,
             own != platformDues[person]?[lab]
         else { return }
         platformDues[person, default: [:]][lab] = own

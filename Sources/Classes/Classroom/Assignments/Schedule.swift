@@ -12,6 +12,8 @@ package struct Schedule: Sendable, Hashable {
     /// By person and lab.
     package var extensions: [PersonID: [String: Int64]] = [:]
     package var allowances: [PersonID: Allowance] = [:]
+    /// By person and lab.
+    package var examTimes: [PersonID: [String: ExamTime]] = [:]
     /// The due dates that a platform has sent for single learners, by person and lab.
     package var platformDues: [PersonID: [String: Int64]] = [:]
     /// By person and lab.
@@ -22,6 +24,8 @@ package struct Schedule: Sendable, Hashable {
     package let uploadedLabs: Set<String>
     /// The labs that only other classes have uploaded.
     package let foreignLabs: Set<String>
+    /// Uploaded labs that learners cannot see unless they are assigned, even in a class with all labs.
+    package let hiddenUnlessAssigned: Set<String>
 
     package var hasAllLabs: Bool { labClass.hasAllLabs }
     /// The labs that were chosen.
@@ -30,8 +34,13 @@ package struct Schedule: Sendable, Hashable {
     package var deadlines: [String: Int64] { assignments.compactMapValues(\.due) }
 
     package func contains(_ lab: String) -> Bool {
-        (hasAllLabs || assignments[lab] != nil) && !foreignLabs.contains(lab)
+        (hasAllLabs && !hiddenUnlessAssigned.contains(lab) || assignments[lab] != nil) && !foreignLabs.contains(lab)
     }
+
+    package func hides(_ lab: String) -> Bool { hiddenUnlessAssigned.contains(lab) && assignments[lab] == nil }
+
+    /// False for a lab without a due date that the class only has because it has all labs.
+    func hasChosen(_ lab: String) -> Bool { assignments[lab].map { !hasAllLabs || $0.due != nil } ?? false }
 
     /// Nil if the class does not have the lab.
     package func assignment(of lab: String) -> Assignment? { contains(lab) ? assignments[lab] ?? Assignment() : nil }
@@ -49,33 +58,40 @@ package struct Schedule: Sendable, Hashable {
     ///
     /// - Parameter person: Nil for somebody without exceptions.
     package func cutoffs(of lab: String, for person: PersonID?) -> Cutoffs {
-        guard let rules = assignments[lab] else { return Cutoffs(due: nil, closes: nil, timeLimit: nil) }
+        guard let rules = assignments[lab] else { return .unlimited }
         let allowance: Allowance = person.flatMap { allowances[$0] } ?? Allowance()
-        let limit: Int64? = rules.minutes.map { Int64($0) * 60 * Int64(100 + allowance.extraPercent) / 100 }
+        let time: ExamTime? = rules.isExam ? person.flatMap { examTimes[$0]?[lab] } : nil
+        let extra = Int64((rules.minutes ?? 0) * 60 * allowance.extraPercent / 100 + (time?.extraMinutes ?? 0) * 60)
+        let limit: Int64? = rules.minutes.map { Int64($0) * 60 + extra }
         let own: Int64? = rules.followsPlatform ? person.flatMap { platformDues[$0]?[lab] } : nil
-        guard var due = own ?? rules.due else { return Cutoffs(due: nil, closes: nil, timeLimit: limit) }
-        var closes: Int64 = rules.closes ?? due
+        guard var due = own ?? rules.due, due != Self.noDueDate else {
+            return Cutoffs(due: nil, closes: nil, timeLimit: limit, earliestEnd: time?.ends)
+        }
+        // An exam's clock stops when points stop counting.
+        var closes: Int64 = rules.isExam && rules.latePercent == 0 ? due : rules.closes ?? due
         if allowance.extraDays > 0 {
             let dates = ClassDate(timeZone: labClass.timeZone)
             due = dates.adding(days: allowance.extraDays, to: due)
             closes = dates.adding(days: allowance.extraDays, to: closes)
         }
         due = max(due, person.flatMap { extensions[$0]?[lab] } ?? due)
-        return Cutoffs(due: due, closes: max(due, closes), timeLimit: limit)
+        due = max(due + extra, time?.ends ?? due)
+        return Cutoffs(due: due, closes: max(due, closes + extra), timeLimit: limit, earliestEnd: time?.ends)
     }
 
     package func deadline(of lab: String, for person: PersonID) -> Int64? { cutoffs(of: lab, for: person).due }
 
-    /// When the assignment has closed for everybody who has a due date; nil if nobody has one.
+    /// When the assignment has closed for everybody: nil if nobody has a due date, and `.max` if a platform has
+    /// exempted somebody from it.
     package func lastClose(of lab: String) -> Int64? {
         guard let rules = assignments[lab] else { return nil }
-        // Of those without a date of their own, only two can be the last.
-        let mostDays = allowances.filter { !rules.followsPlatform || platformDues[$0.key]?[lab] == nil }
-            .max { $0.value.extraDays < $1.value.extraDays }
-        let latestExtension = extensions.max { $0.value[lab] ?? .min < $1.value[lab] ?? .min }
-        let people: [PersonID?] =
-            [nil, mostDays?.key, latestExtension?.key] + platformDues.filter { $0.value[lab] != nil }.map(\.key)
-        return people.compactMap { cutoffs(of: lab, for: $0).closes }.max().map { min($0, labClass.ended ?? $0) }
+        let latestExtension: PersonID? = extensions.max { $0.value[lab] ?? .min < $1.value[lab] ?? .min }?.key
+        var people: [PersonID?] = [nil, latestExtension]
+        people += allowances.keys.map(Optional.some)
+        people += examTimes.filter { $0.value[lab] != nil }.keys.map(Optional.some)
+        people += platformDues.filter { $0.value[lab] != nil }.keys.map(Optional.some)
+        let closes: [Int64] = people.compactMap { cutoffs(of: lab, for: $0).closes ?? rules.due.map { _ in .max } }
+        return closes.max().map { min($0, labClass.ended ?? $0) }
     }
 
     /// The last second in which the lab's solutions are withheld: nil if they never are, and `.max` until an
@@ -93,6 +109,8 @@ package struct Schedule: Sendable, Hashable {
         packs = try ClassPacks(of: labClass.id, db)
         uploadedLabs = packs == nil ? [] : try ClassStore.uploadedLabs(in: labClass.id, db)
         foreignLabs = try String.fetchSet(db, sql: "SELECT lab FROM private_lab").subtracting(uploadedLabs)
+        let hidden = "SELECT lab FROM hidden_lab JOIN private_lab USING (lab) WHERE class = ?"
+        hiddenUnlessAssigned = packs == nil ? [] : try String.fetchSet(db, sql: hidden, arguments: [labClass.id])
         func rows(of table: String) throws -> [Row] {
             try Row.fetchAll(db, sql: "SELECT * FROM \(table) WHERE class = ?", arguments: [labClass.id])
         }
@@ -116,6 +134,9 @@ package struct Schedule: Sendable, Hashable {
         }
         extensions = try byPersonAndLab("extension") { try $0.decode(Int64.self, forColumn: "due") }
         platformDues = try byPersonAndLab("platform_due") { try $0.decode(Int64.self, forColumn: "due") }
+        examTimes = try byPersonAndLab("exam_time") {
+            ExamTime(extraMinutes: try $0.decode(forColumn: "extra_minutes"), ends: try $0.decode(forColumn: "ends"))
+        }
         overrides = try byPersonAndLab("grade_override", GradeOverride.init)
     }
 }

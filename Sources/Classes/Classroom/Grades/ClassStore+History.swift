@@ -46,7 +46,24 @@ extension ClassStore {
         }
     }
 
-    /// Skips people who have left the class.
+    /// Oldest first.
+    package func gradeChanges(of lab: String, reason: String, in classID: ClassID) throws(ProgressError)
+        -> [GradeChange]
+    {
+        let query = """
+            SELECT person, old_grade, new_grade FROM grade_history JOIN member USING (class, person)
+            WHERE class = ? AND lab = ? AND reason = ? ORDER BY id
+            """
+        return try progress.read { db in
+            try Row.fetchAll(db, sql: query, arguments: [classID, lab, reason]).map { row in
+                GradeChange(
+                    person: try row.decode(atIndex: 0), lab: lab, old: try row.decode(atIndex: 1),
+                    new: try row.decode(atIndex: 2))
+            }
+        }
+    }
+
+    /// The history is kept until the person or the class is deleted.
     package func addToHistory(
         _ changes: [GradeChange], by author: PersonID?, reason: String, in classID: ClassID, clock: Int64
     ) throws(ProgressError) {
@@ -56,10 +73,10 @@ extension ClassStore {
                 try db.execute(
                     sql: """
                         INSERT INTO grade_history (class, person, lab, changed, author, reason, old_grade, new_grade)
-                        SELECT class, person, ?, ?, (SELECT person FROM learner WHERE person = ?), ?, ?, ?
-                        FROM member WHERE class = ? AND person = ?
+                        SELECT ?, person, ?, ?, (SELECT person FROM learner WHERE person = ?), ?, ?, ?
+                        FROM learner WHERE person = ?
                         """,
-                    arguments: [change.lab, clock, author, reason, change.old, change.new, classID, change.person])
+                    arguments: [classID, change.lab, clock, author, reason, change.old, change.new, change.person])
             }
         }
     }

@@ -5,14 +5,14 @@ package import Storage
 package struct GradeOverride: Sendable, Hashable, Codable {
     package static let maxReasonBytes = 2_000
 
-    /// Out of the assignment's maximum; nil if the learner is excused.
-    package let points: Double?
+    /// The fraction of the assignment's maximum; nil if the learner is excused.
+    package let share: Double?
     package let reason: String
 
-    package init(points: Double?, reason: String) { (self.points, self.reason) = (points, reason) }
+    package init(share: Double?, reason: String) { (self.share, self.reason) = (share, reason) }
 
     init(_ row: Row) throws {
-        (points, reason) = (try row.decode(forColumn: "points"), try row.decode(forColumn: "reason"))
+        (share, reason) = (try row.decode(forColumn: "share"), try row.decode(forColumn: "reason"))
     }
 }
 
@@ -24,9 +24,26 @@ extension ClassStore {
         try progress.write { db in
             try Self.replaceRow(
                 in: "grade_override", ["class": classID, "person": person, "lab": lab],
-                with: override.map { ["points": $0.points, "reason": $0.reason] }, db)
+                with: override.map { ["share": $0.share, "reason": $0.reason] }, db)
             try ProgressStore.recordGradeChange(of: person, in: classID, db)
             try ProgressStore.markSchedulesChanged(of: classID, db)
+        }
+    }
+
+    /// Takes attempts out of an exam, so that their learner can start it again with a new clock.
+    ///
+    /// - Parameter counting: Those that still count, with the points that they had at `cutoff`.
+    package func endSitting(_ attempts: [Int64], counting: Set<Int64>, at cutoff: Int64, in classID: ClassID)
+        throws(ProgressError)
+    {
+        try progress.write { db in
+            for attempt in attempts {
+                try db.execute(
+                    sql:
+                        "UPDATE class_attempt SET origin = ?, is_accepted = ?, cutoff = ? WHERE class = ? AND attempt = ?",
+                    arguments: [AttemptOrigin.regular.rawValue, counting.contains(attempt), cutoff, classID, attempt])
+            }
+            try ProgressStore.recordGradeChange(in: classID, db)
         }
     }
 

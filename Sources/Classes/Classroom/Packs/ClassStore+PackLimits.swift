@@ -32,14 +32,18 @@ extension ClassStore {
         }
     }
 
-    /// Whether a version is retired, and no learner had one of its labs open while it was current.
+    /// Whether a version is retired, and no learner had one of its labs open while it was current, or was
+    /// regraded to an edition that no later version has.
     private static func isUnused(_ pack: UploadedPack, _ db: Database) throws -> Bool {
         guard pack.state == .retired else { return false }
         let query = """
             SELECT 1 FROM pack JOIN pack_item ON pack_item.pack = pack.id AND kind = 'lab'
             JOIN attempt ON attempt.lab = item JOIN learner ON learner.id = attempt.learner
             JOIN member ON member.class = pack.class AND member.person = learner.person AND role = ?
-            WHERE pack.id = ? AND began <= retired AND COALESCE(last_input, began) >= uploaded
+            WHERE pack.id = ? AND began <= retired AND (COALESCE(last_input, began) >= uploaded
+                OR attempt.logic = pack_item.logic AND NOT EXISTS (
+                    SELECT 1 FROM pack AS later JOIN pack_item AS same ON same.pack = later.id
+                    WHERE later.class = pack.class AND later.id > pack.id AND same.logic = attempt.logic))
             """
         return try Int.fetchOne(db, sql: query, arguments: [Role.learner.rawValue, pack.id]) == nil
     }
@@ -51,11 +55,14 @@ extension ClassStore {
     static func retire(_ pack: UploadedPack, keeping labs: [String], clock: Int64, _ db: Database) throws {
         try db.execute(sql: "UPDATE pack SET state = 'retired', retired = ? WHERE id = ?", arguments: [clock, pack.id])
         try ProgressStore.recordGradeChange(in: pack.classID, db)
+        let schedule: Schedule? = try labClass(id: pack.classID, db).map { try Schedule($0, db) }
         for lab in pack.report?.labs ?? [] where !labs.contains(lab) {
             if try !hasWork(on: lab, in: pack.classID, db) {
+                // Uploading the pack again must not expose an exam.
+                if schedule?.assignments[lab]?.isExam == true { try hide(lab, in: pack.classID, db) }
                 try db.execute(
                     sql: "DELETE FROM assignment WHERE class = ? AND lab = ?", arguments: [pack.classID, lab])
-            } else if try labClass(id: pack.classID, db)?.hasAllLabs == true {
+            } else if schedule?.contains(lab) == true {
                 try db.execute(
                     sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
                     arguments: [pack.classID, lab])
@@ -67,6 +74,7 @@ extension ClassStore {
         let query = """
             SELECT 1 FROM attempt JOIN learner ON learner.id = attempt.learner JOIN member USING (person)
             WHERE class = :class AND role = :role AND lab = :lab
+            UNION SELECT 1 FROM grade_override WHERE class = :class AND lab = :lab
             UNION SELECT 1 FROM upload WHERE class = :class AND \(db.dialect.field("lab", ofJSON: "result")) = :lab
             """
         let arguments: StatementArguments = ["class": classID, "role": Role.learner.rawValue, "lab": lab]

@@ -21,6 +21,25 @@ extension ClassStore {
         }
     }
 
+    /// Whether another class has a pack with the lab, and does not hide it or treat it as an exam.
+    package func isOpenElsewhere(lab: String, than classID: ClassID) throws(ProgressError) -> Bool {
+        let query = """
+            SELECT class.* FROM pack JOIN pack_item ON pack = pack.id JOIN class ON class.id = pack.class
+            WHERE kind = 'lab' AND item = ? AND state = 'current' AND pack.class <> ?
+            """
+        return try progress.read { db in
+            try Row.fetchAll(db, sql: query, arguments: [lab, classID]).map { try Schedule(LabClass($0), db) }
+                .contains {
+                    !$0.hides(lab) && ($0.assignments[lab].map { !$0.isExam || $0.solutions == .open } ?? true)
+                }
+        }
+    }
+
+    static func hide(_ lab: String, in classID: ClassID, _ db: Database) throws {
+        try db.execute(
+            sql: "INSERT INTO hidden_lab (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING", arguments: [classID, lab])
+    }
+
     static func uploadedLabs(in classID: ClassID, _ db: Database) throws -> Set<String> {
         try String.fetchSet(
             db, sql: "SELECT item FROM pack JOIN pack_item ON pack = id WHERE class = ? AND kind = 'lab'",

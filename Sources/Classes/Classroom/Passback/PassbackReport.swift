@@ -29,6 +29,8 @@ package struct PassbackReport: Sendable {
 
     package func count(_ state: ScoreState) -> Int { columns.reduce(0) { $0 + ($1.counts[state] ?? 0) } }
 
+    package var hasUnsentGrades: Bool { hasRegrade && !columns.isEmpty || count(.waiting) + count(.refused) > 0 }
+
     package var isIdle: Bool { !hasRegrade && count(.waiting) == 0 && !lists.values.contains(where: \.isPending) }
 
     fileprivate init(of classID: ClassID, _ db: Database) throws {

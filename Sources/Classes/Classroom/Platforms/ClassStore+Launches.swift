@@ -20,11 +20,13 @@ extension ClassStore {
         guard let platformRole = Role(platformRoles: launch.member.roles) else {
             throw LTIError("The user has no role as a learner, assistant or instructor in this course.")
         }
+        let adoptsDates: Bool = try self.platform(id: platform)?.platform.updatesDueDates != false
         let accepted: AcceptedLaunch? = try progress.write { db in
             guard try Self.takeNonce(launch.claims["nonce"].string ?? "", expires: expires, clock: clock, db) else {
                 return nil
             }
-            let labClass: LabClass = try Self.labClass(for: launch, from: platform, clock: clock, db)
+            let labClass: LabClass = try Self.labClass(
+                for: launch, from: platform, adoptsDates: adoptsDates, clock: clock, db)
             let (person, role): (Person, Role) = try Self.enrol(
                 launch.member, as: platformRole, by: .launch(isMoodle: launch.isFromMoodle), from: platform,
                 in: labClass.id, clock: clock, db)
@@ -45,7 +47,9 @@ extension ClassStore {
     }
 
     /// A new class has only the labs that are linked, unless its first launch is a link to the whole catalogue.
-    private static func labClass(for launch: Launch, from platform: Int64, clock: Int64, _ db: Database) throws
+    private static func labClass(
+        for launch: Launch, from platform: Int64, adoptsDates: Bool, clock: Int64, _ db: Database
+    ) throws
         -> LabClass
     {
         let query = """
@@ -58,14 +62,15 @@ extension ClassStore {
         let name: String = launch.contextTitle.flatMap(usableName) ?? "Untitled course"
         var labClass: LabClass = try addClass(named: name, admission: .closed, clock: clock, db)
         labClass.hasAllLabs = launch.message == .resourceLink && launch.lab == nil && launch.course == nil
+        labClass.adoptsDates = adoptsDates
         try db.execute(
             sql: """
-                UPDATE class SET has_all_labs = :all WHERE id = :class;
+                UPDATE class SET has_all_labs = :all, adopts_dates = :dates WHERE id = :class;
                 INSERT INTO platform_context (class, platform, deployment, context)
                     VALUES (:class, :platform, :deployment, :context)
                 """,
             arguments: [
-                "all": labClass.hasAllLabs, "class": labClass.id, "platform": platform,
+                "all": labClass.hasAllLabs, "dates": adoptsDates, "class": labClass.id, "platform": platform,
                 "deployment": launch.deployment, "context": launch.contextID,
             ])
         return labClass

@@ -63,6 +63,8 @@ package struct ClassReport: Encodable {
     let equalInputs: [DuplicateWork]
     /// Nil if neither a roster nor a data folder says who is in the class.
     package var notStarted: [String]?
+    /// Nil unless the work is that of a class.
+    package var grades: [ReportedGrade]?
 
     package init(_ results: [VerifiedFile]) {
         let best = Self.best(results)

@@ -19,6 +19,7 @@ package struct ClassReportText {
             ("", text(of: labs)), ("Most frequently failed checks", text(of: checks)),
             ("Stuck", openSteps(stuck: true)), ("In progress", openSteps(stuck: false)),
             ("All learners", text(of: everybody)),
+            ("Grades", text(of: grades)),
         ]
         var lines = [overview]
         for (title, section) in sections where !section.isEmpty {
@@ -102,6 +103,12 @@ package struct ClassReportText {
                 Self.help(work),
             ])
         }
+        return table
+    }
+
+    private var grades: TextTable {
+        var table = TextTable([.init("learner"), .init("lab", isWhole: true), .init("grade", isNumeric: true)])
+        for grade in report.grades ?? [] { table.append([grade.learner, grade.lab, grade.text]) }
         return table
     }
 

@@ -1,7 +1,9 @@
 package import Classroom
+import LabEngine
+import LabFormat
 package import Storage
 
-/// A grade that a change of rules would alter.
+/// A grade that a decision of staff would alter.
 package struct GradeDifference: Sendable, Hashable {
     package enum Direction: Sendable, CaseIterable {
         case lowered, raised
@@ -12,76 +14,87 @@ package struct GradeDifference: Sendable, Hashable {
     package let name: String
     package let change: GradeChange
     package let direction: Direction
+
+    package init(name: String, change: GradeChange, direction: Direction) {
+        (self.name, self.change, self.direction) = (name, change, direction)
+    }
+}
+
+extension [GradeDifference] {
+    /// Identifies a preview, so that its confirmation can check that it still holds.
+    package var digest: String {
+        SHA256Text.of(map(\.change).map { "\($0.person) \($0.lab) \($0.old) \($0.new)" }.joined(separator: "\n"))
+    }
 }
 
 /// Previews and records the changes of grades that do not come from the learners' own work.
 extension ClassGrader {
-    /// By name and lab.
-    package func preview(_ new: Schedule, replacing old: Schedule, now: Int64) throws(ProgressError)
-        -> [GradeDifference]
-    {
-        try differences(of: new, from: old, people: nil, now: now)
-    }
-
-    /// The work is read once, so that an input in between is not taken for an effect of the rules.
-    private func differences(
-        of new: Schedule, from old: Schedule, people: [PersonID]?, now: Int64
-    ) throws(ProgressError) -> [GradeDifference] {
-        let work = try StoredWork(of: old.labClass.id, in: classes, people: people)
-        return try ClassGrades(work, in: new, by: self, now: now)
-            .differences(from: ClassGrades(work, in: old, by: self, now: now))
-    }
-
-    /// Saves a schedule, and adds the grades that it changes to the history.
+    /// Runs `change`, and adds the grades that differ afterwards to the history, all in one transaction.
     ///
-    /// - Parameter author: Nil for a learning platform.
-    package func save(
-        _ new: Schedule, replacing old: Schedule, by author: PersonID?, reason: String, people: [PersonID]? = nil,
-        now: Int64
-    ) throws {
-        guard new != old else { return }
-        try classes.save(new, replacing: old)
-        let changes: [GradeChange] = try differences(of: new, from: old, people: people, now: now).map(\.change)
-        try classes.addToHistory(changes, by: author, reason: reason, in: old.labClass.id, clock: now)
-    }
-
-    /// Runs `change`, and adds the grades that differ afterwards to the history.
-    ///
-    /// - Parameter people: Those whose grades it can affect; nil for all.
-    @discardableResult
-    package func recordingChanges<Value>(
+    /// - Parameters:
+    ///   - people: Those whose grades it can affect; nil for all.
+    ///   - author: Nil for a learning platform.
+    ///   - review: Gets the differences, sorted by name and lab. If it throws, nothing is saved.
+    package func recordingChanges(
         in classID: ClassID, people: [PersonID]? = nil, by author: PersonID?, reason: String, now: Int64,
-        _ change: () throws -> Value
-    ) throws -> Value {
-        let read = { try classes.labClass(id: classID).map { try grades(of: $0, people: people, now: now) } }
-        let before: ClassGrades? = try read()
-        let value: Value = try change()
-        guard let before, let after = try read() else { return value }
-        try classes.addToHistory(
-            after.differences(from: before).map(\.change), by: author, reason: reason, in: classID, clock: now)
-        return value
+        _ change: () throws -> Void, review: ([GradeDifference]) throws -> Void = { _ in }
+    ) throws {
+        try classes.progress.transaction {
+            let read = { try classes.labClass(id: classID).map { try grades(of: $0, people: people, now: now) } }
+            let before: ClassGrades? = try read()
+            try change()
+            guard let before, let after = try read() else { return }
+            let differences: [GradeDifference] = after.differences(from: before)
+            try review(differences)
+            try classes.addToHistory(differences.map(\.change), by: author, reason: reason, in: classID, clock: now)
+        }
+    }
+
+    /// Saves due dates that come from a learning platform.
+    package func savePlatformDates(_ new: Schedule, replacing old: Schedule, people: [PersonID]? = nil, now: Int64)
+        throws
+    {
+        guard new != old else { return }
+        var new: Schedule = new
+        for (id, before) in old.assignments where before.due != new.assignments[id]?.due {
+            guard var rules = new.assignments[id], let lab = lab(id) else { continue }
+            rules.limitModesIfFirstDue(since: before, lab: lab, courses: courses)
+            // Nobody sees a preview, so no work may stop counting.
+            let work: [MemberAttempt] = try classes.attempts(in: old.labClass.id, lab: id).filter(\.isGradedWork)
+            if work.allSatisfy({ rules.allows(modeOf: $0.attempt) }) { new.assignments[id] = rules }
+        }
+        try recordingChanges(in: old.labClass.id, people: people, by: nil, reason: GradeChange.platformReason, now: now)
+        {
+            try classes.save(new, replacing: old)
+        }
     }
 
     /// It is recorded even if the grade stays the same, because later work then no longer changes it.
     package func setOverride(
         _ override: GradeOverride?, of lab: String, for person: PersonID, in labClass: LabClass, by author: PersonID,
         now: Int64
-    ) throws(ProgressError) {
+    ) throws {
         func text() throws(ProgressError) -> String {
             try grade(of: person, lab: lab, in: classes.schedule(of: labClass), now: now)?.text ?? LabGrade.noGrade
         }
-        let old: String = try text()
-        try classes.setOverride(override, of: lab, for: person, in: labClass.id)
-        try classes.addToHistory(
-            [GradeChange(person: person, lab: lab, old: old, new: text())], by: author,
-            reason: override?.reason ?? "Override removed", in: labClass.id, clock: now)
+        try classes.progress.transaction {
+            let old: String = try text()
+            try classes.setOverride(override, of: lab, for: person, in: labClass.id)
+            try classes.addToHistory(
+                [GradeChange(person: person, lab: lab, old: old, new: text())], by: author,
+                reason: override?.reason ?? "Override removed", in: labClass.id, clock: now)
+        }
     }
 }
 
 extension ClassGrades {
-    fileprivate func differences(from old: ClassGrades) -> [GradeDifference] {
+    func differences(from old: ClassGrades) -> [GradeDifference] {
         let before = Dictionary(uniqueKeysWithValues: old.rows.map { ($0.member.person.id, $0.grades) })
-        return rows.flatMap { row -> [GradeDifference] in
+        let members = Set<PersonID>(rows.map(\.member.person.id))
+        let removed: [Row] = old.rows.filter { !members.contains($0.member.person.id) }.map {
+            Row(member: $0.member, grades: [:])
+        }
+        return (rows + removed).flatMap { row -> [GradeDifference] in
             let person: Person = row.member.person
             let earlier: [String: LabGrade] = before[person.id] ?? [:]
             return Set(row.grades.keys).union(earlier.keys).sorted().compactMap { lab in
@@ -101,7 +114,6 @@ extension ClassGrades {
 extension LabGrade {
     /// Of the maximum, before rounding.
     fileprivate var share: Double? {
-        guard let override else { return work.map { $0.earned / Double(max($0.maxPoints, 1)) } }
-        return override.points.map { $0 / max(maximum, 0.01) }
+        override.map(\.share) ?? work?.share
     }
 }

@@ -12,7 +12,11 @@ package struct ClassGrader: Sendable {
     let rules: CourseRules
     /// The ids of the listed labs, in the order of the gradebook's columns.
     let order: [String]
-    private let listed: [String: Lab]
+    let listed: [String: Lab]
+    /// The courses whose modes apply to Homework.
+    package var courses: [Course] = []
+    /// False for a command that only reads the store.
+    var storesMaximums = true
 
     /// - Parameter rules: With the class's packs.
     package init(_ classes: ClassStore, rules: CourseRules, listed: [String: Lab] = [:], order: [String] = []) {
@@ -27,19 +31,33 @@ package struct ClassGrader: Sendable {
     package func grades(
         for work: StoredWork, in schedule: Schedule, now: Int64
     ) throws(ProgressError) -> [PersonID: [String: LabGrade]] {
+        var grades: [PersonID: [String: LabGrade]] = try unscaledGrades(for: work, in: schedule, now: now)
+        var maxima: [String: Double] = [:]
+        for index in grades.indices {
+            for id in Array(grades.values[index].keys) {
+                if maxima[id] == nil { maxima[id] = try maximum(of: id, in: schedule, now: now) }
+                grades.values[index][id]?.maximum = maxima[id] ?? 0
+            }
+        }
+        return grades
+    }
+
+    /// Their maximums are not set yet.
+    func unscaledGrades(
+        for work: StoredWork, in schedule: Schedule, now: Int64
+    ) throws(ProgressError) -> [PersonID: [String: LabGrade]] {
         var parts: [PersonID: [String: StoredWork.Part]] = work.parts
         for (person, overrides) in schedule.overrides where work.people?.contains(person) != false {
             for lab in overrides.keys where lab == work.lab ?? lab && parts[person]?[lab] == nil {
                 parts[person, default: [:]][lab] = StoredWork.Part()
             }
         }
-        var (grades, maxima): ([PersonID: [String: LabGrade]], [String: Double]) = ([:], [:])
+        var grades: [PersonID: [String: LabGrade]] = [:]
         for (person, labs) in parts {
             for (id, part) in labs {
                 guard let assignment = schedule.assignment(of: id) else { continue }
-                if maxima[id] == nil { maxima[id] = try maximum(of: id, assignment, work) }
                 var grade = LabGrade(
-                    override: schedule.overrides[person]?[id], maximum: maxima[id] ?? 0,
+                    override: schedule.overrides[person]?[id], maximum: 0,
                     cutoffs: schedule.cutoffs(of: id, for: person))
                 try add(part, to: &grade, assignment, in: schedule, checks: work.checks, now: now)
                 if grade.work != nil || grade.override != nil || !grade.omissions.isEmpty {
@@ -56,18 +74,6 @@ package struct ClassGrader: Sendable {
     ) throws(ProgressError) -> LabGrade? {
         let work = try StoredWork(of: schedule.labClass.id, in: classes, people: [person], lab: lab)
         return try grades(for: work, in: schedule, now: now)[person]?[lab]
-    }
-
-    /// For a lab that no longer exists, it is that of the edition in which the newest attempt was played.
-    func maximum(of id: String, _ assignment: Assignment, _ work: StoredWork) throws(ProgressError) -> Double {
-        if let lab = lab(id) { return assignment.maximum(for: lab) }
-        if let header = work.attempts.last(where: { $0.attempt.header.lab == id })?.attempt.header,
-            let played = try rules.playedLab(header)
-        {
-            return assignment.maximum(for: played)
-        }
-        let uploaded: Int? = work.uploads.last { $0.result?.lab == id }?.result?.attempts.first?.maxPoints
-        return assignment.maxPoints ?? Double(uploaded ?? 0)
     }
 
     private func add(
@@ -101,7 +107,7 @@ package struct ClassGrader: Sendable {
             if let reason, !work.isAccepted {
                 grade.omissions.append(.attempt(work.attempt.id, reason))
             } else if let candidate = try candidate(work, check: checks[work.attempt.id]) {
-                candidates.append((candidate, reason == nil ? grade.cutoffs : untimed))
+                candidates.append((candidate, reason == nil ? grade.cutoffs : untimed.ending(at: work.cutoff)))
             } else {
                 grade.omissions.append(.attempt(work.attempt.id, .modifiedCopy))
             }
@@ -134,9 +140,6 @@ package struct ClassGrader: Sendable {
         let (header, status): (JournalHeader, AttemptStatus) = (work.attempt.header, work.status)
         let state = VerificationState(status, check: check)
         guard try rules.isKnownEdition(header) || state == .verified else { return nil }
-        return GradeCandidate(
-            source: .attempt(work.attempt.id), history: status.history, uncheckedHistory: status.uncheckedHistory,
-            passedSteps: status.passedSteps, maxPoints: try rules.playedLab(header)?.points(in: header.mode) ?? 0,
-            doneUncheckedSince: status.isDoneUnchecked ? status.lastInput : nil, state: state)
+        return GradeCandidate(work, maxPoints: try rules.playedLab(header)?.points(in: header.mode) ?? 0, state: state)
     }
 }

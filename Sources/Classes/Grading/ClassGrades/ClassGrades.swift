@@ -30,10 +30,16 @@ package struct ClassGrades: Sendable {
     package let schedule: Schedule
     /// Also those that do not count.
     package let uploads: [Upload]
+    package let attempts: [MemberAttempt]
     /// How many attempts and accepted uploads did not replay when the class was verified, whether or not they are the best ones.
     package let differingAttempts: Int
 
     package var maxTotal: Double { labs.reduce(0) { $0 + $1.maxPoints } }
+
+    /// Without the labs that the learner is excused from.
+    package func maxTotal(for row: Row) -> Double {
+        labs.reduce(0) { $0 + (row.grades[$1.id]?.isExcused == true ? 0 : $1.maxPoints) }
+    }
 
     /// The ids of its rows are those of the people.
     package var gradebook: Gradebook {
@@ -52,6 +58,7 @@ package struct ClassGrades: Sendable {
     init(_ work: StoredWork, in schedule: Schedule, by grader: ClassGrader, now: Int64) throws(ProgressError) {
         let grades: [PersonID: [String: LabGrade]] = try grader.grades(for: work, in: schedule, now: now)
         (self.schedule, uploads, differingAttempts) = (schedule, work.uploads, work.differingCount(in: schedule))
+        attempts = work.attempts
         rows = try grader.classes.members(of: schedule.labClass.id, people: work.people).filter { $0.role == .learner }
             .map { Row(member: $0, grades: grades[$0.person.id]?.filter { schedule.isGraded($0.key) } ?? [:]) }
         var (ids, worked): (Set<String>, Set<String>) = (
@@ -68,7 +75,7 @@ package struct ClassGrades: Sendable {
             columns.append(
                 Column(
                     id: id, title: grader.lab(id).map { $0.withoutValues($0.title) } ?? id,
-                    maxPoints: try grader.maximum(of: id, assignment, work), deadline: assignment.due,
+                    maxPoints: try grader.maximum(of: id, in: schedule, now: now), deadline: assignment.due,
                     hasWork: worked.contains(id)))
         }
         labs = columns

@@ -42,7 +42,20 @@ struct GradeCandidate {
     }
 }
 
+extension GradeCandidate {
+    init(_ work: MemberAttempt, maxPoints: Int, state: VerificationState = .unverified) {
+        let status: AttemptStatus = work.status
+        self.init(
+            source: .attempt(work.attempt.id), history: status.history, uncheckedHistory: status.uncheckedHistory,
+            passedSteps: status.passedSteps, maxPoints: maxPoints,
+            doneUncheckedSince: status.isDoneUnchecked ? status.lastInput : nil, state: state)
+    }
+}
+
 extension LabGrade.Work {
+    /// The fraction of the lab's points that was earned.
+    var share: Double { earned / Double(max(maxPoints, 1)) }
+
     /// The larger share of the lab's points wins, then more passed steps, then the earlier time.
     func isWorse(than other: Self) -> Bool {
         let (own, others) = (earned * Double(max(other.maxPoints, 1)), other.earned * Double(max(maxPoints, 1)))

@@ -46,8 +46,8 @@ package struct LabGrade: Sendable, Hashable {
 
         package var text: String {
             switch self {
-            case .otherClass: "done in another class"
-            case .beforeExam: "started before the exam"
+            case .otherClass: "done outside this class"
+            case .beforeExam: "started before the exam or its retake"
             case .mode: "done in a mode that is not allowed"
             case .tooManyAttempts: "over the attempt limit"
             case .modifiedCopy: "done in a modified copy of the lab"
@@ -67,10 +67,10 @@ package struct LabGrade: Sendable, Hashable {
     package internal(set) var help = HelpCount()
     package internal(set) var omissions: [Omission] = []
 
-    package var isExcused: Bool { override != nil && override?.points == nil }
+    package var isExcused: Bool { override != nil && override?.share == nil }
 
     /// Out of `maximum`, to two decimals. Nil without work, or if the learner is excused.
-    package var points: Double? { override.map(\.points) ?? workPoints }
+    package var points: Double? { override.map { $0.share.map { Points.rounded($0 * maximum) } } ?? workPoints }
 
     /// What the grade would be without an override.
     package var workPoints: Double? {

@@ -13,9 +13,9 @@ package struct StoredWork: Sendable {
     }
 
     /// Oldest first.
-    package let attempts: [MemberAttempt]
+    package private(set) var attempts: [MemberAttempt]
     let uploads: [Upload]
-    let checks: [Int64: AttemptCheck]
+    private(set) var checks: [Int64: AttemptCheck]
     /// By person and lab.
     private(set) var parts: [PersonID: [String: Part]] = [:]
     let people: [PersonID]?
@@ -41,6 +41,19 @@ package struct StoredWork: Sendable {
         for (person, views) in try classes.demoViews(in: classID, people: people) {
             for (lab, time) in views { parts[person]?[lab]?.demoOpened = time }
         }
+    }
+
+    /// The same work with some attempts as they would be after a regrade.
+    func replacing(_ moved: [MemberAttempt]) -> StoredWork {
+        let byID = Dictionary(uniqueKeysWithValues: moved.map { ($0.attempt.id, $0) })
+        var work: StoredWork = self
+        work.attempts = attempts.map { byID[$0.attempt.id] ?? $0 }
+        for new in moved {
+            let (person, lab): (PersonID, String) = (new.person, new.attempt.header.lab)
+            work.checks[new.attempt.id] = nil
+            work.parts[person]?[lab]?.attempts = parts[person]?[lab]?.attempts.map { byID[$0.attempt.id] ?? $0 } ?? []
+        }
+        return work
     }
 
     /// How many attempts and accepted uploads did not replay when the class was verified.

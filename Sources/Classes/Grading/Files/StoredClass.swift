@@ -20,7 +20,9 @@ struct StoredClass: WorkSource {
     init(_ labClass: LabClass, in store: ClassStore, at location: StoreLocation, library: LabSearchPath) throws {
         (self.labClass, self.store, self.location) = (labClass, store, location)
         let library: LabSearchPath = try store.library(library, withPacksOf: labClass.id)
-        grader = ClassGrader(store, rules: CourseRules(store: store.progress, library: library))
+        var grader = ClassGrader(store, rules: CourseRules(store: store.progress, library: library))
+        grader.storesMaximums = false
+        self.grader = grader
         let schedule = try store.schedule(of: labClass)
         self.schedule = schedule
         rosterFile = try store.roster(of: labClass.id)
@@ -39,7 +41,7 @@ struct StoredClass: WorkSource {
         let dates = ClassDate(timeZone: labClass.timeZone)
         let deadlines = schedule.deadlines.sorted { $0.key < $1.key }.map { "\($0) \(dates.text($1))" }
         remarks =
-            remark("Deadlines of \(labClass.name), in \(labClass.timeZone)", deadlines)
+            remark("Due dates of \(labClass.name), in \(labClass.timeZone)", deadlines)
             + remark("Skipped uploads that do not count, or that wait for a decision in the browser", skipped)
             + remark("Skipped, not in any class", try Self.outsiders(in: store))
     }
@@ -64,20 +66,25 @@ struct StoredClass: WorkSource {
 
     func verify(
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
-    ) -> VerifiedBatch {
+    ) throws -> VerifiedBatch {
+        let grades: [(person: PersonID, grade: ReportedGrade)] = try reportedGrades(deadlines, lab: lab)
+        let byPerson = Dictionary(grouping: grades, by: \.person)
         let chosen = items.filter { lab == nil || Self.lab(of: $0) == lab }
         let schedule: Schedule = schedule(with: deadlines)
         let grader = grader.includingPacks(of: labClass.id, in: store)
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
             var result = replayed.attributed(to: name)
+            result.grade = byPerson[person]?.first { $0.grade.lab == Self.lab(of: item) }?.grade
             if case .attempt(let stored, _) = item {
                 result = context.completing(result, of: stored.attempt)
                 result.file = location.description
             }
             return schedule.deadline(of: Self.lab(of: item), for: person).map(result.applying) ?? result
         }
-        return VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)
+        var batch = VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)
+        batch.grades = grades.map(\.grade)
+        return batch
     }
 
     private static func lab(of item: ReplayItem) -> String {
@@ -109,12 +116,12 @@ struct StoredClass: WorkSource {
             StoredWork(of: labClass.id, in: store), in: schedule(with: deadlines), by: grader, now: WallTime.now())
     }
 
-    func gradeLines(_ batch: VerifiedBatch) throws -> [String] {
-        try grades(batch.deadlines).rows.flatMap { row in
-            row.grades.filter { $0.key == batch.lab ?? $0.key && $0.value.text != LabGrade.noGrade }
-                .sorted { $0.key < $1.key }.map { lab, grade in
-                    "Grade of \(row.member.person.name) in \(lab): \(grade.text)\(grade.override == nil ? "" : ", set by an instructor")."
-                }
+    /// Sorted by name and lab.
+    func reportedGrades(_ deadlines: Deadlines, lab: String?) throws -> [(person: PersonID, grade: ReportedGrade)] {
+        try grades(deadlines).rows.flatMap { row in
+            let person: Person = row.member.person
+            return row.grades.filter { $0.key == lab ?? $0.key }.sorted { $0.key < $1.key }
+                .compactMap { ReportedGrade($1, learner: person.name, lab: $0) }.map { (person: person.id, grade: $0) }
         }
     }
 

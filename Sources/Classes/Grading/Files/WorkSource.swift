@@ -20,13 +20,10 @@ package protocol WorkSource: Sendable {
     /// - Parameter lab: Only work on this lab is accepted.
     func verify(
         with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
-    ) -> VerifiedBatch
+    ) throws -> VerifiedBatch
 
     /// - Parameter roster: The roster passed with `--roster`.
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport
-
-    /// A line for each grade, if it is a class.
-    func gradeLines(_ batch: VerifiedBatch) throws -> [String]
 
     /// The names of those who have no work; nil if nothing says who is in the class.
     func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]?
@@ -35,8 +32,6 @@ package protocol WorkSource: Sendable {
 /// Without a class, people are only known by the names in their work.
 extension WorkSource {
     package var hasRoster: Bool { false }
-
-    package func gradeLines(_ batch: VerifiedBatch) -> [String] { [] }
 
     package func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport {
         try GradebookExport(batch.results, roster: roster, options: options)

@@ -66,15 +66,22 @@ package struct Gradebook: Sendable {
         return GradebookTable(rows: [header] + lines)
     }
 
-    /// The plain table with a column of totals, and a row of the maxima below the header.
+    /// The plain table with a column of totals, and a row of the maxima below the header. If anybody is excused
+    /// from a lab, a last column has the points that each total is out of.
     package func spreadsheet(_ choices: ImportChoices = ImportChoices()) -> GradebookTable {
         let total = { (points: [Double?]) -> [String] in [Points.text(points.reduce(0) { $0 + ($1 ?? 0) })] }
         let maxima: [Double] = labs.map { choices.maximum(of: $0.id) ?? $0.maxPoints }
+        let hasExcused: Bool = rows.contains { row in labs.contains { row.scores[$0.id] == .excused } }
         let lines: [[String]] = zip(distinctNames, rows).map { name, row in
-            [name] + cells(of: row, choices) + total(points(of: row, choices))
+            let own: [String] =
+                hasExcused ? total(zip(labs, maxima).map { row.scores[$0.id] == .excused ? nil : $1 }) : []
+            return [name] + cells(of: row, choices) + total(points(of: row, choices)) + own
         }
-        let possible: [String] = ["Points possible"] + maxima.map { Points.text($0) } + total(maxima)
-        return GradebookTable(rows: [header + ["total"], possible] + lines)
+        var head: [[String]] = [
+            header + ["total"], ["Points possible"] + maxima.map { Points.text($0) } + total(maxima),
+        ]
+        if hasExcused { head = [head[0] + ["out of"], head[1] + [""]] }
+        return GradebookTable(rows: head + lines)
     }
 
     /// The learners without any score, and the people on the roster whom no learner matches. Sorted.

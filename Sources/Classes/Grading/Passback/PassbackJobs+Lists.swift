@@ -43,7 +43,7 @@ extension PassbackJobs {
         for case (let lab?, let columns) in Dictionary(grouping: items, by: { linked[$0.url] }) {
             new.setPlatformDue(columns.compactMap(\.due).max(), of: lab)
         }
-        try labs.grader(labClass).save(new, replacing: old, by: nil, reason: GradeChange.platformReason, now: now())
+        try labs.grader(labClass).savePlatformDates(new, replacing: old, now: now())
     }
 
     private func fetchRoster(

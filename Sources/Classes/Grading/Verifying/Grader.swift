@@ -28,13 +28,21 @@ package enum Grader: Sendable {
         _ items: [Item], progress: @Sendable (Int) -> Void = { _ in },
         _ body: @Sendable (Item, _ grade: (SubmittedFile) -> VerifiedFile) -> Value
     ) -> [Value] {
+        map(items, progress: progress, workers: { makeWorker() }) { item, grade in body(item, grade) }
+    }
+
+    /// The same with workers of another kind.
+    func map<Item: Sendable, Worker, Value: Sendable>(
+        _ items: [Item], progress: @Sendable (Int) -> Void = { _ in }, workers: @Sendable () -> Worker,
+        _ body: @Sendable (Item, Worker) -> Value
+    ) -> [Value] {
         let results = Mutex<[Value?]>(items.map { _ in nil })
         let taken = Atomic(0)
         let done = Atomic(0)
         DispatchQueue.concurrentPerform(iterations: min(workerCount, items.count)) { _ in
-            let grade = makeWorker()
+            let worker: Worker = workers()
             while case let index = taken.add(1, ordering: .relaxed).oldValue, index < items.count {
-                let result = body(items[index], grade)
+                let result = body(items[index], worker)
                 results.withLock { $0[index] = result }
                 progress(done.add(1, ordering: .relaxed).newValue)
             }

@@ -8,6 +8,8 @@ package struct VerifiedBatch {
     package let strays: [String]
     let deadlines: Deadlines
     let lab: String?
+    /// Nil unless the work is that of a class.
+    package internal(set) var grades: [ReportedGrade]?
 
     private static let maxListedStrays = 20
 

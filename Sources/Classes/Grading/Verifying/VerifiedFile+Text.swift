@@ -4,8 +4,11 @@ import Wording
 extension VerifiedFile {
     /// The verdict as `verify` prints it.
     package var line: String {
-        ([verdict, unchecked, gradedBy.map { "Graded by \($0)." }, reached, due?.remark] + help + ignoredAttempts)
-            .compactMap(\.self).joined(separator: " ")
+        ([
+            verdict, unchecked, gradedBy.map { "Graded by \($0)." }, reached,
+            grade == nil ? due?.remark : due?.remarkInClass,
+        ] + help + ignoredAttempts)
+        .compactMap(\.self).joined(separator: " ")
     }
 
     private var verdict: String {
@@ -48,6 +51,9 @@ extension VerifiedFile {
 }
 
 extension DuePoints {
+    /// It does not say what counts, because that also depends on late credit, scaling and overrides.
+    fileprivate var remarkInClass: String? { later > 0 ? "\(counted(later, "point")) came after the due date." : nil }
+
     fileprivate var remark: String? {
         if let attempt, let mode {
             return "Attempt \(attempt) (\(mode)) counts, with \(counted(points, "point")) before the deadline."

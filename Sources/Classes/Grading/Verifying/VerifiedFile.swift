@@ -18,6 +18,8 @@ package struct VerifiedFile: Codable, Sendable {
     package var openStep: OpenStep?
     /// What counts if there is a deadline.
     package var due: DuePoints?
+    /// The learner's grade in this lab, for work in a class. It may come from another attempt.
+    package var grade: ReportedGrade?
     /// The learner's clock was ahead of this machine's, so no date can be trusted.
     var clockAhead: Bool?
     /// It could not be read at all.
@@ -27,7 +29,7 @@ package struct VerifiedFile: Codable, Sendable {
     private var deadline: Int64?
 
     private enum CodingKeys: String, CodingKey {
-        case file, gradedBy, otherAttempts, otherHelp, openStep, due, clockAhead
+        case file, gradedBy, otherAttempts, otherHelp, openStep, due, grade, clockAhead
         case verification = "result"
     }
 

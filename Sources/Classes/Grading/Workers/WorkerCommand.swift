@@ -10,7 +10,7 @@ package struct WorkerCommand: Sendable {
         case classes
         /// Handles them on a single-user server, and may add that user to the store.
         case singleUser = "single-user"
-        case replay
+        case replay, regrade
         case packCheck = "pack-check"
 
         package var isService: Bool { self == .classes || self == .singleUser }
@@ -20,7 +20,7 @@ package struct WorkerCommand: Sendable {
     var executable = "/proc/self/exe"
     var arguments: [String]
     let isBackground: Bool
-    private let role: Role
+    private var role: Role
     private var environment: [String: String] = [:]
 
     /// - Parameters:
@@ -47,6 +47,12 @@ package struct WorkerCommand: Sendable {
         var command = self
         command.arguments += ["--store=\(store.childArgument)"] + (classID.map { ["--class=\($0)"] } ?? [])
         command.environment = store.childEnvironment
+        return command
+    }
+
+    func with(role: Role) -> WorkerCommand {
+        var command = self
+        (command.role, command.arguments[1]) = (role, role.rawValue)
         return command
     }
 

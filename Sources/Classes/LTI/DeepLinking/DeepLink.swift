@@ -24,7 +24,10 @@ package struct DeepLink: Sendable, Hashable {
         ]
         return [
             "type": Self.type, "title": .string(title), "url": .string(url),
-            "custom": ["lab": .string(lab), PlatformDate.parameter: PlatformDate.variable],
+            "custom": [
+                "lab": .string(lab), PlatformDate.parameter: PlatformDate.variable,
+                PlatformDate.userParameter: PlatformDate.userVariable,
+            ],
             "lineItem": hasLineItem && points > 0 ? lineItem : .null,
             "window": opensWindow ? ["targetName": "_blank"] : .null,
         ]

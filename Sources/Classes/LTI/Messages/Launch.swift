@@ -7,6 +7,13 @@ package struct Launch: Sendable {
         case deepLinking = "LtiDeepLinkingRequest"
     }
 
+    /// The due date of the person who launches.
+    package enum Due: Sendable, Hashable {
+        case unknown, never
+        /// In seconds since 1970.
+        case date(Int64)
+    }
+
     /// The specification's limit for the ids of subjects, contexts and deployments.
     static let maxIDBytes = 255
 
@@ -30,7 +37,8 @@ package struct Launch: Sendable {
         ["title", "label"].compactMap { self[core: "context"][$0].string }.first { !$0.isEmpty }
     }
 
-    package var isFromMoodle: Bool { self[core: "tool_platform"]["product_family_code"].string == "moodle" }
+    package var isFromMoodle: Bool { product == "moodle" }
+    private var product: String? { self[core: "tool_platform"]["product_family_code"].string }
 
     package var member: PlatformMember {
         PlatformMember(subject: claims["sub"].identifier ?? "", fields: claims, roles: self[core: "roles"])
@@ -42,8 +50,14 @@ package struct Launch: Sendable {
     /// The id of the course of labs that the link opens.
     package var course: String? { custom("course") }
 
-    /// The person's due date in seconds since 1970; nil if they have none, or the platform does not say.
-    package var due: Int64? { custom(PlatformDate.parameter).flatMap(PlatformDate.seconds) }
+    /// Only the launch of a graded link says anything about it.
+    package var due: Due {
+        guard ServiceClaims(self).lineItemURL != nil else { return .unknown }
+        let texts: [String] = [PlatformDate.userParameter, PlatformDate.parameter].compactMap(custom)
+        if let date = texts.compactMap(PlatformDate.seconds).first { return .date(date) }
+        // Canvas leaves the variable as it is if the person has no date. Others may just not support it.
+        return product == "canvas" && custom(PlatformDate.parameter) == PlatformDate.variable.string ? .never : .unknown
+    }
 
     /// A custom parameter of the link; nil if it is missing or empty.
     package func custom(_ name: String) -> String? {

@@ -3,9 +3,12 @@ import SystemIO
 
 /// A due date as a platform sends it.
 enum PlatformDate {
-    /// The custom parameter of a launch, and the variable that a platform replaces with the person's due date.
+    /// The custom parameters of a launch, and the variables that a platform replaces with a due date. The standard has
+    /// one for the person; Canvas puts the person's date into the general one.
     static let parameter = "due"
     static let variable: JSON = "$ResourceLink.submission.endDateTime"
+    static let userParameter = "user_due"
+    static let userVariable: JSON = "$ResourceLink.submission.user.endDateTime"
 
     /// The years 2000 to 2099.
     private static let plausible: Range<Int64> = 946_684_800..<4_102_444_800

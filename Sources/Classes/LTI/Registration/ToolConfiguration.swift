@@ -17,7 +17,9 @@ package struct ToolConfiguration: Sendable {
     /// Canvas's default would withhold names.
     private static let canvasPrivacy: JSON = "name_only"
 
-    private static let customParameters: JSON = [PlatformDate.parameter: PlatformDate.variable]
+    private static let customParameters: JSON = [
+        PlatformDate.parameter: PlatformDate.variable, PlatformDate.userParameter: PlatformDate.userVariable,
+    ]
 
     private let urls: ToolURLs
 

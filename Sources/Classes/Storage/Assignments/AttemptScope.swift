@@ -6,7 +6,7 @@ package enum AttemptOrigin: String, Sendable {
     case regular
     /// It was started in the class, under the rules of an exam.
     case exam
-    /// It belongs to another class.
+    /// It belongs to another class, or was started after this one had ended.
     case other
 }
 

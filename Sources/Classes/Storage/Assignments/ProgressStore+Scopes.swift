@@ -27,7 +27,11 @@ extension ProgressStore {
     ///
     /// - Throws: `ProgressError.rejected` if the learner has used up their attempts.
     static func add(_ attempt: SavedAttempt, to scope: AttemptScope?, _ db: Database) throws {
-        guard let scope, scope.classID != nil else { return try adoptAttempts(where: "attempt.id = ?", attempt.id, db) }
+        guard let scope, scope.classID != nil else {
+            try adoptAttempts(where: "attempt.id = ?", attempt.id, db)
+            // An ended class may have released the solutions, so a later class must not adopt this work unasked.
+            return try link(as: .other, where: "attempt.id = ? AND ended IS NOT NULL", attempt.id, db)
+        }
         if let limit = scope.limit {
             let used: Int = try attempts(of: attempt.owner, lab: attempt.header.lab, in: scope, db).count {
                 $0.header.isGraded && Mode(rawValue: $0.header.mode).map(limit.modes.contains) == true
@@ -52,13 +56,19 @@ extension ProgressStore {
     ///
     /// - Parameter condition: SQL for the tables `class`, `member` and `attempt`, with `id` as its argument.
     package static func adoptAttempts(where condition: String, _ id: some SQLConvertible, _ db: Database) throws {
+        try link(as: .regular, where: "\(condition) AND ended IS NULL", id, db)
+    }
+
+    private static func link(
+        as origin: AttemptOrigin, where condition: String, _ id: some SQLConvertible, _ db: Database
+    ) throws {
         try db.execute(
             sql: """
                 INSERT INTO class_attempt (class, attempt, origin)
-                SELECT class.id, attempt.id, '\(AttemptOrigin.regular.rawValue)'
+                SELECT class.id, attempt.id, '\(origin.rawValue)'
                 FROM class JOIN member ON member.class = class.id JOIN learner ON learner.person = member.person
                     JOIN attempt ON attempt.learner = learner.id
-                WHERE \(condition) AND ended IS NULL AND \(hasNoClass)
+                WHERE \(condition) AND \(hasNoClass)
                     AND (attempt.lab IN (SELECT lab FROM assignment WHERE assignment.class = class.id)
                         OR has_all_labs AND (attempt.lab NOT IN (SELECT lab FROM private_lab) OR attempt.lab IN (
                             SELECT item FROM pack JOIN pack_item ON pack = pack.id WHERE pack.class = class.id)))

@@ -28,7 +28,7 @@ extension ProgressStore {
             try Self.markSchedulesChanged(db)
             return (old, new)
         }
-        moveHistory(from: old.learner, to: new.learner)
+        afterCommit { moveHistory(from: old.learner, to: new.learner) }
     }
 
     private static func highestRole(of person: Person, _ db: Database) throws -> String {

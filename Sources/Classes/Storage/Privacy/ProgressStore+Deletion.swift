@@ -28,8 +28,10 @@ extension ProgressStore {
             try Self.markSchedulesChanged(db)
             return (people, attempts)
         }
-        for person in people { removeHistory(of: person.learner) }
-        backend.cleanUp(afterDeleting: attempts)
+        afterCommit {
+            for person in people { removeHistory(of: person.learner) }
+            backend.cleanUp(afterDeleting: attempts)
+        }
         return people
     }
 

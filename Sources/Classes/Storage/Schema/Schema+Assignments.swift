@@ -1,8 +1,8 @@
 extension Schema {
-    static let assignments = [rules, classWork, gradeRecords, fractionalScores].joined(separator: "\n")
+    static let assignments = [rules, classWork, gradeRecords, regrades, fractionalScores].joined(separator: "\n")
 
     /// The defaults are the rules of earlier releases. Those also offered solutions before a due date, and ignored the
-    /// dates of platforms.
+    /// dates of platforms. `max_points` depends on the server's labs, so `ClassGrader` fills it in.
     private static let rules = """
         ALTER TABLE assignment ADD COLUMN is_graded BOOLEAN NOT NULL DEFAULT TRUE;
         ALTER TABLE assignment ADD COLUMN is_exam BOOLEAN NOT NULL DEFAULT FALSE;
@@ -29,6 +29,21 @@ extension Schema {
             PRIMARY KEY (class, person),
             FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
         ) WITHOUT ROWID;
+        CREATE TABLE exam_time (
+            class INTEGER NOT NULL,
+            person INTEGER NOT NULL,
+            lab TEXT NOT NULL,
+            extra_minutes INTEGER NOT NULL,
+            ends INTEGER,
+            PRIMARY KEY (class, person, lab),
+            FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
+        ) WITHOUT ROWID;
+        ALTER TABLE pack ADD COLUMN hides_labs BOOLEAN NOT NULL DEFAULT FALSE;
+        CREATE TABLE hidden_lab (
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            lab TEXT NOT NULL,
+            PRIMARY KEY (class, lab)
+        ) WITHOUT ROWID;
         CREATE TABLE platform_due (
             class INTEGER NOT NULL,
             person INTEGER NOT NULL,
@@ -40,14 +55,17 @@ extension Schema {
         """
 
     /// `origin` is an `AttemptOrigin`. Existing attempts stay in every class that has their learner and their lab.
-    /// `lost_class` marks the attempts of a deleted class, so that no other class adopts them.
+    /// `lost_class` marks the attempts of a deleted class, so that no other class adopts them. `cutoff` is when the
+    /// time of an attempt ended before a retake. `unchecked` has the points that a check would have added.
     private static let classWork = """
         ALTER TABLE attempt ADD COLUMN lost_class BOOLEAN NOT NULL DEFAULT FALSE;
+        ALTER TABLE line ADD COLUMN unchecked INTEGER NOT NULL DEFAULT 0;
         CREATE TABLE class_attempt (
             class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
             attempt INTEGER NOT NULL REFERENCES attempt(id) ON DELETE CASCADE,
             origin TEXT NOT NULL,
             is_accepted BOOLEAN NOT NULL DEFAULT FALSE,
+            cutoff INTEGER,
             PRIMARY KEY (attempt, class)
         ) WITHOUT ROWID;
         CREATE INDEX class_attempt_by_class ON class_attempt (class);
@@ -64,31 +82,31 @@ extension Schema {
         ) WITHOUT ROWID;
         """
 
-    /// An override without points excuses the learner. `exported_grade` has what the last download wrote into a cell,
+    /// An override without a share excuses the learner. `exported_grade` has what the last download wrote into a cell,
     /// and what that cell has in the current roster.
     private static let gradeRecords = """
         CREATE TABLE grade_override (
             class INTEGER NOT NULL,
             person INTEGER NOT NULL,
             lab TEXT NOT NULL,
-            points REAL,
+            share REAL,
             reason TEXT NOT NULL,
             PRIMARY KEY (class, person, lab),
             FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
         ) WITHOUT ROWID;
         CREATE TABLE grade_history (
             id INTEGER PRIMARY KEY AUTOINCREMENT,
-            class INTEGER NOT NULL,
-            person INTEGER NOT NULL,
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            person INTEGER NOT NULL REFERENCES learner(person) ON DELETE CASCADE,
             lab TEXT NOT NULL,
             changed INTEGER NOT NULL,
             author INTEGER REFERENCES learner(person) ON DELETE SET NULL DEFERRABLE,
             reason TEXT NOT NULL,
             old_grade TEXT NOT NULL,
-            new_grade TEXT NOT NULL,
-            FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
+            new_grade TEXT NOT NULL
         );
-        CREATE INDEX grade_history_by_member ON grade_history (class, person, lab);
+        CREATE INDEX grade_history_by_person ON grade_history (person);
+        CREATE INDEX grade_history_by_lab ON grade_history (class, lab);
         CREATE INDEX grade_history_by_author ON grade_history (author);
         CREATE TABLE exported_grade (
             class INTEGER NOT NULL,
@@ -100,6 +118,22 @@ extension Schema {
             FOREIGN KEY (class, person) REFERENCES member(class, person) ON DELETE CASCADE
         ) WITHOUT ROWID;
         ALTER TABLE grade_preview ADD COLUMN cells TEXT NOT NULL DEFAULT '[]';
+        """
+
+    /// A row is a `RegradeEntry`. `logic` is the edition that the attempt is to move to.
+    private static let regrades = """
+        CREATE TABLE regrade (
+            class INTEGER NOT NULL REFERENCES class(id) ON DELETE CASCADE,
+            attempt INTEGER NOT NULL REFERENCES attempt(id) ON DELETE CASCADE,
+            lab TEXT NOT NULL,
+            logic TEXT NOT NULL,
+            state TEXT NOT NULL,
+            problem TEXT,
+            result TEXT,
+            PRIMARY KEY (attempt, class)
+        );
+        CREATE INDEX regrade_by_lab ON regrade (class, lab);
+        CREATE INDEX regrade_by_state ON regrade (state);
         """
 
     /// SQLite cannot change the type of a column.

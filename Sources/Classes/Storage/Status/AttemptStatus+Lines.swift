@@ -22,8 +22,10 @@ extension AttemptStatus {
             update(tasks)
         }
         updateScore(line)
-        // Tasks are not evaluated after a driver's commands.
-        if !line.input.isExternal { noteUnchecked(outcome?.uncheckedPoints ?? 0, at: line.clock) }
+        // Tasks are not evaluated after a driver's commands, or when an upgrade adds its line.
+        if !line.input.isExternal, !line.switchesBehaviour {
+            noteUnchecked(outcome?.uncheckedPoints ?? 0, at: line.clock)
+        }
     }
 
     private mutating func noteUnchecked(_ added: Int, at clock: Int64?) {

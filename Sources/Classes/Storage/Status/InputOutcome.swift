@@ -19,6 +19,9 @@ package struct InputOutcome: Sendable, Hashable, Codable {
         uncheckedPoints = session.uncheckedPoints(given: verdicts)
     }
 
+    /// All that is stored beside a line.
+    init(uncheckedPoints: Int) { (isError, tasks, self.uncheckedPoints) = (nil, nil, uncheckedPoints) }
+
     private static func isError(_ input: Input, _ effects: [Effect]) -> Bool? {
         switch input {
         case .command, .runShown, .answer: break

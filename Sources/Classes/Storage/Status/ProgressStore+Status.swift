@@ -4,14 +4,23 @@ package import SQLDatabase
 extension ProgressStore {
     /// The status of an attempt, given its column `status`. Without a usable one, it is derived from the journal.
     package static func status(of attempt: Int64, stored: String?, _ db: Database) throws -> AttemptStatus {
-        try stored.flatMap(AttemptStatus.init(stored:)) ?? AttemptStatus(lines(of: attempt, db))
+        try stored.flatMap(AttemptStatus.init(stored:)) ?? rebuiltStatus(of: attempt, db)
+    }
+
+    private static func rebuiltStatus(of attempt: Int64, _ db: Database) throws -> AttemptStatus {
+        let query = "SELECT unchecked FROM line WHERE attempt = ? ORDER BY n"
+        var status = AttemptStatus()
+        for (line, unchecked) in try zip(lines(of: attempt, db), Int.fetchAll(db, sql: query, arguments: [attempt])) {
+            status.add(line, InputOutcome(uncheckedPoints: unchecked))
+        }
+        return status
     }
 
     /// Brings an attempt's status up to date. Call it before the line is inserted, in the same transaction.
     static func updateStatus(with pending: PendingLine, stored: String?, _ db: Database) throws {
         let id = pending.attempt.id
         var status = try status(of: id, stored: stored, db)
-        if status.lines != pending.line.n - 1 { status = AttemptStatus(try lines(of: id, db)) }
+        if status.lines != pending.line.n - 1 { status = try rebuiltStatus(of: id, db) }
         let before: (Int, Int, Bool) = (status.points, status.passedSteps, status.inputs > 0)
         status.add(pending.line, pending.outcome)
         if pending.attempt.header.isGraded, before != (status.points, status.passedSteps, status.inputs > 0) {

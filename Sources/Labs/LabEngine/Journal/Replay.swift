@@ -79,7 +79,7 @@ package enum Replay {
         return session
     }
 
-    private static func begin(
+    static func begin(
         _ lab: Lab, _ enhancements: [Enhancement], _ header: JournalHeader
     ) throws(ReplayError) -> Session {
         guard let mode = Mode(rawValue: header.mode) else { throw .unknownMode(header.mode) }

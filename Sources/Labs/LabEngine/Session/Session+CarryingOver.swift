@@ -64,7 +64,7 @@ extension Session {
     mutating func noteReplay(clock: Int64?) {
         externalRun = ExternalRun()
         journal.append(
-            .replay(behaviour: Behaviour.current), at: state.now, clock: clock, record: record(of: []))
+            .replay(behaviour: rules.behaviour), at: state.now, clock: clock, record: record(of: []))
     }
 
     /// Steps that count as passed because a journal of another behaviour says so: replayed here, the same inputs earn

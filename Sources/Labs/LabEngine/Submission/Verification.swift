@@ -132,7 +132,7 @@ extension Submission {
             guard case .otherLogic = error, let played = edition?.edition else {
                 return .refused(error.description, self)
             }
-            return .refused(differences(of: played.lab, from: graded.lab), self)
+            return .refused(differences(of: played.lab, from: graded.lab) + gain(in: graded.lab), self)
         }
     }
 
@@ -167,6 +167,15 @@ extension Submission {
             }
         return
             "It was made with another edition of \(header.lab), where its inputs give different results: \(place). If you distributed that edition, pass its folder with --labs."
+    }
+
+    /// Empty unless the inputs earn more in `lab`, as they do after a faulty check was corrected.
+    private func gain(in lab: Lab) -> String {
+        guard let session = try? Replay.regraded(in: lab, header: header, lines: lines), session.points > seal.points
+        else { return "" }
+        return
+            " In your edition they earn \(session.points) of \(session.plan.points) points instead of \(seal.points): "
+            + "the learner can open it, move their work there, and submit again."
     }
 
     private func result(_ session: Session, lines: [JournalLine]) -> Verification {

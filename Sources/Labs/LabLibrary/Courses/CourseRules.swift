@@ -13,6 +13,8 @@ package final class CourseRules: Sendable {
         let lab: Lab?
         /// It is the library's file, now or before an edit, or a released edition.
         let isKnown: Bool
+        /// The hash of its logic as this version computes it.
+        let logic: String?
     }
 
     private let store: ProgressStore
@@ -70,6 +72,17 @@ package final class CourseRules: Sendable {
     /// False for a modified copy of a lab, in which work only counts if a replay shows that the changes do not matter.
     package func isKnownEdition(_ header: JournalHeader) throws(ProgressError) -> Bool { try edition(header).isKnown }
 
+    /// Whether an attempt is in the edition with this hash, even if an earlier version computed another hash for it.
+    package func isInEdition(_ logic: String, _ header: JournalHeader) throws(ProgressError) -> Bool {
+        if header.logic == logic { return true }
+        return try edition(header).logic == logic
+    }
+
+    /// Adds an edition of the library that may not be in the store yet, so that a regrade can be previewed.
+    package func addEdition(_ lab: Lab, logic: String) {
+        editions.withLock { $0[logic] = Edition(lab: lab, isKnown: true, logic: logic) }
+    }
+
     private func edition(_ header: JournalHeader) throws(ProgressError) -> Edition {
         if let cached = editions.withLock({ $0[header.logic] }) { return cached }
         let texts = try store.texts(logic: header.logic, withFiles: false)
@@ -81,7 +94,8 @@ package final class CourseRules: Sendable {
         // Earlier versions computed the hash differently.
         let logics = [header.logic, played?.logic]
         let edition = Edition(
-            lab: played?.lab, isKnown: isOwnFile || known.editions(header).contains { logics.contains($0.logic) })
+            lab: played?.lab, isKnown: isOwnFile || known.editions(header).contains { logics.contains($0.logic) },
+            logic: logics[1])
         editions.withLock { $0[header.logic] = edition }
         return edition
     }

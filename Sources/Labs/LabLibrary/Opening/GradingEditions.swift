@@ -61,13 +61,12 @@ package final class GradingEditions: Sendable {
     }
 
     /// The current one first.
-    func editions(of lab: String) -> [GradingEdition] {
-        found.withLock { found in
-            if let known = found[lab] { return known }
-            let editions = read(lab)
-            found[lab] = editions
-            return editions
-        }
+    package func editions(of lab: String) -> [GradingEdition] {
+        if let known = found.withLock({ $0[lab] }) { return known }
+        // Reading may wait for the store, and a transaction must not wait for this lock meanwhile.
+        let editions = read(lab)
+        found.withLock { $0[lab] = editions }
+        return editions
     }
 
     /// Each edition once, even if several folders have it.

@@ -101,6 +101,7 @@ struct JSONOutput: Sendable {
             "work.otherHelp, work.openStep": "as in [`verify --json`](#verify---json)",
             "equalInputs":
                 "submissions with identical inputs: `lab`, `inputs`, `files`, and whether they have the `sameTimes`",
+            "grades": "for a class in a store: all grades, each like `grade` in [`verify --json`](#verify---json)",
             "notStarted": "with a roster or a store: the names of those who have not started",
         ])
 
@@ -110,8 +111,12 @@ struct JSONOutput: Sendable {
         [
             "file, gradedBy": "the submission; the lab that it was graded against",
             "due": """
-            with a deadline: the `points` that count, and those that came `later`; `attempt` and `mode` if one of \
+            with a deadline: the `points` reached by then, and those that came `later`; `attempt` and `mode` if one of \
             `otherAttempts` counts
+            """,
+            "grade": """
+            for a class in a store: the grade that counts for this `learner` and `lab`, with late credit and scaling: \
+            `points`, `of`, and whether it is `excused` or `overridden`
             """,
             "clockAhead": "true if the learner's clock was ahead of this machine's",
             "openStep": """

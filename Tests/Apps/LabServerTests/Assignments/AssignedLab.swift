@@ -68,6 +68,23 @@ final class AssignedLab {
         try managed.classes.changeSchedule(of: classID ?? managed.classID) { $0.assignments[Self.id] = rules }
     }
 
+    var rules: Assignment? { get throws { try managed.schedule.assignments[Self.id] } }
+
+    /// Sends the form of a staff page as it was loaded, with some fields changed. An empty value unticks a box.
+    @discardableResult
+    func save(_ page: Site.Answer, at path: String, _ changes: [String: String]) async throws -> Site.Answer {
+        let shown = page.hidden("shown")
+        let kept = FormFields(shown).pairs.filter { changes[$0.name] == nil }.map { ($0.name, $0.value) }
+        let edited = changes.filter { !$0.value.isEmpty }.map { ($0.key, $0.value) }
+        return try await managed.post(
+            path, fields: kept + edited + [("do", "save"), ("preview", "1"), ("shown", shown)])
+    }
+
+    @discardableResult
+    func saveRules(_ changes: [String: String]) async throws -> Site.Answer {
+        try await save(managed.get(rulesPath), at: rulesPath, changes)
+    }
+
     /// Another class of the learner, which has all labs.
     func joinSecondClass() throws -> ClassID {
         let other = try managed.classes.addClass(named: "Spring", clock: 0).id

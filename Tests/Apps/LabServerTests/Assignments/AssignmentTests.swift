@@ -114,7 +114,8 @@ struct AssignmentTests {
         }
         try await lab.type(":answer secret-answer", ":check")
         try lab.assign(.homework, in: spring)
-        #expect(try lab.grade(in: spring) == "2 of 8")
+        // The ended class has released the solutions, so the new attempt needs acceptance too.
+        #expect(try lab.grade(in: spring) == (isDeleted ? "2 of 8" : "no grade"))
     }
 
     @Test func assistingInAnotherClassLiftsNoRule() async throws {

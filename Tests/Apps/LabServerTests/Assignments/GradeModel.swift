@@ -8,7 +8,19 @@ struct GradeModel {
         var minutes: Int64?
         var isExam = false
         var modes = ["lab", "challenge"]
-        var maximum: Double?
+        var maximum = 6.0
+    }
+
+    /// Step n is worth n points times `weight`.
+    struct Edition: Equatable {
+        var weight = 1
+        /// Its check never holds.
+        var faultyStep: Int?
+
+        /// Challenge mode has one more step.
+        func maximum(in mode: String) -> Int { weight * (mode == "lab" ? 6 : 10) }
+
+        func points(steps: Int) -> Int { weight * (0...steps).filter { $0 != faultyStep }.reduce(0, +) }
     }
 
     struct Attempt {
@@ -17,8 +29,9 @@ struct GradeModel {
         let isExam: Bool
         let mode: String
         let began: Int64
-        /// After each input: the points, and the points if the learner pressed Check.
-        var inputs: [(time: Int64, points: Int, ifChecked: Int)] = []
+        var edition: Edition
+        /// After each input: how many steps have been checked, and how many have been done.
+        var inputs: [(time: Int64, checked: Int, done: Int)] = []
         var acceptedIn: Set<Int> = []
     }
 
@@ -28,7 +41,7 @@ struct GradeModel {
         var ended: Int64?
         var extensions: [Int: Int64] = [:]
         var allowances: [Int: (days: Int64, percent: Int64)] = [:]
-        /// A negative grade excuses the learner.
+        /// As shares of the maximum. A negative one excuses the learner.
         var overrides: [Int: Double] = [:]
     }
 
@@ -36,11 +49,15 @@ struct GradeModel {
     /// In the order in which they were started.
     var attempts: [Attempt] = []
 
-    /// Challenge mode has one more step.
-    static func maximum(in mode: String) -> Int { mode == "lab" ? 6 : 10 }
+    var edition = Edition(faultyStep: 2)
 
-    func maximum(in term: Int) -> Double {
-        terms[term].rules.maximum ?? Double(Self.maximum(in: terms[term].rules.modes[0]))
+    func maximum(in term: Int) -> Double { terms[term].rules.maximum }
+
+    /// Moves the attempts that count only in this class. No edition adds a fault, so none of them loses.
+    mutating func regrade(_ term: Int) {
+        for (index, attempt) in attempts.enumerated() where attempt.acceptedIn.union([attempt.term]) == [term] {
+            if !attempt.inputs.isEmpty { attempts[index].edition = edition }
+        }
     }
 
     /// The attempts that use up the limit.
@@ -55,10 +72,11 @@ struct GradeModel {
     /// Negative if the learner is excused.
     func grade(of person: Int, in number: Int, now: Int64) -> Double? {
         let (term, rules) = (terms[number], terms[number].rules)
-        if let override = term.overrides[person] { return override }
+        if let override = term.overrides[person] { return (override * rules.maximum * 100).rounded() / 100 }
         let (days, percent) = term.allowances[person] ?? (0, 0)
-        let due = rules.due.map { max($0 + days * 86_400, term.extensions[person] ?? 0) } ?? .max
-        let closes = max(due, (rules.closes ?? 0) + days * 86_400)
+        let extra = (rules.minutes ?? 0) * 60 * percent / 100
+        let due = rules.due.map { max($0 + days * 86_400, term.extensions[person] ?? 0) + extra } ?? .max
+        let closes = max(due, (rules.closes ?? 0) + days * 86_400 + extra)
         let own = ownAttempts(of: person, in: number).prefix(rules.attempts ?? .max)
         var shares: [Double] = []
         for (index, attempt) in attempts.enumerated() where attempt.person == person && !attempt.inputs.isEmpty {
@@ -69,12 +87,12 @@ struct GradeModel {
             }
             func points(at time: Int64) -> Int {
                 let last = attempt.inputs.last { $0.time <= min(time, term.ended ?? .max) }
-                return (time < term.ended ?? now ? last?.ifChecked : last?.points) ?? 0
+                return attempt.edition.points(steps: (time < term.ended ?? now ? last?.done : last?.checked) ?? 0)
             }
             let onTime = points(at: min(due, timeIsUp))
             let late = max(points(at: min(closes, timeIsUp)) - onTime, 0)
             let earned = Double(onTime) + Double(late * rules.latePercent) / 100
-            shares.append(earned * maximum(in: number) / Double(Self.maximum(in: attempt.mode)))
+            shares.append(earned * maximum(in: number) / Double(attempt.edition.maximum(in: attempt.mode)))
         }
         return shares.max().map { ($0 * 100).rounded() / 100 }
     }

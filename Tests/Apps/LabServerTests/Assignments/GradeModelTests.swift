@@ -23,7 +23,11 @@ struct GradeModelTests {
         let term = try RandomTerm(seed: seed)
         var grades: Set<Double> = []
         for _ in 0..<70 {
-            let event = try await term.playEvent()
+            let before = try term.grades()
+            let (kind, event) = try await term.playEvent()
+            if ["correct", "open", "preview", "start", "join"].contains(kind) {
+                try #require(term.grades() == before, "\(event)")
+            }
             grades.formUnion(try await term.compare(after: event))
         }
         #expect(grades.count >= 4, "The term has too few different grades to prove anything.")
@@ -43,26 +47,27 @@ private final class RandomTerm {
     /// A whole minute, because the fields of dates have no seconds.
     private var clock = (WallTime.now() - 400 * 86_400) / 60 * 60
 
-    private static let text: String =
+    private static func text(_ edition: GradeModel.Edition) -> String {
         "---\ntitle: Steps\ndifficulty: beginner\nminutes: 4\nmodes: [lab, challenge]\nsandbox: { shards: 1 }\n---\n"
-        + (1...4).map { number in
-            """
-            ## Step \(number)
-            ```step
-            minutes: 1
-            \(number == 4 ? "modes: [challenge]" : "")
-            ```
-            Insert a document.
-            ```check points=\(number) "It is there"
-            db.t.countDocuments() == \(number)   // It is missing.
-            ```
+            + (1...4).map { number in
+                """
+                ## Step \(number)
+                ```step
+                minutes: 1
+                \(number == 4 ? "modes: [challenge]" : "")
+                ```
+                Insert a document.
+                ```check points=\(number * edition.weight) "It is there"
+                db.t.countDocuments() == \(number == edition.faultyStep ? 99 : number)   // It is missing.
+                ```
 
-            """
-        }.joined()
+                """
+            }.joined()
+    }
 
     init(seed: UInt64) throws {
         generator = Generator(seed: seed)
-        let site = try Site(learner: nil, access: .personalLinks(hostNames: []), text: Self.text)
+        let site = try Site(learner: nil, access: .personalLinks(hostNames: []), text: Self.text(model.edition))
         _ = try site.classStore.addClass(named: "Spring", clock: 0)
         for labClass in try site.classStore.classes() {
             try site.classStore.changeClass(labClass.id) { $0.timeZone = "UTC" }
@@ -85,7 +90,7 @@ private final class RandomTerm {
     private func field(_ time: Int64?) -> String { time.map(ClassDate(timeZone: "UTC").fieldValue) ?? "" }
 
     private func post(_ part: String, in term: Int, _ fields: [(String, String)]) async throws {
-        let body = fields.map { "\($0)=\(LabAddress.encoded($1))" }.joined(separator: "&")
+        let body = (fields + [("confirmed", "1")]).map { "\($0)=\(LabAddress.encoded($1))" }.joined(separator: "&")
         let answer = try await site.send(
             .post, "/classes/\(classes[term].id)/\(part)", staff, .init(buffer: .init(string: body)))
         try #require(answer.status == 303, "\(part) \(fields): \(answer.notice ?? "")")
@@ -93,7 +98,7 @@ private final class RandomTerm {
 
     // MARK: Events
 
-    func playEvent() async throws -> String {
+    func playEvent() async throws -> (kind: String, text: String) {
         clock += pick([0, 60, 60, 120, 600, 86_400])
         let term = pick([0, 1])
         let person = pick(model.terms[term].members.sorted())
@@ -102,13 +107,16 @@ private final class RandomTerm {
         var kind = pick(
             Array(repeating: "work", count: 14)
                 + ["start", "start", "start", "rules", "rules", "rules", "extend", "allowance", "override", "clear"]
-                + ["accept", "join", "end", "merge"])
+                + ["accept", "join", "end", "merge", "correct", "correct", "regrade", "regrade", "preview", "open"])
         if model.attempts.isEmpty { kind = "start" }
-        if model.terms[term].ended != nil, kind != "work" { kind = "reopen" }
+        if model.terms[term].ended != nil, !["work", "correct", "open"].contains(kind) { kind = "reopen" }
         switch kind {
         case "start": try start(person, in: term)
         case "work": for _ in 0..<pick([1, 2, 3]) { try work(on: pick(Array(model.attempts.indices.suffix(3)))) }
         case "rules": try await changeRules(of: term)
+        case "correct": try await correctLab()
+        case "open": try open(pick(Array(sessions.indices)))
+        case "preview", "regrade": try await regrade(term, confirms: kind == "regrade")
         case "extend":
             guard let due = model.terms[term].rules.due else { break }
             let later = due + pick([60, 600, 86_400])
@@ -124,7 +132,7 @@ private final class RandomTerm {
             let points = pick([-1, 0, 2.5])
             try await post(
                 gradePath, in: term, [("do", points < 0 ? "excuse" : "set"), ("points", "\(points)"), ("reason", "r")])
-            model.terms[term].overrides[person] = points
+            model.terms[term].overrides[person] = points < 0 ? -1 : points / model.maximum(in: term)
         case "clear":
             for number in model.terms[term].overrides.keys.sorted() {
                 guard let other = people[number]?.person.id else { continue }
@@ -150,7 +158,38 @@ private final class RandomTerm {
             model.merge(person, into: target)
             people[person] = nil
         }
-        return "\(kind) by \(person) in class \(term) at \(clock)"
+        return (kind, "\(kind) by \(person) in class \(term) at \(clock)")
+    }
+
+    /// Every edition has another maximum, so no attempt with inputs moves by itself.
+    private func correctLab() async throws {
+        model.edition = .init(weight: model.edition.weight + 1, faultyStep: pick([model.edition.faultyStep, nil]))
+        try site.folder.write(Self.text(model.edition), to: "labs/\(Self.lab).md")
+        try await eventually("the new edition") {
+            site.labs.catalogue().labs[Self.lab]?.points(in: "lab") == model.edition.maximum(in: "lab")
+        }
+    }
+
+    private func open(_ index: Int) throws {
+        let (edition, texts) = try site.labs.editionWithTexts(of: Self.lab)
+        let session = sessions[index].session
+        let attempt = try Attempt(
+            edition, texts: texts, identity: session.identity, mode: session.plan.mode, store: site.host.store,
+            clock: clock,
+            opener: .server(replayingLast: 0))
+        sessions[index] = (attempt.session, attempt.saved)
+        if model.attempts[index].inputs.isEmpty { model.attempts[index].edition = model.edition }
+    }
+
+    private func regrade(_ term: Int, confirms: Bool) async throws {
+        try await post("regrade/\(Self.lab)", in: term, [("do", "replay")])
+        try await eventually("the replays to end") { try site.classStore.pendingRegrades().isEmpty }
+        let digest = try await site.get("/classes/\(classes[term].id)/regrade/\(Self.lab)", headers: staff).hidden(
+            "previewed")
+        guard confirms, !digest.isEmpty else { return }
+        try await post("regrade/\(Self.lab)", in: term, [("do", "confirm"), ("previewed", digest)])
+        model.regrade(term)
+        for index in sessions.indices { try open(index) }
     }
 
     private func changeRules(of term: Int) async throws {
@@ -160,16 +199,18 @@ private final class RandomTerm {
         rules.latePercent = rules.closes == nil ? 0 : pick([0, 50, 75])
         rules.isExam = rules.due != nil && pick([false, false, true])
         rules.minutes = rules.isExam ? pick([nil, 2, 10]) : nil
-        (rules.attempts, rules.maximum) = (pick([nil, nil, 1, 2]), pick([nil, 5, 100]))
+        rules.attempts = pick([nil, nil, 1, 2])
+        let maximum: Double? = pick([nil, 5, 100])
         rules.modes = pick([["lab", "challenge"], ["lab", "challenge"], ["lab"], ["challenge"]])
         var fields = [("do", "save"), ("graded", "on"), ("due", field(rules.due)), ("closes", field(rules.closes))]
         fields += [("late-percent", "\(rules.latePercent)"), ("attempts", rules.attempts.map { "\($0)" } ?? "")]
         fields += [
-            ("minutes", rules.minutes.map { "\($0)" } ?? ""), ("max-points", rules.maximum.map { "\($0)" } ?? ""),
+            ("minutes", rules.minutes.map { "\($0)" } ?? ""), ("max-points", maximum.map { "\($0)" } ?? ""),
         ]
         fields +=
             rules.modes.map { ("mode", $0) } + (rules.isExam ? [("exam", "on"), ("opens", "2001-01-01T00:00")] : [])
         try await post("labs/\(Self.lab)", in: term, fields)
+        rules.maximum = maximum ?? Double(model.edition.maximum(in: rules.modes[0]))
         model.terms[term].rules = rules
     }
 
@@ -190,15 +231,18 @@ private final class RandomTerm {
         guard let saved else { return }
         sessions.append((session, saved))
         model.attempts.append(
-            .init(person: person, term: term, isExam: rules.isExam, mode: mode.rawValue, began: clock))
+            .init(
+                person: person, term: term, isExam: rules.isExam, mode: mode.rawValue, began: clock,
+                edition: model.edition))
     }
 
-    /// Does the next step's task, or checks it and goes on.
+    /// Does the next step's task, or checks it and continues.
     private func work(on index: Int) throws {
         let attempt = model.attempts[index]
-        let (points, ifChecked) = attempt.inputs.last.map { ($0.points, $0.ifChecked) } ?? (0, 0)
-        guard points < GradeModel.maximum(in: attempt.mode) else { return }
-        for input in points == ifChecked ? [Input.command("db.t.insertOne({})")] : [.check, .next] {
+        let (checked, done) = attempt.inputs.last.map { ($0.checked, $0.done) } ?? (0, 0)
+        guard checked < (attempt.mode == "lab" ? 3 : 4), checked != attempt.edition.faultyStep else { return }
+        // After a regrade, the learner may still be in a step that has passed.
+        for input in checked == done ? [Input.next, .command("db.t.insertOne({})")] : [.check, .next] {
             let before = sessions[index].session
             let effects = sessions[index].session.handle(input, clock: clock)
             let session = sessions[index].session
@@ -206,12 +250,20 @@ private final class RandomTerm {
             line.outcome = InputOutcome(session: session, effects: effects, verdicts: session.currentVerdicts)
             try #require(try site.host.store.append([line]) == [nil])
         }
-        let step = attempt.inputs.count / 2 + 1
-        model.attempts[index].inputs.append(
-            points == ifChecked ? (clock, points, points + step) : (clock, ifChecked, ifChecked))
+        model.attempts[index].inputs.append((clock, done, checked + 1))
     }
 
     // MARK: Places
+
+    func grades() throws -> [String] {
+        try site.classStore.classes().flatMap { labClass in
+            try site.labs.grader(of: labClass).grades(of: labClass).rows.compactMap { row in
+                row.grades[Self.lab].flatMap {
+                    $0.text == LabGrade.noGrade ? nil : "\(labClass.id) \(row.member.person.id) \($0.text)"
+                }
+            }
+        }
+    }
 
     /// Returns the grades.
     func compare(after event: String) async throws -> [Double] {
@@ -223,7 +275,7 @@ private final class RandomTerm {
             let dashboard = try await site.get("\(path)?lab=\(Self.lab)", headers: staff)
             let plain = try await site.get("\(path)/grades.csv", headers: staff).body.split(separator: "\n")
             let stored = try StoredClass(labClass, in: site.classStore, at: .folder(""), library: site.labs.library)
-            let verified = try stored.gradeLines(VerifiedBatch([]))
+            let verified = try stored.reportedGrades(Deadlines(), lab: nil).map(\.grade.line)
             let grades = try site.labs.grader(of: labClass).grades(of: labClass)
             for (row, entry) in grades.rows.enumerated() {
                 let (number, member) = try #require(people.first { $0.value.person.id == entry.member.person.id })

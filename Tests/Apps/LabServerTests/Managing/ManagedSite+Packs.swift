@@ -28,8 +28,11 @@ extension ManagedSite {
 
     /// Returns the upload's page once its check has ended, or else the refusal.
     @discardableResult
-    func upload(pack: [UInt8], to other: ClassID? = nil, as user: User? = nil) async throws -> Site.Answer {
-        let body = Multipart.body([("name=\"pack\"; filename=\"mine.labs\"", pack)])
+    func upload(pack: [UInt8], to other: ClassID? = nil, as user: User? = nil, isHidden: Bool = false) async throws
+        -> Site.Answer
+    {
+        let body = Multipart.body(
+            [("name=\"pack\"; filename=\"mine.labs\"", pack)] + (isHidden ? [("name=\"hide\"", Array("on".utf8))] : []))
         let headers = (user ?? instructor).headers.merging(["Content-Type": Multipart.contentType]) { $1 }
         let answer = try await site.send(
             .post, "/classes/\(other ?? classID)/packs", headers, RequestBody(buffer: ByteBuffer(bytes: body)))

@@ -77,7 +77,7 @@ final class ManagedSite {
     func confirm(_ page: Site.Answer, typing name: String? = nil, as user: User? = nil) async throws -> Site.Answer {
         let action = try #require(page.body.firstMatch(of: /class="confirmation card" method="post" action="(.*?)"/))
         var fields: [(String, String)] = page.body.matches(of: /type="hidden" name="(.*?)" value="(.*?)"/)
-            .map { (String($0.1), String($0.2)) }
+            .map { (String($0.1), String($0.2).replacing("&amp;", with: "&")) }
         if let name { fields.append(("name", name)) }
         return try await post(String(action.1), fields: fields, as: user)
     }
@@ -121,6 +121,11 @@ enum Multipart {
 }
 
 extension Site.Answer {
+    /// The value of the first hidden field with this name.
+    func hidden(_ name: String) -> String {
+        text(after: "name=\"\(name)\" value=\"", until: "\"")?.replacing("&amp;", with: "&") ?? ""
+    }
+
     /// The text of the page's notice.
     var notice: String? { body.firstMatch(of: /id="notice"[^>]*>([^<]*)/).map { String($0.1) } }
 }

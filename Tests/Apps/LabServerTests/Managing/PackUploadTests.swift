@@ -139,7 +139,7 @@ struct PackUploadTests {
     @Test("Its labs can be chosen for a class that has only some")
     func choosing() async throws {
         try managed.classes.setAssignments(["sample/shop": 5], of: managed.classID, hasAllLabs: false)
-        #expect(try await managed.upload(pack: ManagedSite.pack()).body.contains("Not chosen"))
+        #expect(try await managed.upload(pack: ManagedSite.pack()).body.contains("Not assigned"))
         try await managed.post(managed.latestPack, ["do": "choose"])
         #expect(
             try managed.schedule.labs == ["sample/shop", "mine/first", "sample/two"]

@@ -61,6 +61,32 @@ struct PlatformDateTests {
         #expect(try [rules?.due, rules?.platformDue] == [nil, 1_790_877_600])
     }
 
+    @Test(
+        arguments: [
+            ("canvas", true, "2026-10-01T18:00:00Z", "$x", Launch.Due.date(1_790_877_600)),
+            ("other", true, "2020-01-01T00:00:00Z", "2026-10-01T18:00:00Z", .date(1_790_877_600)),
+            ("canvas", true, "$ResourceLink.submission.endDateTime", "", .never),
+            ("canvas", false, "$ResourceLink.submission.endDateTime", "", .unknown),
+            ("moodle", true, "$ResourceLink.submission.endDateTime", "", .unknown),
+        ].map(DueCase.init))
+    func theDueDateOfALaunch(_ sample: DueCase) {
+        let core = "https://purl.imsglobal.org/spec/lti"
+        let launch = Launch(verified: [
+            "\(core)/claim/tool_platform": ["product_family_code": .string(sample.product)],
+            "\(core)/claim/custom": ["due": .string(sample.general), "user_due": .string(sample.own)],
+            "\(core)-ags/claim/endpoint": ["lineitem": sample.hasColumn ? "https://lms.example.org/items/1" : .null],
+        ])
+        #expect(launch.due == sample.expected)
+    }
+
+    struct DueCase {
+        let product: String
+        let hasColumn: Bool
+        let general: String
+        let own: String
+        let expected: Launch.Due
+    }
+
     @Test func aZeroWaitsUntilTheLabIsDue() throws {
         try course.classes.setAssignments(["t/base": course.platform.now + 100], of: course.id)
         try course.enter([.command("1")], as: ada)
@@ -71,7 +97,7 @@ struct PlatformDateTests {
     }
 
     @Test func anOverrideIsSentButAnExcuseIsNot() throws {
-        for override in [GradeOverride(points: 2.5, reason: "r"), GradeOverride(points: nil, reason: "r")] {
+        for override in [GradeOverride(share: 0.625, reason: "r"), GradeOverride(share: nil, reason: "r")] {
             try course.classes.setOverride(override, of: "t/base", for: ada.id, in: course.id)
             try course.run()
             #expect(course.platform.percent(of: "ada") == 62.5)
@@ -81,6 +107,7 @@ struct PlatformDateTests {
 
     @Test func anEndedClassSendsNothing() throws {
         try course.solve(as: ada)
+        #expect(try course.classes.passbackReport(of: course.id).hasUnsentGrades)
         try course.classes.setEnded(course.platform.now, of: course.id)
         try course.run()
         #expect(course.platform.scores.isEmpty)

@@ -47,7 +47,7 @@ class LineItem:
     results: dict[str, Result] = field(default_factory=dict)
     due: str | None = None
     # By user id.
-    own_dues: dict[str, str] = field(default_factory=dict)
+    own_dues: dict[str, str | None] = field(default_factory=dict)
     # The scores that were accepted, in order and as they were sent.
     scores: list[dict] = field(default_factory=list)
 

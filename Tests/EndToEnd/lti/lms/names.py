@@ -33,3 +33,4 @@ INSTITUTION = [
 ]
 
 DUE_VARIABLE = "$ResourceLink.submission.endDateTime"
+USER_DUE_VARIABLE = "$ResourceLink.submission.user.endDateTime"

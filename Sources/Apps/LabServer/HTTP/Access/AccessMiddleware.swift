@@ -23,8 +23,7 @@ struct AccessMiddleware: RouterMiddleware {
                 let grant = try await authenticator.grant(
                     for: visitor(account, request), account, lab: lab, classID: nil)
                 context.packs = grant.packs
-                // The picture shows the lab's solved state, so it is hidden during an exam.
-                if grant.access.hasExam(now: WallTime.now()) {
+                if grant.access.hidesThumbnail(now: WallTime.now()) {
                     return ScenePicture.neutral.response(to: request, cacheControl: "no-store")
                 }
             }

@@ -138,6 +138,9 @@ enum RouteTable {
             GET /classes/:class/platform
             POST /classes/:class/platform
             GET /classes/:class/platform.json
+            GET /classes/:class/regrade/:topic/:name
+            POST /classes/:class/regrade/:topic/:name
+            GET /classes/:class/regrade/:topic/:name/progress
             POST /classes/:class/roster
             GET /classes/:class/settings
             POST /classes/:class/settings

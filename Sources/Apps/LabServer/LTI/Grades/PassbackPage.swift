@@ -67,6 +67,13 @@ struct PassbackPage {
 
     private var warnings: [Markup] {
         var warnings: [Markup] = []
+        if membership.labClass.ended != nil {
+            warnings.append(
+                """
+                <p class="notice">The class has ended, so no grades are sent. If a grade changed just before that,
+                \(platform) may still have the old one. Reopen the class to send it.</p>
+                """)
+        }
         if let outage = report.outage {
             warnings.append(
                 """

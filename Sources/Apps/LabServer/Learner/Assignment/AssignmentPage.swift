@@ -51,14 +51,18 @@ struct AssignmentPage {
 
     private var warning: String {
         let cutoffs: Cutoffs = enrolment.cutoffs
-        if let closes = cutoffs.closes, now > closes {
+        let percent: Int = enrolment.assignment.latePercent
+        if let closes = percent > 0 ? cutoffs.closes : cutoffs.due, now > closes {
             return "This assignment has closed, so new work earns no points."
         }
         guard let limit = cutoffs.timeLimit, enrolment.startedModes.isEmpty else {
             return "Starting uses one of your attempts."
         }
         let left: Int64 = min(limit, (cutoffs.closes ?? .max) - now)
-        return "You will have \(Countdown.minutes(left)). The clock keeps running if you leave the page."
+        let late: String? = cutoffs.due.flatMap {
+            now + left > $0 ? " Points earned after \(enrolment.dates.text($0)) count \(percent)%." : nil
+        }
+        return "You will have \(Countdown.minutes(left)). The clock keeps running if you leave the page." + (late ?? "")
     }
 }
 

@@ -14,8 +14,8 @@ struct GradeBreakdown {
             ?? "<b>\(capitalised(grade.text))</b>"
         let override: Markup? = grade.override.map {
             Self.row(
-                $0.points == nil ? "Excused by an instructor" : "Set by an instructor", note: $0.reason,
-                $0.points.map { Points.text($0) } ?? "", isTotal: true)
+                grade.isExcused ? "Excused by an instructor" : "Set by an instructor", note: $0.reason,
+                grade.points.map { Points.text($0) } ?? "", isTotal: true)
         }
         let none: Markup = Self.row("No work counts", note: grade.omissions.isEmpty ? "" : omitted, "")
         return """

@@ -38,7 +38,7 @@ struct CatalogueOverview {
     }
 
     init(_ labs: LabProvider, person: Person, classes: [ScheduledClass]) throws {
-        let catalogue = labs.catalogue()
+        let catalogue = labs.catalogue().hiding(classes.hiddenLabs)
         let (attempts, courses) = try labs.progress(of: person.learner, in: catalogue.courses)
         let started = attempts.filter { $0.attempt.header.isGraded && $0.inputs > 0 }
         let startedLabs = Set(started.map(\.attempt.header.lab))

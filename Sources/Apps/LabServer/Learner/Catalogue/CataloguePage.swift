@@ -54,7 +54,7 @@ struct CataloguePage {
     private func section(_ section: ClassSection) -> Markup? {
         let (labClass, isOnlyClass) = (section.labClass, memberships.count == 1)
         if labClass.hasAllLabs, section.labs.isEmpty, isOnlyClass { return nil }
-        let title = !isOnlyClass ? labClass.name : labClass.hasAllLabs ? "Labs with a deadline" : "Assigned labs"
+        let title = !isOnlyClass ? labClass.name : labClass.hasAllLabs ? "Labs with a due date" : "Assigned labs"
         let overdue = section.labs.count(where: \.isOverdue)
         let hasDeadlines = section.labs.contains { $0.assigned?.due != nil }
         let empty = labClass.hasAllLabs ? "This class has all the labs below." : "No labs have been assigned yet."
@@ -66,7 +66,7 @@ struct CataloguePage {
                 \(if: overdue > 0, "<span class=\"tag bad\">\(overdue) overdue</span>")
                 \(if: !section.labs.isEmpty, LabCards.progress(in: section.asCourse))
               </div>
-              \(if: hasDeadlines, "<p class=\"story\">Deadlines are in the time zone \(labClass.timeZone).</p>")
+              \(if: hasDeadlines, "<p class=\"story\">Due dates are in the time zone \(labClass.timeZone).</p>")
               \(section.labs.isEmpty ? "<p class=\"story\">\(empty)</p>" : LabCards.grid(section.labs))
             </section>
             """

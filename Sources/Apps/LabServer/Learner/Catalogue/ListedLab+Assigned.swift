@@ -23,11 +23,13 @@ extension ListedLab {
 
         init(_ rules: Assignment, cutoffs: Cutoffs, grade: LabGrade?, dates: ClassDate, now: Int64) {
             (due, hasPassed, isExam) = (cutoffs.due, now > cutoffs.due ?? .max, rules.isExam)
-            (self.grade, isSettled) = (grade?.remark, grade?.override != nil)
+            let isOver: Bool = rules.isExam && now > cutoffs.closes ?? .max
+            let result: String? = isOver && grade?.points != nil ? grade.map { "Grade: \($0.text)" } : nil
+            (self.grade, isSettled) = (grade?.remark ?? result, grade?.override != nil)
             opensText = rules.opens.flatMap { now < $0 ? dates.text($0) : nil }
             dueText = cutoffs.due.map(dates.text)
             isExtended = cutoffs.due ?? .min > rules.due ?? .max
-            isOpen = opensText == nil && !isSettled && !(isExam && now > cutoffs.closes ?? .max)
+            isOpen = opensText == nil && !isSettled && !isOver
         }
 
         func dateText(isOverdue: Bool) -> String? {

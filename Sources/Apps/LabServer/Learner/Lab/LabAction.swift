@@ -11,6 +11,7 @@ struct LabAction: Sendable {
         case copy
         case leaveCopy = "leave-copy"
         case start, again, resume, replay
+        case newEdition = "new-edition"
         case exercise, stop
     }
 
@@ -38,7 +39,9 @@ struct LabAction: Sendable {
     private var version: PageVersion? { fields["n"].map { PageVersion(number: Int($0) ?? 0) } }
 
     /// The number of inputs that the form's page showed, if `live` continues from there.
-    func shownInputs(of live: LiveAttempt) -> Int { version?.inputs(continuedBy: live.pageVersion) ?? 0 }
+    func shownInputs(of live: LiveAttempt) -> Int {
+        kind == .newEdition ? 0 : version?.inputs(continuedBy: live.pageVersion) ?? 0
+    }
 
     func perform() async throws(HostingError) -> Outcome {
         switch kind {
@@ -61,6 +64,7 @@ struct LabAction: Sendable {
         case .replay: Outcome(live: try await attempt.view(replaying: true).live)
         case .exercise: Outcome(live: try await attempt.view().live, exerciseAnswers: fields)
         case .stop: try await stop()
+        case .newEdition: Outcome(live: try await attempt.moveToNewEdition())
         case nil: try await reject("Unknown action.")
         }
     }
@@ -75,7 +79,7 @@ struct LabAction: Sendable {
         case .undo: "#tasks"
         case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
-        case .next, .start, .again, .resume, .replay, .exercise, nil: ""
+        case .next, .start, .again, .resume, .replay, .newEdition, .exercise, nil: ""
         }
     }
 

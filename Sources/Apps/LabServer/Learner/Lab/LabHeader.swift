@@ -59,7 +59,7 @@ struct LabHeader {
         if now <= due || !enrolment.assignment.isGraded { return ("Due \(enrolment.dates.text(due))", "facts") }
         let percent: Int = now <= enrolment.cutoffs.closes ?? due ? enrolment.assignment.latePercent : 0
         return (
-            percent > 0 ? "Late: new points earn \(percent)% credit" : "Deadline passed: further points do not count",
+            percent > 0 ? "Late: new points earn \(percent)% credit" : "Due date passed: further points do not count",
             "tag warn"
         )
     }

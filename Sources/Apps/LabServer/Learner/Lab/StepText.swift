@@ -21,7 +21,13 @@ struct StepText {
         let step = step
         let prose = page.prose.gatheringFootnotes(of: (number == 1 ? plan.lab.intro.proseTexts : []) + step.proseTexts)
         let help = isCurrent && !page.address.isSandbox ? StepHelp(page: page) : nil
-        let notices: [Markup] = page.live.notices.map { "<p>\($0)</p>" }
+        var notices: [Markup] = page.live.notices.map { "<p>\($0)</p>" }
+        if let offer = page.live.editionOffer {
+            notices.append(
+                page.form(
+                    "<p>\(offer)</p>\(Markup.submit(LabAction.Kind.newEdition, "Move to the new edition", style: "small"))"
+                ))
+        }
         let minutes: Markup = step.minutes > 0 ? " · about \(step.minutes) min" : ""
         let position: Markup =
             page.address.isSandbox ? "Starting point" : "Step \(number) of \(plan.steps.count)\(minutes)"

@@ -22,6 +22,8 @@ struct ClassAddress: Sendable, Hashable {
 
     func rules(of lab: String) -> String { path("labs/\(lab)") }
 
+    func regrade(of lab: String) -> String { path("regrade/\(lab)") }
+
     func grade(of person: PersonID, lab: String) -> String { path("people/\(person)/grades/\(lab)") }
 
     /// A learner's lab page, read-only. `attempt` is the id of a stored attempt; by default the current one.

@@ -12,6 +12,7 @@ struct DashboardPage {
     let help: HelpQueue
     let schedule: Schedule
     let now: Int64
+    let regrades: RegradeNotice
 
     private var dates: ClassDate { ClassDate(timeZone: membership.labClass.timeZone) }
     private var lab: String { board.lab.id }
@@ -24,7 +25,7 @@ struct DashboardPage {
         let charts = TaskCharts(board: board)
         return """
             \(head(live))
-            \(chooser.hint(showing: lab, address))
+            \(chooser.hint(showing: lab, address))\(regrades.markup)
             \(counts)
             <div class="columns" id="board">
               \(LearnerTable(board: board, address: address, dates: dates, now: now).markup())

@@ -13,7 +13,7 @@ struct JoinInstructions {
 
     func welcome() -> Markup {
         let roster: Markup = "<a class=\"button\" href=\"\(address.path("people"))\">Upload a roster</a>"
-        let labs: Markup = "<a class=\"button\" href=\"\(address.path("labs"))\">Choose labs and deadlines</a>"
+        let labs: Markup = "<a class=\"button\" href=\"\(address.path("labs"))\">Choose labs and due dates</a>"
         let buttons: Markup = """
             <p class="buttons">
               <a class="button main" href="\(address.path("projector"))">Show on the projector</a>

@@ -7,7 +7,7 @@ import Storage
 /// Overrides a grade, excuses a learner, or accepts work that does not count by itself.
 struct GradeForm {
     enum Action: String, CaseIterable {
-        case set, excuse, clear, accept, exclude
+        case set, excuse, clear, accept, exclude, minutes, retake
     }
 
     let target: GradeRequest
@@ -15,14 +15,19 @@ struct GradeForm {
     private var request: ClassRequest { target.request }
 
     func perform() throws -> Response {
+        try target.storedValues.requireUnchanged(since: request.fields)
+        var preview: Response?
         switch try request.staff.action(Action.self) {
-        case .set: try save(GradeOverride(points: points(), reason: reason()))
-        case .excuse: try save(GradeOverride(points: nil, reason: reason()))
+        case .set:
+            try save(GradeOverride(share: points() / max(target.maximum, .leastNormalMagnitude), reason: reason()))
+        case .excuse: try save(GradeOverride(share: nil, reason: reason()))
         case .clear: if target.grade?.override != nil { try save(nil) }
-        case .accept: try setAccepted(true)
-        case .exclude: try setAccepted(false)
+        case .accept: preview = try setAccepted(true)
+        case .exclude: preview = try setAccepted(false)
+        case .minutes: preview = try ExamTimeForm(target).addMinutes()
+        case .retake: preview = try ExamTimeForm(target).grantRetake()
         }
-        return .seeOther(target.path, notice: Change.grade)
+        return preview ?? .seeOther(target.path, notice: Change.grade)
     }
 
     private func save(_ override: GradeOverride?) throws {
@@ -47,14 +52,14 @@ struct GradeForm {
         return text
     }
 
-    private func setAccepted(_ isAccepted: Bool) throws {
+    private func setAccepted(_ isAccepted: Bool) throws -> Response? {
         let id: Int64? = request.staff.id("attempt")
         guard let attempt = target.work.attempts.first(where: { $0.attempt.id == id && $0.isGradedWork }) else {
             throw SiteError(.notFound, "This learner has no such attempt at this lab.")
         }
-        try target.grader.recordingChanges(
-            in: request.labClass.id, people: [target.person.id], by: request.visitor.id,
-            reason: isAccepted ? "Other work accepted" : "Other work no longer accepted", now: request.now
-        ) { try request.classes.setAccepted(isAccepted, attempt, in: request.labClass.id) }
+        let reason: String = isAccepted ? "Other work accepted" : "Other work no longer accepted"
+        return try Decision(
+            request: request, reason: reason, path: target.path, tab: .gradebook, people: [target.person.id]
+        ).make { try request.classes.setAccepted(isAccepted, attempt, in: request.labClass.id) }
     }
 }

@@ -34,7 +34,7 @@ struct GradePage {
                 </section>
                 \(otherWork)\(try history())
               </div>
-              \(if: canChange, form)
+              \(if: canChange, "<div class=\"stack\">\(form)\((try? ExamTimeForm(target))?.markup)</div>")
             </div>
             """)
     }
@@ -63,17 +63,15 @@ struct GradePage {
             case .upload(let id): "<a class=\"button\" href=\"\(address.upload(id))\">See the upload</a>"
             }
         }
-        // An extension does not lengthen a time limit.
-        let extend: String =
-            target.assignment.minutes == nil
-            ? address.path("extensions", [("person", String(person.id)), ("lab", target.lab)])
-            : address.person(person.id) + "#allowance"
-        let more: Markup = "<a class=\"button\" href=\"\(extend)\">Give more time</a>"
+        let extend: String = address.path("extensions", [("person", String(person.id)), ("lab", target.lab)])
+        let more: Markup = "<a class=\"button\" href=\"\(extend)\">Give an extension</a>"
         return "\(work)\(if: canChange && target.assignment.due != nil, more)"
     }
 
     private var otherWork: Markup? {
-        let accepted: [Markup] = target.work.attempts.filter(\.isAccepted).map { row($0, "accepted", .exclude) }
+        let accepted: [Markup] = target.work.attempts.filter(\.isAccepted).map {
+            row($0, $0.cutoff == nil ? "accepted" : "before the retake", .exclude)
+        }
         let omitted: [Markup] = (target.grade?.omissions ?? []).compactMap { omission in
             switch omission {
             case .attempt(let id, let reason):
@@ -91,7 +89,7 @@ struct GradePage {
         let path: String = request.address.work(of: person.id, lab: target.lab, attempt: work.attempt.id)
         let form: Markup? = action.map {
             """
-            <form method="post" action="\(target.path)">\(Markup.hidden("attempt", String(work.attempt.id)))
+            <form method="post" action="\(target.path)">\(Decision.previewField)\(Markup.hidden("attempt", String(work.attempt.id)))
               \(Markup.submit($0, $0 == .accept ? "Accept" : "Stop accepting", style: "small"))</form>
             """
         }
@@ -123,7 +121,7 @@ struct GradePage {
             "<button name=\"do\" value=\"\(Action.clear.rawValue)\" formnovalidate>Remove override</button>"
         return """
             <form class="card box roomy" method="post" action="\(target.path)">
-              <h2>Change grade</h2>
+              <h2>Change grade</h2>\(target.storedValues.markup())
               <p class="dim">Later work does not change a grade that you set.</p>
               <label class="field"><span>Grade <span class="dim">of \(Points.text(target.maximum))</span></span>
                 <input type="number" name="points" value="\(points)" min="0" max="\(Points.text(target.maximum))" step="any">

@@ -14,6 +14,7 @@ struct GradeRequest {
     let work: StoredWork
     /// Nil if the learner has neither worked nor been given a grade.
     let grade: LabGrade?
+    let maximum: Double
 
     static let route = "\(ClassAddress.route)/people/:person/grades/:topic/:name"
 
@@ -29,8 +30,16 @@ struct GradeRequest {
         work = try StoredWork(of: request.labClass.id, in: request.classes, people: [person.id], lab: lab)
         grade = try grader.grades(for: work, in: schedule, now: request.now)[person.id]?[lab]
         guard grade != nil || grader.lab(lab) != nil else { throw SiteError(.notFound, "This server has no such lab.") }
+        maximum = try grade?.maximum ?? grader.maximum(of: lab, in: schedule, now: request.now)
     }
 
     var path: String { request.address.grade(of: person.id, lab: lab) }
-    var maximum: Double { grade?.maximum ?? grader.lab(lab).map(assignment.maximum) ?? 0 }
+    var storedValues: StoredValues {
+        let (override, time): (GradeOverride?, ExamTime?) = (grade?.override, schedule.examTimes[person.id]?[lab])
+        let retaken: Int = work.attempts.count { $0.cutoff != nil }
+        return StoredValues(
+            state:
+                "\(maximum) \(override?.share ?? -1) \(override?.reason ?? "") \(time?.extraMinutes ?? 0) \(time?.ends ?? 0) \(retaken)"
+        )
+    }
 }

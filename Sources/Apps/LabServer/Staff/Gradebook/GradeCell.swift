@@ -36,7 +36,7 @@ struct GradeCell {
         if case .differs = grade.work?.state {
             notes.insert("<a class=\"error\" href=\"\(address.path("verify"))\">replay differs</a>", at: 0)
         }
-        if grade.override?.points != nil { notes.append("<span>override</span>") }
+        if grade.override?.share != nil { notes.append("<span>override</span>") }
         if let work = grade.work, grade.latePoints > 0 {
             // A number would be misread as points of the grade.
             let isPlain: Bool = work.latePoints == 0 && Double(work.maxPoints) == grade.maximum

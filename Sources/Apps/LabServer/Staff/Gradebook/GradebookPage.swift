@@ -10,6 +10,7 @@ struct GradebookPage {
     let grades: ClassGrades
     let progress: ReplayProgress
     let passback: PassbackLink?
+    let regrades: RegradeNotice
 
     private var address: ClassAddress { ClassAddress(membership.labClass) }
 
@@ -28,7 +29,7 @@ struct GradebookPage {
                 \(if: membership.canGrade && grades.labs.contains(where: \.hasWork), download)
               </p>
             </div>
-            \(passback?.warning)
+            \(passback?.warning)\(regrades.markup)
             \(GradeWarnings(grades: grades, labClass: membership.labClass).markup)
             \(grades.rows.isEmpty || grades.labs.isEmpty ? empty : table)
             """)
@@ -84,8 +85,10 @@ struct GradebookPage {
         }
         let name: Markup =
             membership.canGrade ? "<a href=\"\(address.person(person.id))\">\(person.name)</a>" : .text(person.name)
+        let possible: Double = grades.maxTotal(for: row)
+        let own: Markup? = possible == grades.maxTotal ? nil : " <small>of \(Points.text(possible))</small>"
         return
-            "<tr><th scope=\"row\">\(name)</th>\(cells)<td class=\"number total\">\(Points.text(row.total))</td></tr>"
+            "<tr><th scope=\"row\">\(name)</th>\(cells)<td class=\"number total\">\(Points.text(row.total))\(own)</td></tr>"
     }
 
     private func average(_ lab: ClassGrades.Column) -> Markup {

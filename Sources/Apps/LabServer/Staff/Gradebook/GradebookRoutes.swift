@@ -36,9 +36,12 @@ struct GradebookRoutes: Sendable {
     private func gradebook(_ membership: Membership) async throws -> Response {
         let html: String = try await services.query(for: membership.queue) { classes in
             let labClass = membership.labClass
+            let grader: ClassGrader = try labs.grader(of: labClass)
+            let grades: ClassGrades = try grader.grades(of: labClass)
             return GradebookPage(
-                membership: membership, grades: try labs.grader(of: labClass).grades(of: labClass),
-                progress: try classes.replayProgress(in: labClass.id), passback: try PassbackLink(membership, classes)
+                membership: membership, grades: grades,
+                progress: try classes.replayProgress(in: labClass.id), passback: try PassbackLink(membership, classes),
+                regrades: try RegradeNotice(grades.attempts, in: grades.schedule, grader: grader, for: membership)
             ).html
         }
         return .page(html)

@@ -28,7 +28,10 @@ extension LabProvider {
 
     private var grader: ClassGrader {
         let catalogue: Catalogue = catalogue()
-        return ClassGrader(ClassStore(store), rules: courseRules, listed: catalogue.labs, order: catalogue.orderedLabs)
+        var grader = ClassGrader(
+            ClassStore(store), rules: courseRules, listed: catalogue.labs, order: catalogue.orderedLabs)
+        grader.courses = catalogue.courses
+        return grader
     }
 }
 

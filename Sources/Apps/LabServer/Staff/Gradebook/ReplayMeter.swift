@@ -16,8 +16,11 @@ struct ReplayMeter {
     /// Nil if there is nothing to wait for.
     init?(_ progress: ReplayProgress, of scope: Scope, in labClass: LabClass) {
         guard scope == .all ? progress.isRunning : progress.pendingUploads > 0 else { return nil }
-        (self.progress, source) = (progress, ClassAddress(labClass).path("\(scope.rawValue)/progress"))
+        self.init(progress, source: ClassAddress(labClass).path("\(scope.rawValue)/progress"))
     }
+
+    /// - Parameter source: The path that returns `meter`, or nothing once the replays are done.
+    init(_ progress: ReplayProgress, source: String) { (self.progress, self.source) = (progress, source) }
 
     var card: Markup {
         """

@@ -8,6 +8,10 @@ struct UploadChange {
     let classID: ClassID
     let classes: ClassStore
 
+    static func storedValues(_ upload: Upload) -> StoredValues {
+        StoredValues(state: "\(upload.person?.description ?? "") \(upload.decision?.description ?? "")")
+    }
+
     /// Returns why the form is refused, or nil.
     func apply(_ fields: FormFields) throws -> String? {
         switch fields["do"] {

@@ -53,7 +53,7 @@ struct UploadPage {
             let help = HelpSummary.text(ofOtherAttempts: result.help)
             facts += [
                 ("Points", "\(best.points) of \(best.maxPoints)"), ("Reached", reached),
-                ("Before the deadline", pointsInTime(result)), ("Help taken", help.isEmpty ? "None" : help),
+                ("Before the due date", pointsInTime(result)), ("Help taken", help.isEmpty ? "None" : help),
                 ("Started", best.isFromHome ? "At home, not in this class" : "In this class"),
             ]
         }
@@ -70,20 +70,22 @@ struct UploadPage {
         return "\(counted(points.max() ?? 0, "point")) by \(dates.text(deadline))"
     }
 
+    private var hiddenFields: Markup { "\(Decision.previewField)\(UploadChange.storedValues(upload).markup())" }
+
     private var owner: Markup {
         let options: [Markup] = learners.map {
             "<option value=\"\($0.id)\"\(if: $0.id == upload.person, " selected")>\($0.name)</option>"
         }
         let choose: Markup = """
             <form class="one-line" method="post" action="\(address.upload(upload.id))">
-              <select name="person" aria-labelledby="owner" required>
+              \(hiddenFields)<select name="person" aria-labelledby="owner" required>
                 \(if: upload.person == nil, "<option value=\"\">Choose a learner</option>")\(options)</select>
               <button name="do" value="assign">Assign</button>
             </form>
             """
         let add: Markup = """
             <form class="one-line" method="post" action="\(address.upload(upload.id))">
-              <label class="field"><span>\(learners.isEmpty ? "Add a learner" : "Or add a learner")</span>
+              \(hiddenFields)<label class="field"><span>\(learners.isEmpty ? "Add a learner" : "Or add a learner")</span>
                 <input name="name" value="\(upload.person == nil ? upload.result?.learner ?? "" : "")"
                   maxlength="\(LearnerName.maxLength)" autocomplete="off" required></label>
               <button name="do" value="add">Add</button>
@@ -113,7 +115,7 @@ struct UploadPage {
         }
         return """
             <form class="card box" method="post" action="\(address.upload(upload.id))">
-              <h2 id="counts">Does it count?</h2>
+              <h2 id="counts">Does it count?</h2>\(hiddenFields)
               <div class="radios" role="radiogroup" aria-labelledby="counts">\(inputs)</div>
               <button name="do" value="decide">Save</button>
             </form>

@@ -126,26 +126,34 @@ struct UploadRoutes: Sendable {
         let fields = try await services.forms.fields(of: request)
         let address = ClassAddress(membership.labClass)
         if fields["do"] == "delete" {
-            let question = Confirmation(
+            let question = Decision.Question(
                 title: "Delete this upload?", details: "<p>\(upload.fileName) and its points will be removed.</p>",
-                button: "Delete", action: address.upload(upload.id), fields: [("do", "delete")])
-            return try await delete([upload], after: question, fields, context)
-        }
-        let problem: String? = try await services.query { classes in
-            try recordingGrades(context, reason: "Upload reviewed") {
-                try UploadChange(upload: upload, classID: membership.labClass.id, classes: classes).apply(fields)
+                button: "Delete")
+            return try await services.handle(context, labs: labs, fields: fields) { request in
+                try Decision(
+                    request: request, reason: "Upload deleted", path: address.upload(upload.id), tab: .gradebook,
+                    question: question
+                )
+                .make { try request.classes.delete([upload]) }
+                    ?? .seeOther(address.path("uploads"), notice: Outcome.deleted)
             }
         }
-        guard let problem else { return .seeOther(address.path("uploads"), notice: Outcome.saved) }
-        return .page(try await page(upload, membership, notice: Notice(problem: problem)), status: .badRequest)
-    }
-
-    private func recordingGrades<Value>(_ context: SiteContext, reason: String, _ change: () throws -> Value) throws
-        -> Value
-    {
-        let labClass: LabClass = try context.membership.labClass
-        return try labs.grader(of: labClass).recordingChanges(
-            in: labClass.id, by: context.visitor.person.id, reason: reason, now: WallTime.now(), change)
+        do {
+            try UploadChange.storedValues(upload).requireUnchanged(since: fields)
+            return try await services.handle(context, labs: labs, fields: fields) { request in
+                let change = UploadChange(upload: upload, classID: membership.labClass.id, classes: request.classes)
+                return try Decision(
+                    request: request, reason: "Upload reviewed", path: address.upload(upload.id), tab: .gradebook
+                ).make {
+                    if let problem = try change.apply(fields) { throw SiteError(.badRequest, problem) }
+                } ?? .seeOther(address.path("uploads"), notice: Outcome.saved)
+            }
+        } catch is StaleForm {
+            return .page(try await page(upload, membership, notice: StaleForm.notice), status: .conflict)
+        } catch let error as SiteError {
+            return .page(
+                try await page(upload, membership, notice: Notice(problem: error.message)), status: error.status)
+        }
     }
 
     private func deleteRefused(_ request: Request, _ context: SiteContext) async throws -> Response {
@@ -158,17 +166,9 @@ struct UploadRoutes: Sendable {
         let question = Confirmation(
             title: "Delete \(counted(refused.count, "refused file"))?", details: "<p>No grade will change.</p>",
             button: "Delete", action: address.path("uploads/refused"), back: address.path("uploads"))
-        return try await delete(refused, after: question, fields, context)
-    }
 
-    private func delete(
-        _ uploads: [Upload], after question: Confirmation, _ fields: FormFields, _ context: SiteContext
-    ) async throws -> Response {
-        let membership: Membership = try context.membership
         guard fields.isConfirmed else { return ClassFrame(membership: membership, tab: .gradebook).ask(question) }
-        try await services.query { classes in
-            try recordingGrades(context, reason: "Upload deleted") { try classes.delete(uploads) }
-        }
+        try await services.query { try $0.delete(refused) }
         return .seeOther(ClassAddress(membership.labClass).path("uploads"), notice: Outcome.deleted)
     }
 }

@@ -1,7 +1,7 @@
 /// What the forms that manage classes report.
 enum Change: String, FormOutcome {
     case created, classDeleted, settings, code, timeZone
-    case labs, rules, extended, extensionRemoved, allowance, grade
+    case labs, rules, extended, extensionRemoved, allowance, grade, regraded
     case ended, reopened, copied
     case packChosen, packRemoved, packDiscarded
     case added, renamed, role, merged, revoked, removed, deleted
@@ -19,6 +19,7 @@ enum Change: String, FormOutcome {
         case .rules: "Rules saved."
         case .allowance: "Extra time saved."
         case .grade: "Saved."
+        case .regraded: "Regrade saved."
         case .ended: "The class has ended."
         case .reopened: "The class is open again. Choose who can join."
         case .copied: "This is the copy. Check its dates."

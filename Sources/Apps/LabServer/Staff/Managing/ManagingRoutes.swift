@@ -102,6 +102,10 @@ struct ManagingRoutes: Sendable {
         try await run(context, fields: fields) { request in
             do {
                 return try form(request)
+            } catch is StaleForm {
+                var fresh: StaffRequest = request
+                fresh.fields = FormFields("")
+                return .page(try page(fresh, StaleForm.notice), status: .conflict)
             } catch {
                 let stored: SiteError? = (error as? ProgressError).map { SiteError(HostingError.progress($0)) }
                 guard let refusal = error as? SiteError ?? stored, refusal.status.kind == .clientError else {

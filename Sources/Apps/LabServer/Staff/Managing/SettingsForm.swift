@@ -2,6 +2,7 @@ import Classroom
 import Grading
 import HTTPTypes
 import Hummingbird
+import LabHosting
 import LabViews
 import Storage
 import Wording
@@ -35,29 +36,36 @@ struct SettingsForm {
         }
     }
 
+    static func storedValues(_ labClass: LabClass) -> StoredValues {
+        StoredValues([
+            ("name", labClass.name), ("time-zone", labClass.timeZone), ("admission", labClass.admission.rawValue),
+            ("home-work", labClass.countsHomeWork ? "on" : nil),
+        ])
+    }
+
     private func save() throws -> Response {
-        let (name, zone) = (try request.staff.name(), try timeZone())
+        let request: ClassRequest = self.request.with(try Self.storedValues(labClass).merged(into: self.request.fields))
+        let (name, zone) = (try request.staff.name(), try timeZone(in: request.fields))
         guard let admission = request.fields["admission"].flatMap(LabClass.Admission.init(rawValue:)) else {
             throw SiteError(.badRequest, "Choose who can join.")
         }
-        var change = try RuleChange(request)
+        var change = try RuleChange(self.request)
         change.schedule.labClass.countsHomeWork = request.fields["home-work"] != nil
-        if let preview = try change.save(reason: "The setting for work from home changed", from: path, on: .settings) {
-            return preview
-        }
-        try classes.changeClass(labClass.id) { ($0.name, $0.timeZone, $0.admission) = (name, zone, admission) }
-        return .seeOther(path, notice: Change.settings)
+        let reason: String = zone == labClass.timeZone ? "The setting for work from home changed" : "Settings changed"
+        return try change.save(reason: reason, from: path, on: .settings) {
+            try classes.changeClass(labClass.id) { ($0.name, $0.timeZone, $0.admission) = (name, zone, admission) }
+        } ?? .seeOther(path, notice: Change.settings)
     }
 
     private func setTimeZone() throws -> Response {
-        let zone = try timeZone()
+        let zone = try timeZone(in: request.fields)
         try classes.changeClass(labClass.id) { $0.timeZone = zone }
         let tab: ClassFrame.Tab = request.fields["tab"] == ClassFrame.Tab.labs.rawValue ? .labs : .settings
         return .seeOther(request.address.path(tab.rawValue), notice: Change.timeZone)
     }
 
-    private func timeZone() throws -> String {
-        guard let zone = request.fields["time-zone"], TimeZoneChoice.isValid(zone) else {
+    private func timeZone(in fields: FormFields) throws -> String {
+        guard let zone = fields["time-zone"], TimeZoneChoice.isValid(zone) else {
             throw SiteError(.badRequest, "Choose a time zone from the list.")
         }
         return zone
@@ -75,25 +83,36 @@ struct SettingsForm {
     }
 
     private func end() throws -> Response {
-        guard request.fields.isConfirmed else {
-            let details: Markup = """
-                <p>The class becomes read-only, and nobody can join it. Later work changes no grade, and no more grades are
-                  sent to a learning platform.</p>
-                <p>You can still download the grades, and you can reopen the class.</p>
-                """
-            return request.frame(.settings).ask(confirmation("End \(labClass.name)?", details, "End class", .end))
+        let details: Markup = """
+            <p>The class becomes read-only, and nobody can join it. Later work changes no grade, and no more grades are
+            sent to a learning platform.</p>
+            <p>You can still download the grades, and you can reopen the class.</p>
+            """
+        let decision = Decision(
+            request: request, reason: "Class ended", path: path, tab: .settings,
+            question: .init(title: "End \(labClass.name)?", details: details, button: "End class"),
+            warnings: try endWarnings())
+        return try decision.make { try classes.setEnded(request.now, of: labClass.id) }
+            ?? .seeOther(path, notice: Change.ended)
+    }
+
+    private func endWarnings() throws -> [String] {
+        let schedule: Schedule = try classes.schedule(of: labClass)
+        let released: [String] = schedule.assignments.filter { lab, rules in
+            rules.isExam && rules.solutions == .afterClose && request.now <= schedule.lastClose(of: lab) ?? .min
+        }.keys.sorted().map {
+            "The exam \u{201C}\(request.catalogue.title(ofLab: $0))\u{201D} will close, which releases its solutions."
         }
-        try classes.setEnded(request.now, of: labClass.id)
-        return .seeOther(path, notice: Change.ended)
+        guard try classes.passbackReport(of: labClass.id).hasUnsentGrades else { return released }
+        return released + [
+            "Some grades have not reached the learning platform yet. If you end the class now, they will not be sent."
+        ]
     }
 
     private func reopen() throws -> Response {
-        try request.grader.recordingChanges(
-            in: labClass.id, by: request.visitor.id, reason: "Class reopened", now: request.now
-        ) {
+        try Decision(request: request, reason: "Class reopened", path: path, tab: .settings).make {
             try classes.setEnded(nil, of: labClass.id)
-        }
-        return .seeOther(path, notice: Change.reopened)
+        } ?? .seeOther(path, notice: Change.reopened)
     }
 
     private func copy() throws -> Response {

@@ -15,7 +15,7 @@ struct SettingsPage {
             """
             <div class="page-head"><h1>Settings</h1></div>
             \(TimeZoneChoice.offer(for: labClass, on: .settings))
-            <div class="columns">\(form)<div class="stack">\(joinCode)\(TermBox(request: request).markup)\(data)</div></div>
+            <div class="columns">\(form)<div class="stack">\(if: labClass.ended == nil, joinCode)\(TermBox(request: request).markup)\(data)</div></div>
             """)
     }
 
@@ -30,13 +30,14 @@ struct SettingsPage {
         }
         return """
             <form class="card box settings" method="post" action="\(path)">
-              \(RuleChange.previewField)
+              <fieldset class="whole-form"\(request.disabledAfterEnd)>
+              \(Decision.previewField)\(SettingsForm.storedValues(labClass).markup(refused: sent))
               \(Markup.nameField("Class name", value: sent?["name"] ?? labClass.name))
               <div class="field"><label for="time-zone">Time zone</label>
                 <select id="time-zone" name="time-zone" aria-describedby="zone-note">
                   \(TimeZoneChoice.options(selected: zone ?? labClass.timeZone))
                 </select>
-                <span class="dim" id="zone-note">Deadlines are shown in this time zone. Changing it does not move them.</span>
+                <span class="dim" id="zone-note">Due dates are shown in this time zone. Changing it does not move them.</span>
               </div>
               <fieldset><legend>Who can join</legend>\(admissions)</fieldset>
               <fieldset><legend>Uploaded submissions</legend>
@@ -46,7 +47,7 @@ struct SettingsPage {
                 </label>
               </fieldset>
               <p class="buttons">\(Markup.submit(Action.save, "Save", style: "main"))</p>
-            </form>
+            </fieldset></form>
             """
     }
 

@@ -4,6 +4,7 @@ import Grading
 import HTTPTypes
 import Hummingbird
 import LabHosting
+import LabViews
 import Storage
 
 /// A request to one of the pages that manage classes, with the store at hand. It is handled off the network threads.
@@ -11,7 +12,7 @@ struct StaffRequest {
     let context: SiteContext
     let visitor: Person
     /// The form of a POST; otherwise the query.
-    let fields: FormFields
+    var fields: FormFields
     let classes: ClassStore
     let labs: LabProvider
     /// With the visitor's packs.
@@ -40,7 +41,7 @@ struct StaffRequest {
 /// A request below `/classes/:class`.
 @dynamicMemberLookup
 struct ClassRequest {
-    let staff: StaffRequest
+    private(set) var staff: StaffRequest
     let membership: Membership
 
     init(_ staff: StaffRequest) throws {
@@ -54,10 +55,18 @@ struct ClassRequest {
     var address: ClassAddress { ClassAddress(labClass) }
     var dates: ClassDate { ClassDate(timeZone: labClass.timeZone) }
     var grader: ClassGrader { get throws { try staff.labs.grader(of: labClass) } }
+    /// The attribute for the forms that an ended class refuses.
+    var disabledAfterEnd: Markup { labClass.ended == nil ? "" : " disabled" }
     var isInstructor: Bool { membership.role >= .instructor }
 
     /// The roles that the visitor may give, and whose holders they may remove.
     var grantableRoles: [Role] { Role.allCases.filter { $0 < membership.role || staff.visitor.isAdministrator } }
+
+    func with(_ fields: FormFields) -> ClassRequest {
+        var request: ClassRequest = self
+        request.staff.fields = fields
+        return request
+    }
 
     func frame(_ tab: ClassFrame.Tab) -> ClassFrame { ClassFrame(membership: membership, tab: tab) }
 
@@ -81,6 +90,23 @@ struct ClassRequest {
             throw SiteError(.forbidden, "Only an administrator can appoint an \(role.rawValue).")
         }
         return role
+    }
+}
+
+extension SiteServices {
+    /// Handles a request below `/classes/:class`. Its catalogue is that of the store and not of a cache, because a
+    /// pack's check may just have ended.
+    func handle(
+        _ context: SiteContext, labs: LabProvider, fields: FormFields = FormFields(""),
+        _ handler: @escaping @Sendable (ClassRequest) throws -> Response
+    ) async throws -> Response {
+        let (visitor, labClass) = (try context.visitor.person, try context.membership.labClass)
+        return try await query(for: visitor.learner) { classes in
+            let catalogue = try labs.includingPacks(of: labClass).catalogue()
+            let staff = StaffRequest(
+                context: context, visitor: visitor, fields: fields, classes: classes, labs: labs, catalogue: catalogue)
+            return try handler(ClassRequest(staff))
+        }
     }
 }
 

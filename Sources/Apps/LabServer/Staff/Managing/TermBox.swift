@@ -21,7 +21,8 @@ struct TermBox {
             ?? ("An ended class is read-only, and its grades are final.", .submit(Action.end, "End class"))
         return .box(
             "Term", id: "term",
-            "<p class=\"dim\">\(text)</p><form method=\"post\" action=\"\(path)\">\(button)</form>\(copy)")
+            "<p class=\"dim\">\(text)</p><form method=\"post\" action=\"\(path)\">\(Decision.previewField)\(button)</form>\(copy)"
+        )
     }
 
     private var copy: Markup {

@@ -21,13 +21,14 @@ enum TimeZoneChoice {
 
     /// The page's script shows it if the browser is in another time zone.
     static func offer(for labClass: LabClass, on tab: ClassFrame.Tab) -> Markup {
-        """
-        <form class="notice zone-offer" method="post" action="\(ClassAddress(labClass).path("settings"))" hidden
-          data-class-zone="\(labClass.timeZone)">
-          <p>This class uses the time zone \(labClass.timeZone), but your browser uses <b></b>.</p>
-          <input type="hidden" name="time-zone" data-browser-zone>\(Markup.hidden("tab", tab.rawValue))
-          \(Markup.submit(SettingsForm.Action.timeZone, "Use my time zone", style: "small"))
-        </form>
-        """
+        guard labClass.ended == nil else { return "" }
+        return """
+            <form class="notice zone-offer" method="post" action="\(ClassAddress(labClass).path("settings"))" hidden
+              data-class-zone="\(labClass.timeZone)">
+              <p>This class uses the time zone \(labClass.timeZone), but your browser uses <b></b>.</p>
+              <input type="hidden" name="time-zone" data-browser-zone>\(Markup.hidden("tab", tab.rawValue))
+              \(Markup.submit(SettingsForm.Action.timeZone, "Use my time zone", style: "small"))
+            </form>
+            """
     }
 }

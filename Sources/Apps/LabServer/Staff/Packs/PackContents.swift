@@ -31,8 +31,9 @@ struct PackContents {
         let title = request.catalogue.title(ofLab: lab.id)
         let origin: String = report.labs.contains(lab.id) ? "" : ", from this server"
         return """
-            <li><b>\(title)</b>\(if: !schedule.contains(lab.id), "<span class=\"tag\">Not chosen</span>")
+            <li><b>\(title)</b>\(if: !schedule.contains(lab.id), "<span class=\"tag\">\(schedule.hides(lab.id) ? "Hidden" : "Not assigned")</span>")
               <span class="dim">\(lab.minutes) min, \(counted(lab.points, "point"))\(origin)</span>
+              <a href="\(request.address.rules(of: lab.id))">Rules<span class="visually-hidden"> of \(title)</span></a>
               \(link("Try", title, to: LabAddress(lab, in: nil).path()))</li>
             """
     }

@@ -22,7 +22,7 @@ struct PackList {
               <header><h2 id="packs-title">Your own labs</h2>
                 <p class="dim">\(hint)</p></header>
               \(if: !packs.isEmpty, "<ul role=\"list\">\(packs.map(row))</ul>")
-              <footer>\(PackForm.upload("Pack or zip file", to: request.address))</footer>
+              \(if: request.labClass.ended == nil, "<footer>\(PackForm.upload("Pack or zip file", to: request.address))</footer>")
             </section>
             """
     }

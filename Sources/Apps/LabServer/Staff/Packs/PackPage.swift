@@ -11,10 +11,15 @@ struct PackPage {
     private let schedule: Schedule
     /// The other accepted versions, newest first.
     private let others: [UploadedPack]
+    private let regrades: RegradeNotice
 
     init(_ pack: UploadedPack, _ request: ClassRequest) throws {
         (self.pack, self.request) = (pack, request)
         schedule = try request.classes.schedule(of: request.labClass)
+        let labs: [String] = pack.state == .current ? pack.report?.labs ?? [] : []
+        regrades = try RegradeNotice(
+            labs.flatMap { try request.classes.attempts(in: pack.classID, lab: $0) }, in: schedule,
+            grader: request.grader, for: request.membership)
         others = try request.classes.packs(in: pack.classID).reversed().filter {
             $0.name == pack.name && $0.id != pack.id && ($0.state == .current || $0.state == .retired)
         }
@@ -28,7 +33,7 @@ struct PackPage {
         return request.frame(.labs).page(
             pack.name, script: pack.state == .pending ? ReplayMeter.script : nil, notice: notice,
             """
-            <div class="page-head"><a class="crumb" href="\(address.path("labs"))">Labs</a>
+            <div class="page-head"><a class="crumb" href="\(address.path("labs"))">Assignments</a>
               <h1 class="pack-name">\(pack.name)</h1>\(pack.tag)</div>
             \(content)
             """)
@@ -88,7 +93,7 @@ struct PackPage {
         let contents = PackContents(report, request, schedule: schedule)
         return """
             <div class="columns">
-              <div class="stack">\(summary)\(contents.markup)\(FindingList(report: report).markup)</div>
+              <div class="stack">\(regrades.markup)\(summary)\(contents.markup)\(FindingList(report: report).markup)</div>
               <div class="stack">\(version)\(earlierVersions)</div>
             </div>
             """
@@ -97,12 +102,16 @@ struct PackPage {
     private var summary: Markup {
         let isChosen: Bool = report.allLabs(in: request.catalogue).allSatisfy(schedule.contains)
         let deadlines: Markup =
-            "<a class=\"button\(if: isChosen, " main")\" href=\"\(address.path("labs"))\">Set deadlines</a>"
-        let choose = PackForm.button(.choose, "Choose all for the class", style: "main", for: pack)
+            "<a class=\"button\(if: isChosen, " main")\" href=\"\(address.path("labs"))\">Set due dates</a>"
+        let choose = PackForm.button(.choose, "Assign all as Homework", style: "main", for: pack)
         let warnings: String = report.findings.isEmpty ? "" : ", with \(FindingList.summary(of: report.findings))"
         var facts: [String] = [
             "It passed lint\(report.tests > 0 ? " and \(counted(report.tests, "test"))" : "")\(warnings).",
-            isChosen ? "Learners can start now." : "Until you choose its labs, they are open for practice only.",
+            isChosen
+                ? "Learners can start now."
+                : report.labs.contains(where: schedule.hides)
+                    ? "Learners cannot see its new labs until you assign them. For an exam, set its rules first."
+                    : "Until you choose its labs, they are open for practice only.",
         ]
         if !others.isEmpty { facts.append("Work on earlier versions is kept.") }
         let dropped: [String] = (others.first?.report?.labs ?? []).filter { !report.labs.contains($0) }

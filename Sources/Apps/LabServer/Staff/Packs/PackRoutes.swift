@@ -47,18 +47,11 @@ struct PackRoutes: Sendable {
         jobs.poll(for: "packs", due: checks.dueJobs)
     }
 
-    /// The catalogue is that of the store and not of a cache, because a check may just have ended.
     private func run(
         _ context: SiteContext, fields: FormFields = FormFields(""),
         _ handler: @escaping @Sendable (ClassRequest) throws -> Response
     ) async throws -> Response {
-        let (visitor, labClass) = (try context.visitor.person, try context.membership.labClass)
-        return try await services.query(for: visitor.learner) { classes in
-            let catalogue = try labs.includingPacks(of: labClass).catalogue()
-            let staff = StaffRequest(
-                context: context, visitor: visitor, fields: fields, classes: classes, labs: labs, catalogue: catalogue)
-            return try handler(ClassRequest(staff))
-        }
+        try await services.handle(context, labs: labs, fields: fields, handler)
     }
 
     private func pack(in request: ClassRequest) throws -> UploadedPack {
@@ -81,7 +74,7 @@ struct PackRoutes: Sendable {
         }
         return try await run(context) { request in
             do {
-                let id = try store(upload.get().files.first, request)
+                let id = try store(upload.get(), request)
                 jobs.submit(checks.job)
                 return .seeOther(request.address.pack(id))
             } catch let error as SiteError {
@@ -91,13 +84,14 @@ struct PackRoutes: Sendable {
     }
 
     /// Only the archive is read here, within its limits. The files in it are left to the check.
-    private func store(_ file: UploadedFile?, _ request: ClassRequest) throws -> Int64 {
-        guard let file else { throw SiteError(.badRequest, "Choose a pack.") }
+    private func store(_ form: MultipartForm, _ request: ClassRequest) throws -> Int64 {
+        guard let file = form.files.first else { throw SiteError(.badRequest, "Choose a pack.") }
         let taught = try request.context.account.memberships.filter { $0.role >= .instructor }
         do {
             return try request.classes.addPack(
                 file.bytes, fileName: file.name,
-                to: request.labClass.id, taught: taught.map(\.labClass.id), clock: request.now)
+                to: request.labClass.id, taught: taught.map(\.labClass.id),
+                hidesLabs: form.fields[PackForm.hideField] != nil, clock: request.now)
         } catch let error as PlainError {
             throw SiteError(.badRequest, error.message)
         } catch ProgressError.rejected(let message) {
@@ -117,8 +111,10 @@ struct PackRoutes: Sendable {
         case (.choose, .current):
             let labs: [String] = pack.report?.allLabs(in: request.catalogue) ?? []
             let courses: [Course] = pack.report?.courses.compactMap(request.catalogue.course) ?? []
-            try request.classes.assign(request.catalogue.homework(labs, in: courses), to: request.labClass)
-            return .seeOther(request.address.pack(pack.id), notice: Change.packChosen)
+            let path: String = request.address.pack(pack.id)
+            return try Decision(request: request, reason: "Lab assigned", path: path, tab: .labs).make {
+                try request.classes.assign(request.catalogue.homework(labs, in: courses), to: request.labClass)
+            } ?? .seeOther(path, notice: Change.packChosen)
         case (.remove, .current) where !request.fields.isConfirmed:
             return request.frame(.labs).ask(PackForm.removal(of: pack, request))
         case (.remove, .current), (.remove, .pending), (.remove, .rejected):

@@ -31,7 +31,8 @@ struct ExtensionTable {
             """
         return """
             <form method="post" action="\(request.address.path("extensions"))">
-              \(RuleChange.previewField)\(Markup.hidden("do", ExtensionsForm.Action.remove.rawValue))\(if: !showsNames, .hidden("back", "person"))
+              \(ExtensionsForm.storedValues(schedule).markup())
+              \(Decision.previewField)\(Markup.hidden("do", ExtensionsForm.Action.remove.rawValue))\(if: !showsNames, .hidden("back", "person"))
               \(Markup.sheet("Extensions", head: head, rows: rows))
             </form>
             """
@@ -41,7 +42,7 @@ struct ExtensionTable {
         let name: Markup = "<th scope=\"row\"><a href=\"\(request.address.person(person.id))\">\(person.name)</a></th>"
         let isVoid: Bool = schedule.deadlines[lab].map { $0 >= due } ?? true
         let remove: Markup = """
-            <td class="number"><button class="small" name="extension" value="\(person.id) \(lab)">Remove</button></td>
+            <td class="number"><button class="small" name="extension" value="\(person.id) \(lab)"\(request.disabledAfterEnd)>Remove</button></td>
             """
         return """
             <tr>\(if: showsName, name)<td>\(title)</td>

@@ -20,14 +20,16 @@ struct ExtensionsPage {
         let table = ExtensionTable(request, schedule: schedule).markup(of: learners, showsNames: true)
         let reason: Markup =
             if schedule.deadlines.isEmpty {
-                "No lab has a deadline to extend. <a href=\"\(labs)\">Set deadlines</a>"
+                "No lab has a due date to extend. <a href=\"\(labs)\">Set due dates</a>"
             } else if learners.isEmpty {
                 "Nobody has joined yet."
             } else {
                 "Nobody has an extension."
             }
         var body: Markup = table ?? "<p class=\"card empty\">\(reason)</p>"
-        if !schedule.deadlines.isEmpty && !learners.isEmpty { body = "<div class=\"columns\">\(body)\(form)</div>" }
+        if !schedule.deadlines.isEmpty && !learners.isEmpty && request.labClass.ended == nil {
+            body = "<div class=\"columns\">\(body)\(form)</div>"
+        }
         return request.frame(.labs).page(
             "Extensions", script: "managing.js", notice: notice,
             """
@@ -47,16 +49,16 @@ struct ExtensionsPage {
             "Give an extension",
             """
             <form method="post" action="\(request.address.path("extensions"))">
-              \(RuleChange.previewField)
+              \(Decision.previewField)\(ExtensionsForm.storedValues(schedule).markup())
               <fieldset><legend>Learners</legend><div class="picker">\(people)</div></fieldset>
               <label class="field"><span>Lab</span>
-                <select name="lab">\(Markup.option("All labs with a deadline", value: ""))\(labs)</select>
+                <select name="lab">\(Markup.option("All labs with a due date", value: ""))\(labs)</select>
               </label>
               <label class="field"><span>Extra days</span>
                 <input type="number" name="days" value="\(fields["days"] ?? "")" min="1" max="\(ExtensionsForm.maxDays)">
               </label>
-              <label class="field"><span>Or a new deadline <span class="dim">\(request.labClass.timeZone)</span></span>
-                \(DeadlineField.markup(name: "due", value: fields["due"] ?? "", label: "Or a new deadline"))
+              <label class="field"><span>Or a new due date <span class="dim">\(request.labClass.timeZone)</span></span>
+                \(DeadlineField.markup(name: "due", value: fields["due"] ?? "", label: "Or a new due date"))
               </label>
               \(Markup.submit(ExtensionsForm.Action.extend, "Extend", style: "main"))
             </form>

@@ -12,27 +12,42 @@ struct LabsForm {
 
     let request: ClassRequest
 
+    static func storedValues(_ schedule: Schedule, _ request: ClassRequest) -> StoredValues {
+        let dates: ClassDate = request.dates
+        return StoredValues(
+            request.catalogue.orderedLabs.filter(schedule.contains).flatMap { lab -> [(String, String?)] in
+                [("lab", lab), (LabGroup.field(ofLab: lab), schedule.assignments[lab]?.due.map(dates.fieldValue))]
+            })
+    }
+
     func perform() throws -> Response {
-        _ = try request.staff.action(Action.self)
+        _ = try self.request.staff.action(Action.self)
+        var change = try RuleChange(self.request)
+        let stored: StoredValues = Self.storedValues(change.old, self.request)
+        let request: ClassRequest = self.request.with(try stored.merged(into: self.request.fields, checkboxes: "lab"))
         let catalogue: Catalogue = request.catalogue
-        var change = try RuleChange(request)
         let deadlines: [String: Int64] = change.schedule.deadlines
         let ticked = Set(request.fields.all("lab"))
         var labs: [String: Int64?] = [:]
         for lab in catalogue.orderedLabs {
-            let subject = "The deadline of “\(catalogue.title(ofLab: lab))”"
+            let subject = "The due date of “\(catalogue.title(ofLab: lab))”"
             let due = try DeadlineField.seconds(
                 LabGroup.field(ofLab: lab), in: request, subject: subject, was: deadlines[lab])
             // A new deadline selects its lab.
             if ticked.contains(lab) || (due != nil && due != deadlines[lab]) { labs[lab] = .some(due) }
         }
         for group in LabGroup.all(in: catalogue) {
-            let subject = "The deadline of “\(group.title)”"
+            let subject = "The due date of “\(group.title)”"
             guard let due = try DeadlineField.seconds(group.field, in: request, subject: subject) else { continue }
             let selected = group.labs.filter { labs[$0] != nil }
-            for lab in selected.isEmpty ? group.labs : selected { labs[lab] = due }
+            for lab in selected.isEmpty ? group.labs : selected {
+                try stored.requireUnchanged(LabGroup.field(ofLab: lab), since: request.fields)
+                labs[lab] = due
+            }
         }
-        change.schedule.labClass.hasAllLabs = labs.count == catalogue.labs.count
+        change.schedule.labClass.hasAllLabs = catalogue.labs.keys.allSatisfy {
+            labs[$0] != nil || change.old.hiddenUnlessAssigned.contains($0)
+        }
         // The form does not show a lab whose file has errors at the moment, or whose pack has been removed.
         for (id, lab) in catalogue.labs {
             change.schedule.assignments[id] = try labs[id].map { try assignment(of: lab, due: $0, in: change.schedule) }
@@ -45,11 +60,14 @@ struct LabsForm {
     /// A lab that is new to the class becomes Homework. The others keep their rules.
     private func assignment(of lab: Lab, due: Int64?, in schedule: Schedule) throws -> Assignment {
         // In a class with all labs, those that still have no due date stay as open as they were.
-        let isUntouched: Bool = request.labClass.hasAllLabs && schedule.hasAllLabs && due == nil
+        let isUntouched: Bool =
+            request.labClass.hasAllLabs && schedule.hasAllLabs && due == nil && !schedule.hides(lab.id)
         let initial = isUntouched ? Assignment() : Assignment(homework: lab, courses: request.catalogue.courses)
         var rules: Assignment = schedule.assignments[lab.id] ?? schedule.applyingDefaults(to: initial)
         guard due != rules.due else { return rules }
+        let old: Assignment = rules
         (rules.due, rules.followsPlatform) = (due, false)
+        rules.limitModesIfFirstDue(since: old, lab: lab, courses: request.catalogue.courses)
         let problems: [Assignment.Field: String] = rules.problems(for: lab)
         guard let problem = problems[.due] ?? problems[.closes] else { return rules }
         throw SiteError(

@@ -30,13 +30,13 @@ struct LabsPage {
             ? "All labs, including those added later"
             : "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
         let form: Markup = """
-            <form class="stack" id="labs" method="post" action="\(request.address.path("labs"))">
-              \(RuleChange.previewField)\(groups.map(table))
+            <form class="stack" id="labs" method="post" action="\(request.address.path("labs"))"><fieldset class="whole-form"\(request.disabledAfterEnd)>
+              \(Decision.previewField)\(LabsForm.storedValues(schedule, request).markup(refused: sent))\(groups.map(table))
               <div class="save-bar card">
                 <p class="dim">Times are in \(request.labClass.timeZone). Newly selected labs use the Homework preset. Use the link beside a lab to change its rules.</p>
                 \(Markup.submit(LabsForm.Action.save, "Save", style: "main"))
               </div>
-            </form>
+            </fieldset></form>
             """
         return request.frame(.labs).page(
             "Assignments", script: "managing.js", notice: notice,
@@ -53,11 +53,11 @@ struct LabsPage {
 
     private func table(_ group: LabGroup) -> Markup {
         let field = DeadlineField.markup(
-            name: group.field, value: sent?[group.field] ?? "", label: "One deadline for all of \(group.title)")
+            name: group.field, value: sent?[group.field] ?? "", label: "One due date for all of \(group.title)")
         return """
             <section class="card lab-group">
               <div class="group-head"><h2>\(group.title)</h2>
-                <label class="due"><span class="dim">One deadline for all</span>\(field)</label>
+                <label class="due"><span class="dim">One due date for all</span>\(field)</label>
               </div>
               <ul role="list">\(group.labs.map { row($0, in: group) })</ul>
             </section>
@@ -73,15 +73,22 @@ struct LabsPage {
                 """
         }
         let facts: String = request.catalogue.labs[id].map { "\($0.minutes) min, \(counted($0.points, "point"))" } ?? ""
-        let preset: String = schedule.assignment(of: id)?.preset.title ?? "Rules"
+        let rules: Assignment? = schedule.assignment(of: id)
+        let isModified: Bool =
+            request.catalogue.labs[id].flatMap { rules?.deviations(for: $0, courses: request.catalogue.courses) }?
+            .isEmpty == false
+        let tag: Markup? =
+            schedule.hides(id)
+            ? "<span class=\"tag\">hidden</span>" : isModified ? "<span class=\"tag\">modified rules</span>" : nil
+        let preset: String = rules?.preset.title ?? "Rules"
         let name = LabGroup.field(ofLab: id)
         let isTicked: Bool = sent?.all("lab").contains(id) ?? schedule.contains(id)
         let value: String = sent?[name] ?? schedule.deadlines[id].map(request.dates.fieldValue) ?? ""
         return """
             <li data-lab="\(id)">
               <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
-              <span class="dim">\(facts)</span>
-              \(DeadlineField.markup(name: name, value: value, label: "Deadline of \(title)"))
+              \(tag)<span class="dim">\(facts)</span>
+              \(DeadlineField.markup(name: name, value: value, label: "Due date of \(title)"))
               <a class="rules-link" href="\(request.address.rules(of: id))" aria-label="\(preset): rules of \(title)">\(preset)</a>
             </li>
             """

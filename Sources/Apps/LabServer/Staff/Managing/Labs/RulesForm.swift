@@ -11,13 +11,16 @@ struct RulesForm {
         case save
     }
 
-    private let request: ClassRequest
+    private var request: ClassRequest
     let lab: Lab
     private(set) var rules: Assignment
     private(set) var problems: [Assignment.Field: String] = [:]
     /// The text of the fields that cannot be read.
     private(set) var unreadable: [Assignment.Field: String] = [:]
     private var change: RuleChange
+    private let stored: Assignment
+    /// See `ExamExposure.outsideAccess`.
+    let outsideAccess: String?
 
     /// With the stored rules.
     init(_ request: ClassRequest) throws {
@@ -29,6 +32,7 @@ struct RulesForm {
         let initial =
             schedule.contains(lab.id) ? Assignment() : Assignment(homework: lab, courses: request.catalogue.courses)
         rules = schedule.assignments[lab.id] ?? schedule.applyingDefaults(to: initial)
+        (stored, outsideAccess) = (rules, try ExamExposure.outsideAccess(to: lab.id, request))
     }
 
     var path: String { request.address.rules(of: lab.id) }
@@ -41,7 +45,27 @@ struct RulesForm {
         return schedule
     }
 
+    var storedValues: StoredValues {
+        let dates: ClassDate = request.dates
+        let texts: [(Assignment.Field, String?)] = [
+            (.opens, stored.opens.map(dates.fieldValue)), (.due, stored.due.map(dates.fieldValue)),
+            (.closes, stored.closes.map(dates.fieldValue)), (.latePercent, String(stored.latePercent)),
+            (.attempts, stored.maxAttempts?.description), (.minutes, stored.minutes?.description),
+            (.maxPoints, stored.maxPoints.map { Points.text($0) }),
+        ]
+        let follows: Bool = stored.followsPlatform && RulesPage.offersPlatformDate(stored, in: change.old, lab: lab.id)
+        let boxes: [(String, Bool)] = [
+            ("graded", stored.isGraded), ("exam", stored.isExam), ("hints", stored.hasHints), ("platform-due", follows),
+        ]
+        var values: [(String, String?)] = texts.map { ($0.rawValue, $1) }
+        values += boxes.map { ($0, $1 ? "on" : nil) }
+        values += lab.modes.filter(stored.modes.contains).map { (Assignment.Field.modes.rawValue, $0.rawValue) }
+        return StoredValues(values + [("solutions", stored.solutions.rawValue)])
+    }
+
     mutating func perform() throws -> Response {
+        request = request.with(
+            try storedValues.merged(into: request.fields, checkboxes: Assignment.Field.modes.rawValue))
         read()
         if let preset = request.fields["preset"].flatMap(Assignment.Preset.init) {
             rules = rules.applying(preset, to: lab, courses: request.catalogue.courses)
@@ -55,12 +79,20 @@ struct RulesForm {
             return .page(
                 RulesPage(request: request, form: self, isSaved: false).html(notice: notice), status: .badRequest)
         }
+        // An empty field stands for the points that the lab has now.
+        if rules.maxPoints == nil, case let points = rules.maximum(for: lab), points > 0 { rules.maxPoints = points }
+        if stored.minutes != nil, rules.minutes == stored.minutes,
+            rules.maxAttempts ?? .max > stored.maxAttempts ?? .max
+        {
+            change.warnings.append(
+                "All attempts share one time limit. To give somebody a retake, click their grade in the gradebook.")
+        }
         change.schedule = schedule
         return try change.save(reason: "Rules changed", from: path, on: .labs) ?? .seeOther(path, notice: Change.rules)
     }
 
     private mutating func read() {
-        let (fields, stored): (FormFields, Assignment) = (request.fields, rules)
+        let fields: FormFields = request.fields
         (rules.isGraded, rules.isExam) = (fields["graded"] != nil, fields["exam"] != nil)
         rules.hasHints = fields["hints"] != nil
         rules.solutions = fields["solutions"].flatMap(Assignment.Solutions.init) ?? stored.solutions
@@ -78,6 +110,7 @@ struct RulesForm {
         // A date that is typed in wins, unless the box has just been ticked.
         rules.followsPlatform = isWanted && (rules.due == stored.due || !stored.followsPlatform)
         if rules.followsPlatform, !stored.followsPlatform { rules.due = stored.platformDue ?? rules.due }
+        rules.limitModesIfFirstDue(since: stored, lab: lab, courses: request.catalogue.courses)
     }
 
     private mutating func date(_ field: Assignment.Field, was stored: Int64?) -> Int64? {

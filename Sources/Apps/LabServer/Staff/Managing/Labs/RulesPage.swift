@@ -4,6 +4,7 @@ import LabHosting
 import LabLibrary
 import LabViews
 import Storage
+import Wording
 
 /// The rules of one assignment, beside what its learners read about them.
 struct RulesPage {
@@ -33,15 +34,17 @@ struct RulesPage {
               \(state.map { "<p class=\"tag warn\">\($0)</p>" })</div>
             <div class="columns even">
               <form class="card box roomy" id="rules" method="post" action="\(form.path)">
-                <button name="do" value="save" hidden></button>\(RuleChange.previewField)
+                <fieldset class="whole-form"\(request.disabledAfterEnd)>
+                <button name="do" value="save" hidden></button>\(Decision.previewField)\(form.storedValues.markup())
                 <h2>Rules</h2>
                 <div class="presets" role="group" aria-label="Presets">\(Assignment.Preset.allCases.map(button))</div>
-                \(publicLabWarning)\(dateRows(schedule))\(otherRows)
+                \(deviations)\(publicLabWarning)\(dateRows(schedule))\(otherRows)
                 <p class="buttons save-rules">\(Markup.submit(RulesForm.Action.save, "Save", style: "main"))
                   <span class="dim">If this changes any grade, you see a preview first.</span></p>
-              </form>
+              </fieldset></form>
               <section class="card box roomy"><h2>What learners see</h2>
                 \(form.problems.isEmpty ? summary.markup(timeZone: request.labClass.timeZone) : "<p class=\"dim\">Correct the marked fields first.</p>")
+                <p class="dim">Have you corrected the lab? <a href="\(request.address.regrade(of: lab.id))">Regrade it</a>.</p>
               </section>
             </div>
             """)
@@ -60,10 +63,18 @@ struct RulesPage {
             """
     }
 
+    private var deviations: Markup? {
+        let names: [String] = rules.deviations(for: lab, courses: request.catalogue.courses)
+        return names.isEmpty
+            ? nil
+            : "<p class=\"dim\" id=\"deviations\"><span class=\"tag\">modified</span> Differs from the \(rules.preset.title) preset in \(listed(names)).</p>"
+    }
+
     private var publicLabWarning: Markup? {
-        guard rules.isExam, request.labs.library.folder(ofLab: lab.id)?.isBundled == true else { return nil }
+        guard rules.isExam, let access = form.outsideAccess else { return nil }
+        let isBundled: Bool = request.labs.library.folder(ofLab: lab.id)?.isBundled == true
         return """
-            <p class="notice">This lab comes with ShardLab, so anybody can look up its solutions. For an exam, <a
+            <p class="notice">\(isBundled ? "This lab comes with ShardLab, so anybody can look up its solutions." : access) For an exam, <a
               href="\(request.address.path("labs"))">upload a lab of your own</a>.</p>
             """
     }
@@ -74,18 +85,34 @@ struct RulesPage {
             "platform-due", "Use the due date from the learning platform\(reported)", rules.followsPlatform)
         let isOffered: Bool = Self.offersPlatformDate(rules, in: schedule, lab: lab.id)
         return [
-            date(.opens, "Opens", rules.opens), date(.due, "Due", rules.due, extra: isOffered ? follow : nil),
+            date(.opens, "Opens", rules.opens),
+            date(.due, "Due", rules.due, extra: isOffered ? "\(follow)\(platformNote)" : nil),
             date(.closes, "Closes", rules.closes, extra: hint("by default, when it is due")),
             number(.latePercent, "Late work", String(rules.latePercent), unit: "% credit until it closes"),
             number(.minutes, "Time limit", rules.minutes.map { String($0) }, empty: "none", unit: "minutes"),
         ]
     }
 
+    private var platformNote: Markup? {
+        if rules.followsPlatform, rules.solutions == .afterClose {
+            return """
+                <p class="dim">ShardLab learns a learner's own due date only when they launch the lab, so the solutions may open
+                before it. If some learners have a later date, choose Withheld below, and release the solutions yourself.</p>
+                """
+        }
+        return request.labClass.adoptsDates
+            ? nil
+            : "<p class=\"dim\">Leave this off with Open edX, which keeps reporting the first due date after you change it.</p>"
+    }
+
     private var otherRows: [Markup] {
         var unscaled: Assignment = rules
         unscaled.maxPoints = nil
         let modes: [Markup] = Mode.allCases.filter(lab.modes.contains).map {
-            box(Assignment.Field.modes.rawValue, $0.rawValue, rules.modes.contains($0), value: $0.rawValue)
+            box(
+                Assignment.Field.modes.rawValue,
+                $0 == .demo && rules.solutions != .open ? "demo, once the solutions are released" : $0.rawValue,
+                rules.modes.contains($0), value: $0.rawValue)
         }
         let times: [(Assignment.Solutions, String)] = [
             (.open, "Available now"), (.afterClose, "After the assignment closes for everybody"),
@@ -101,9 +128,12 @@ struct RulesPage {
             number(
                 .maxPoints, "Worth", rules.maxPoints.map { Points.text($0) },
                 empty: Points.text(unscaled.maximum(for: lab)),
-                unit: "points", extra: box("graded", "Graded", rules.isGraded)),
+                unit: rules.maximum(for: lab) == unscaled.maximum(for: lab)
+                    ? "points" : "points (the lab has \(Points.text(unscaled.maximum(for: lab))))",
+                extra: box("graded", "Graded", rules.isGraded)),
             number(
-                .attempts, "Attempts", rules.maxAttempts.map { String($0) }, empty: "any", unit: "the best one counts"),
+                .attempts, "Attempts", rules.maxAttempts.map { String($0) }, empty: "any",
+                unit: rules.minutes == nil ? "the best one counts" : "within one time limit"),
             group("Modes", id: "modes", "\(modes)\(problem(.modes))"),
             group("Hints", id: "hints", box("hints", "Allowed (may cost points)", rules.hasHints)),
             row("solutions", "Solutions and demo", "<select id=\"solutions\" name=\"solutions\">\(options)</select>"),

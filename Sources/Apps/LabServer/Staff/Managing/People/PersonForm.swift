@@ -71,6 +71,10 @@ struct PersonForm {
         return .seeOther(path, notice: Change.matched)
     }
 
+    static func storedValues(_ allowance: Allowance) -> StoredValues {
+        StoredValues(state: "\(allowance.extraDays) \(allowance.extraPercent)")
+    }
+
     private func setAllowance() throws -> Response {
         func number(_ name: String, in range: ClosedRange<Int>, _ unit: String) throws -> Int {
             let text: String = request.fields[name] ?? ""
@@ -83,6 +87,8 @@ struct PersonForm {
             extraDays: try number("extra-days", in: Allowance.daysRange, "extra days"),
             extraPercent: try number("extra-percent", in: Allowance.percentRange, "percent of extra time"))
         var change = try RuleChange(request)
+        try Self.storedValues(change.old.allowances[person.id] ?? Allowance()).requireUnchanged(since: request.fields)
+        change.people = [person.id]
         change.schedule.allowances[person.id] = allowance == Allowance() ? nil : allowance
         return try change.save(reason: "Extra time changed", from: path, on: .people)
             ?? .seeOther(path, notice: Change.allowance)
@@ -109,30 +115,27 @@ struct PersonForm {
         // Each account would then get access to the other's future courses, with the other's role.
         guard try request.visitor.isAdministrator || ![person, target.person].allSatisfy(classes.hasPlatformAccount)
         else { throw SiteError(.forbidden, "Both people have accounts on a learning platform. Ask an administrator.") }
-        guard request.fields.isConfirmed else {
-            return ask(
-                "Merge \(person.name) into \(target.person.name)?",
-                try MergePreview(request, from: person, into: target.person).markup, button: "Merge", .merge,
-                fields: [("into", String(target.person.id))])
-        }
-        try request.grader.recordingChanges(
-            in: classID, people: [target.person.id], by: request.visitor.id, reason: "Two accounts merged",
-            now: request.now
-        ) { try classes.progress.merge(person: person.id, into: target.person.id) }
-        return .seeOther(request.address.person(target.person.id), notice: Change.merged)
+        let question = Decision.Question(
+            title: "Merge \(person.name) into \(target.person.name)?",
+            details: try MergePreview(request, from: person, into: target.person).markup, button: "Merge")
+        let decision = Decision(
+            request: request, reason: "Two accounts merged", path: path, tab: .people, people: [target.person.id],
+            question: question)
+        return try decision.make { try classes.progress.merge(person: person.id, into: target.person.id) }
+            ?? .seeOther(request.address.person(target.person.id), notice: Change.merged)
     }
 
     private func remove() throws -> Response {
-        guard request.fields.isConfirmed else {
-            let details: Markup = """
-                <p>They leave the dashboard and the grades. Their extensions, overrides, help requests and uploaded submissions in
-                  this class are deleted.</p>
-                <p>Their attempts stay on the server, and count again if they rejoin.</p>
-                """
-            return ask("Remove \(person.name) from the class?", details, button: "Remove", .remove)
-        }
-        try classes.removeMember(person.id, from: classID)
-        return .seeOther(request.address.path("people"), notice: Change.removed)
+        let details: Markup = """
+            <p>They leave the dashboard and the grades. Their extensions, overrides, help requests and uploaded
+            submissions in this class are deleted.</p>
+            <p>Their attempts and the history of their grades stay on the server. The attempts count again if they rejoin.</p>
+            """
+        let decision = Decision(
+            request: request, reason: "Removed from the class", path: path, tab: .people, people: [person.id],
+            question: .init(title: "Remove \(person.name) from the class?", details: details, button: "Remove"))
+        return try decision.make { try classes.removeMember(person.id, from: classID) }
+            ?? .seeOther(request.address.path("people"), notice: Change.removed)
     }
 
     private func delete() throws -> Response {
@@ -153,10 +156,10 @@ struct PersonForm {
     }
 
     private func ask(
-        _ title: String, _ details: Markup, button: String, _ action: Action, fields: [(String, String)] = []
+        _ title: String, _ details: Markup, button: String, _ action: Action
     ) -> Response {
-        let all: [(String, String)] = [("do", action.rawValue)] + fields
-        return request.frame(.people).ask(
-            Confirmation(title: title, details: details, button: button, action: path, fields: all))
+        request.frame(.people).ask(
+            Confirmation(
+                title: title, details: details, button: button, action: path, fields: [("do", action.rawValue)]))
     }
 }

@@ -85,7 +85,7 @@ struct PersonPage {
     }
 
     private var allowance: Markup? {
-        guard member.shownRole == .learner, request.isInstructor else { return nil }
+        guard member.shownRole == .learner, request.isInstructor, request.labClass.ended == nil else { return nil }
         let stored: Allowance = schedule.allowances[person.id] ?? Allowance()
         func field(_ name: String, _ label: String, _ value: Int, _ range: ClosedRange<Int>) -> Markup {
             """
@@ -96,9 +96,10 @@ struct PersonPage {
         return .box(
             "Extra time in all assignments", id: "allowance",
             """
-            <p class="dim">It also applies to assignments that you add or move later.</p>
+            <p class="dim">It also applies to assignments that you add or move later. In an exam, the extra minutes also move
+            this learner's closing time.</p>
             <form class="field-row" method="post" action="\(request.address.person(person.id))">
-              \(RuleChange.previewField)
+              \(Decision.previewField)\(PersonForm.storedValues(stored).markup())
               \(field("extra-days", "Days after each due date", stored.extraDays, Allowance.daysRange))
               \(field("extra-percent", "Percent added to time limits", stored.extraPercent, Allowance.percentRange))
               \(Markup.submit(PersonForm.Action.allowance, "Save"))
@@ -111,7 +112,7 @@ struct PersonPage {
         let table = ExtensionTable(request, schedule: schedule).markup(of: [person], showsNames: false)
         let address = request.address.path("extensions", [("person", String(person.id))])
         let give: Markup = "<p class=\"buttons\"><a class=\"button\" href=\"\(address)\">Give an extension</a></p>"
-        let none: Markup = "<p class=\"dim\">The deadlines of the class apply.</p>"
-        return .box("Extensions", "\(table ?? none)\(if: request.isInstructor, give)")
+        let none: Markup = "<p class=\"dim\">The due dates of the class apply.</p>"
+        return .box("Extensions", "\(table ?? none)\(if: request.isInstructor && request.labClass.ended == nil, give)")
     }
 }

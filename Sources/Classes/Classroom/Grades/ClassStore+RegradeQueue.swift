@@ -1,0 +1,104 @@
+import LabEngine
+import SQLDatabase
+package import Storage
+
+/// One attempt in the regrade of a lab.
+package struct RegradeEntry: Sendable {
+    package enum State: String, Sendable {
+        case pending, replayed
+        /// An instructor has confirmed the regrade.
+        case moved, stayed
+    }
+
+    package let attempt: Int64
+    /// The hash of the edition that it is to move to.
+    package let logic: String
+    package let state: State
+    /// Why it cannot move.
+    package let problem: String?
+    /// Only set while it is `replayed`.
+    package let journal: RegradedJournal?
+
+    fileprivate init(_ row: Row) throws {
+        (attempt, logic) = (try row.decode(forColumn: "attempt"), try row.decode(forColumn: "logic"))
+        state = State(rawValue: try row.decode(forColumn: "state")) ?? .pending
+        problem = try row.decode(forColumn: "problem")
+        journal = try row.decode(String?.self, forColumn: "result").map {
+            try JSONLine.decode(RegradedJournal.self, from: $0)
+        }
+    }
+}
+
+/// The replays of a regrade and their results are in the store, so that it continues after a restart.
+extension ClassStore {
+    package func regradeEntries(of lab: String, in classID: ClassID) throws(ProgressError) -> [RegradeEntry] {
+        let rows: [Row] = try progress.read { db in
+            try Row.fetchAll(db, sql: "SELECT * FROM regrade WHERE class = ? AND lab = ?", arguments: [classID, lab])
+        }
+        do { return try rows.map(RegradeEntry.init) } catch { throw ProgressError(any: error, path: progress.name) }
+    }
+
+    /// The attempts that a confirmed regrade to this edition has left behind.
+    package func stayedAttempts(of lab: String, logic: String, in classID: ClassID) throws(ProgressError) -> Set<Int64>
+    {
+        let query = "SELECT attempt FROM regrade WHERE class = ? AND lab = ? AND logic = ? AND state = 'stayed'"
+        return try progress.read { try Int64.fetchSet($0, sql: query, arguments: [classID, lab, logic]) }
+    }
+
+    /// The attempts of a class that also count in another one.
+    package func sharedAttempts(in classID: ClassID) throws(ProgressError) -> Set<Int64> {
+        let query = """
+            SELECT own.attempt FROM class_attempt AS own
+            JOIN class_attempt AS other ON other.attempt = own.attempt AND other.class <> own.class
+            WHERE own.class = ? AND (other.origin <> 'other' OR other.is_accepted)
+            """
+        return try progress.read { try Int64.fetchSet($0, sql: query, arguments: [classID]) }
+    }
+
+    /// Also discards the entries for other editions.
+    package func queueRegrade(of attempts: [Int64], lab: String, logic: String, in classID: ClassID)
+        throws(ProgressError)
+    {
+        try progress.write { db in
+            try db.execute(
+                sql: "DELETE FROM regrade WHERE class = ? AND lab = ? AND logic <> ?", arguments: [classID, lab, logic])
+            try db.execute(
+                sql: """
+                    INSERT INTO regrade (class, attempt, lab, logic, state)
+                    SELECT ?, id, lab, ?, 'pending' FROM attempt WHERE \(db.dialect.isOneOf("id", attempts))
+                    ON CONFLICT (attempt, class) DO UPDATE SET state = 'pending', problem = NULL, result = NULL
+                    """, arguments: [classID, logic])
+        }
+    }
+
+    package func pendingRegrades() throws(ProgressError) -> [(classID: ClassID, lab: String)] {
+        try progress.read { db in
+            try Row.fetchAll(db, sql: "SELECT DISTINCT class, lab FROM regrade WHERE state = 'pending'")
+                .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }
+        }
+    }
+
+    package func regradeProgress(of lab: String, in classID: ClassID) throws(ProgressError) -> ReplayProgress {
+        let query = "SELECT state FROM regrade WHERE class = ? AND lab = ? AND state IN ('pending', 'replayed')"
+        let states: [String] = try progress.read { try String.fetchAll($0, sql: query, arguments: [classID, lab]) }
+        return ReplayProgress(
+            done: states.count { $0 == RegradeEntry.State.replayed.rawValue }, total: states.count, pendingUploads: 0,
+            verified: nil)
+    }
+
+    /// Does nothing if the attempt has been queued for another edition since.
+    package func setRegrade(
+        ofAttempt attempt: Int64, logic: String, in classID: ClassID, to state: RegradeEntry.State,
+        problem: String? = nil,
+        journal: RegradedJournal? = nil
+    ) throws(ProgressError) {
+        try progress.write(.concurrent) { db in
+            try db.execute(
+                sql:
+                    "UPDATE regrade SET state = ?, problem = ?, result = ? WHERE attempt = ? AND class = ? AND logic = ?",
+                arguments: [
+                    state.rawValue, problem, try journal.map { try JSONLine.encode($0) }, attempt, classID, logic,
+                ])
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package import Classroom
+package import LabEngine
+import LabFormat
+import LabLibrary
+package import Storage
+
+/// Where the regrade of one lab in one class stands, and what confirming it would do.
+package struct LabRegrade {
+    /// An attempt that keeps its edition.
+    package struct Stay {
+        package let work: MemberAttempt
+        package let reason: String
+    }
+
+    /// In an earlier edition, and not replayed as they are now.
+    package private(set) var unreplayed: [MemberAttempt] = []
+    /// These wait for the confirmation.
+    package private(set) var moving: [(attempt: SavedAttempt, journal: RegradedJournal)] = []
+    package private(set) var staying: [Stay] = []
+    package private(set) var differences: [GradeDifference] = []
+    /// The result of earlier confirmations for this edition.
+    package private(set) var moved: [MemberAttempt] = []
+    package private(set) var stayed: [Stay] = []
+    package private(set) var gains: [GradeChange] = []
+    /// Uploaded files keep the edition that they were made with.
+    package let uploadCount: Int
+
+    private let grader: ClassGrader
+    private let edition: LabEdition
+    private let logic: String
+    private let schedule: Schedule
+    private let now: Int64
+
+    private var classes: ClassStore { grader.classes }
+    private var classID: ClassID { schedule.labClass.id }
+    private var lab: String { edition.lab.id }
+    private var reason: String { "Regraded in edition \(edition.name)" }
+
+    package init(to edition: LabEdition, in labClass: LabClass, grader: ClassGrader, now: Int64) throws {
+        (self.grader, self.edition, logic, self.now) = (grader, edition, edition.logic, now)
+        schedule = try grader.classes.schedule(of: labClass)
+        let work = try StoredWork(of: labClass.id, in: grader.classes, lab: edition.lab.id)
+        uploadCount = work.uploads.count { $0.result?.lab == edition.lab.id && $0.result?.isRefused == false }
+        grader.rules.addEdition(edition.lab, logic: logic)
+        let before = try ClassGrades(work, in: schedule, by: grader, now: now)
+        let regraded: [MemberAttempt] = try sort(work.attempts.filter { $0.isGradedWork && $0.isInClass }, before)
+        gains = try classes.gradeChanges(of: lab, reason: reason, in: classID)
+        guard !regraded.isEmpty else { return }
+        differences = try ClassGrades(work.replacing(regraded), in: schedule, by: grader, now: now).differences(
+            from: before)
+    }
+
+    /// Fills the lists, and returns the moving attempts as they would be afterwards.
+    private mutating func sort(_ attempts: [MemberAttempt], _ grades: ClassGrades) throws -> [MemberAttempt] {
+        let current: [RegradeEntry] = try classes.regradeEntries(of: lab, in: classID).filter { $0.logic == logic }
+        let entries = Dictionary(uniqueKeysWithValues: current.map { ($0.attempt, $0) })
+        let cutoffs = Dictionary(
+            uniqueKeysWithValues: grades.rows.map { ($0.member.person.id, $0.grades[lab]?.cutoffs) })
+        let shared: Set<Int64> = try classes.sharedAttempts(in: classID)
+        var regraded: [MemberAttempt] = []
+        for old in attempts {
+            let entry: RegradeEntry? = entries[old.attempt.id]
+            if try grader.rules.isInEdition(logic, old.attempt.header) {
+                if entry?.state == .moved { moved.append(old) }
+            } else if let problem = entry?.problem {
+                let stay = Stay(work: old, reason: problem)
+                if entry?.state == .stayed { stayed.append(stay) } else { staying.append(stay) }
+            } else if let journal = entry?.journal, journal.isUpToDate(with: old.attempt, lines: old.status.lines) {
+                var new: MemberAttempt = old
+                (new.attempt.header.logic, new.status) = (logic, journal.status)
+                if shared.contains(old.attempt.id) {
+                    staying.append(Stay(work: old, reason: "It also counts in another class."))
+                } else if let reason = try loss(from: old, to: new, timed: cutoffs[old.person] ?? nil) {
+                    staying.append(Stay(work: old, reason: reason))
+                } else {
+                    moving.append((old.attempt, journal))
+                    regraded.append(new)
+                }
+            } else {
+                unreplayed.append(old)
+            }
+        }
+        return regraded
+    }
+
+    /// Nil if the attempt keeps its share of the points: now and once it is due, with and without the time limit.
+    private func loss(from old: MemberAttempt, to new: MemberAttempt, timed: Cutoffs?) throws -> String? {
+        let untimed: Cutoffs = schedule.cutoffs(of: lab, for: old.person).ending(at: old.cutoff)
+        let candidates: [GradeCandidate] = try [old, new].map { work in
+            let header: JournalHeader = work.attempt.header
+            return GradeCandidate(work, maxPoints: try grader.rules.playedLab(header)?.points(in: header.mode) ?? 0)
+        }
+        let latePercent: Int = schedule.assignments[lab]?.latePercent ?? 0
+        for cutoffs in [timed ?? untimed, untimed, .unlimited] {
+            for time in [now, .max] {
+                let results: [LabGrade.Work] = candidates.map {
+                    $0.work(cutoffs: cutoffs, latePercent: latePercent, ended: nil, now: time)
+                }
+                guard results[1].share < results[0].share - 1e-9 else { continue }
+                let texts: [String] = results.map { "\(Points.text($0.earned)) of \($0.maxPoints)" }
+                return "It would have \(texts[1]) points instead of \(texts[0])."
+            }
+        }
+        return nil
+    }
+
+    /// Changes whenever the preview does.
+    package var digest: String {
+        SHA256Text.of("\(logic) \(moving.map(\.attempt.id)) \(staying.map(\.work.attempt.id)) \(differences.digest)")
+    }
+
+    /// Queues the replays that are missing, and those of the attempts that were left behind.
+    package func start() throws {
+        let attempts: [Int64] = (unreplayed + stayed.map(\.work)).map(\.attempt.id)
+        try classes.queueRegrade(of: attempts, lab: lab, logic: logic, in: classID)
+    }
+
+    /// Moves the attempts and records the changed grades. Call it in the transaction in which this value was created.
+    package func confirm(texts: LogicTexts, by author: PersonID) throws {
+        let text: String = LabDigest.text(edition.lab, enhancements: edition.enhancements)
+        try classes.progress.move(moving, to: texts, logic: logic, text: text)
+        for (attempt, _) in moving {
+            try classes.setRegrade(ofAttempt: attempt.id, logic: logic, in: classID, to: .moved)
+        }
+        for stay in staying {
+            try classes.setRegrade(
+                ofAttempt: stay.work.attempt.id, logic: logic, in: classID, to: .stayed, problem: stay.reason)
+        }
+        try classes.addToHistory(differences.map(\.change), by: author, reason: reason, in: classID, clock: now)
+    }
+}
+
+extension ClassGrader {
+    /// By lab: how many of these attempts are in an earlier edition, and have not been through a regrade to the present one.
+    package func outdatedAttempts(among attempts: [MemberAttempt], in schedule: Schedule) throws -> [String: Int] {
+        guard schedule.labClass.ended == nil else { return [:] }
+        var counts: [String: Int] = [:]
+        for (id, indices) in Dictionary(grouping: attempts.indices, by: { attempts[$0].attempt.header.lab }) {
+            guard schedule.contains(id), let logic = listed[id].map(LabDigest.logic) else { continue }
+            let outdated: [MemberAttempt] = try indices.filter {
+                try !rules.isInEdition(logic, attempts[$0].attempt.header)
+            }
+            .map { attempts[$0] }.filter { $0.isGradedWork && $0.isInClass }
+            guard !outdated.isEmpty else { continue }
+            let stayed: Set<Int64> = try classes.stayedAttempts(of: id, logic: logic, in: schedule.labClass.id)
+            counts[id] = outdated.count { !stayed.contains($0.attempt.id) }
+        }
+        return counts.filter { $0.value > 0 }
+    }
+}

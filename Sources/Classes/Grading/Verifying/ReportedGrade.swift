@@ -1,0 +1,23 @@
+import Classroom
+
+/// The grade that counts in a class, as `verify` and `class` report it.
+package struct ReportedGrade: Codable, Sendable, Hashable {
+    let learner: String
+    let lab: String
+    /// Nil if the learner is excused.
+    let points: Double?
+    let of: Double
+    let excused: Bool
+    let overridden: Bool
+
+    /// Nil if the learner has no grade.
+    init?(_ grade: LabGrade, learner: String, lab: String) {
+        guard grade.points != nil || grade.isExcused else { return nil }
+        (self.learner, self.lab, points, of) = (learner, lab, grade.points, grade.maximum)
+        (excused, overridden) = (grade.isExcused, grade.override != nil)
+    }
+
+    var text: String { points.map { "\(Points.text($0)) of \(Points.text(of))" } ?? "excused" }
+
+    package var line: String { "Grade of \(learner) in \(lab): \(text)\(overridden ? ", set by an instructor" : "")." }
+}

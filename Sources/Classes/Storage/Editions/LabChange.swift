@@ -1,0 +1,50 @@
+package import LabEngine
+import LabFormat
+
+/// What becomes of an attempt whose lab has changed since it was last open.
+package enum LabChange: Sendable {
+    /// It continues with the lab as it is now.
+    case adopted
+    /// Its results or its maximum would differ in the present lab, so it continues with the lab as it was.
+    case keptOld
+
+    /// It continues with the lab as it is now, which decides points as before: only the hash is computed in another way.
+    case rehashed
+
+    /// Nil where the logic of the lab is still the same; `played` is the edition that the attempt was begun with.
+    init?(
+        from saved: JournalHeader, to edition: LabEdition, _ present: JournalHeader, _ lines: [JournalLine],
+        played: LabEdition?
+    ) {
+        guard saved.logic != present.logic else { return nil }
+        if played?.logic == edition.logic {
+            self = .rehashed
+        } else {
+            self = lines.isEmpty || edition.gradesAlike(played, saved, lines) ? .adopted : .keptOld
+        }
+    }
+}
+
+extension LabEdition {
+    /// Whether a journal's inputs lead to the recorded results in this edition, whichever it was made with.
+    ///
+    /// For lines that an earlier behaviour of the engine recorded, the results are the passed steps and the points.
+    package func replays(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool { replay(header, lines) != nil }
+
+    /// Whether a journal also has the same maximum and the same unchecked points as in the edition that it was made with.
+    fileprivate func gradesAlike(_ played: LabEdition?, _ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
+        guard let played, header.isGraded else { return replays(header, lines) }
+        guard played.lab.points(in: header.mode) == lab.points(in: header.mode), let new = replay(header, lines) else {
+            return false
+        }
+        guard !new.hasPassed(step: new.stepNumber), let old = played.replay(header, lines) else { return true }
+        return new.uncheckedPoints(given: new.currentVerdicts) == old.uncheckedPoints(given: old.currentVerdicts)
+    }
+
+    private func replay(_ header: JournalHeader, _ lines: [JournalLine]) -> Session? {
+        guard let session = try? Replay.session(lab, enhancements: enhancements, header: header, lines: lines) else {
+            return nil
+        }
+        return session.unreplayedSteps.isEmpty && session.points == lines.last?.record.points ?? 0 ? session : nil
+    }
+}

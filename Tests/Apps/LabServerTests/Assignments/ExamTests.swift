@@ -1,0 +1,101 @@
+import Classroom
+import Foundation
+import Grading
+import LabFormat
+import LabHosting
+import Storage
+import StoreTestSupport
+import TestSupport
+import Testing
+
+@testable import LabServer
+
+@Suite("Exams stay closed, and their clock is right")
+struct ExamTests {
+    private let lab: AssignedLab
+    private var site: ManagedSite { lab.managed }
+
+    init() throws { lab = try AssignedLab() }
+
+    @Test func aHiddenPackStaysHiddenUntilItIsAssigned() async throws {
+        try await site.upload(pack: ManagedSite.pack(), isHidden: true)
+        try await lab.save(site.get(site.path("labs")), at: site.path("labs"), [:])
+        #expect(try site.labClass.hasAllLabs)
+        for path in ["/", "/courses/mine", "/labs/mine/first", "/labs/mine/first?mode=demo", "/labs/mine/first?seed=1"]
+        {
+            #expect(try await !site.get(path, as: lab.learner).body.contains("Secret title"), "\(path)")
+        }
+        #expect(try await site.get("/labs/mine/first").status == 200)
+        try await site.post(site.latestPack, ["do": "choose"])
+        #expect(try await site.get("/labs/mine/first", as: lab.learner).body.contains("Secret title"))
+    }
+
+    @Test func whateverExposesAnExamAsksFirst() async throws {
+        let exam = ["exam": "on", "opens": "2098-01-01T00:00", "due": "2098-01-02T00:00", "solutions": "withheld"]
+        let question = try await lab.saveRules(exam)
+        #expect(question.body.contains("Anybody in another class"))
+        try await site.confirm(question)
+        let saved = try lab.rules
+        for (change, warning) in [
+            (["solutions": "open"], "has not closed for everybody"), (["exam": ""], "no longer be an exam"),
+            (["opens": "2020-01-01T00:00"], "will open at once"),
+        ] {
+            #expect(try await lab.saveRules(change).body.contains(warning))
+        }
+        #expect(try await site.post(site.path("labs"), ["do": "save"]).body.contains("no longer be an exam"))
+        #expect(try lab.rules == saved && saved?.isExam == true)
+    }
+
+    @Test func endingTheClassDoesNotOpenItsExam() async throws {
+        try lab.assign(.exam)
+        try site.classes.setEnded(WallTime.now() - 1, of: site.classID)
+        #expect(try await lab.get().status == 403)
+        let spring = try lab.joinSecondClass()
+        #expect(try await lab.get().status == 403)
+        try lab.assign(.homework, in: spring)
+        #expect(try await lab.get().status == 200)
+    }
+
+    @Test func hintsAreWithheldInOtherClassesToo() async throws {
+        try lab.assign(.homework) { $0.hasHints = false }
+        #expect(try await lab.send(["do": "hint"], "?class=\(lab.joinSecondClass())").status == 403)
+    }
+
+    @Test func extraTimeMovesTheClosingTime() async throws {
+        let due = WallTime.now() + 3_600
+        try lab.assign(.exam) { ($0.due, $0.minutes) = (due, 60) }
+        try await site.post(site.path(of: lab.learner), ["do": "allowance", "extra-percent": "50"])
+        try await site.post(lab.gradePath, ["do": "minutes", "minutes": "5"])
+        let cutoffs = try site.schedule.cutoffs(of: AssignedLab.id, for: lab.learner.person.id)
+        #expect(cutoffs.timeLimit == 5_700 && cutoffs.closes == due + 2_100)
+        #expect(try site.schedule.lastClose(of: AssignedLab.id) == cutoffs.closes)
+    }
+
+    @Test func moreMinutesCountFromNowOnceTheTimeIsUp() async throws {
+        try lab.assign(.exam)
+        try await lab.send(["do": "start"])
+        try await lab.type("1")
+        try lab.age(by: 86_400)
+        #expect(try await site.get("/", as: lab.learner).body.contains("Grade: 0 of 8"))
+        try await site.post(lab.gradePath, ["do": "minutes", "minutes": "600"])
+        try await lab.insert()
+        #expect(try lab.grade() == "6 of 8")
+    }
+
+    @Test func aRetakeStartsAfreshAndTheBetterResultCounts() async throws {
+        try lab.assign(.exam) { $0.minutes = 600 }
+        try await lab.send(["do": "start"])
+        try await lab.type(":answer secret-answer", ":check")
+        try await site.confirm(site.post(lab.gradePath, ["do": "retake", "due": "2098-01-01T00:00"]))
+        #expect(try await lab.get().body.contains("You will have 600 minutes."))
+        #expect(try lab.grade() == "2 of 8")
+        try await lab.send(["do": "start"])
+        try await lab.insert()
+        #expect(try lab.grade() == "6 of 8")
+    }
+
+    @Test func withoutLateCreditAnExamClosesWhenItIsDue() async throws {
+        try lab.assign(.exam) { ($0.due, $0.closes) = (WallTime.now() - 60, WallTime.now() + 86_400) }
+        #expect(try await lab.get().body.contains("This exam has closed."))
+    }
+}

@@ -1,0 +1,154 @@
+import Classroom
+import Foundation
+import Grading
+import LabEngine
+import LabHosting
+import SQLDatabase
+import Storage
+import StoreTestSupport
+import TestSupport
+import Testing
+
+@testable import LabServer
+
+@Suite("A corrected lab changes grades only through a confirmed regrade")
+struct RegradeTests {
+    private static let id = "mine/first"
+    private static let page = "/labs/\(id)"
+    private static let insertTwo = "db.items.insertMany([{}, {}])"
+    private static let secondStep = """
+
+        ## More
+
+        ```step
+        minutes: 1
+        ```
+
+        ```check points=4 "An order"
+        db.orders.countDocuments() == 1   // There is no order.
+        ```
+
+        ```shell solution
+        db.orders.insertOne({})
+        ```
+
+        """
+
+    private let site: ManagedSite
+    private var path: String { site.path("regrade/\(Self.id)") }
+
+    init() throws { site = try ManagedSite() }
+
+    /// The first step needs `count` items.
+    @discardableResult
+    private func upload(count: Int, adding step: String = "") async throws -> Site.Answer {
+        try await site.upload(pack: ManagedSite.pack(["\(Self.id).md": ManagedSite.lab("Items", count: count) + step]))
+    }
+
+    @discardableResult
+    private func learner(_ name: String, _ lines: String...) async throws -> ManagedSite.User {
+        let user = try site.add(name)
+        for line in lines { try await site.site.type(line, at: Self.page, headers: user.headers) }
+        return user
+    }
+
+    private func grades() throws -> [String?] {
+        try site.site.labs.grader(of: site.labClass).grades(of: site.labClass).rows.map { $0.grades[Self.id]?.text }
+    }
+
+    private func preview() async throws -> Site.Answer {
+        try await site.post(path, ["do": "replay"])
+        try await eventually("the replays to end") { try site.classes.pendingRegrades().isEmpty }
+        return try await site.get(path)
+    }
+
+    @discardableResult
+    private func confirm(_ preview: Site.Answer) async throws -> Site.Answer {
+        try await site.post(path, ["do": "confirm", "previewed": preview.hidden("previewed")])
+    }
+
+    @Test func pointsAreGivenAtTheTimeOfTheInputAndNobodyLoses() async throws {
+        try await upload(count: 1)
+        let hit = try await learner("A", Self.insertTwo, ":check")
+        try await learner("B", "db.items.insertOne({})", ":check")
+        let unchecked = try await learner("C", Self.insertTwo)
+        let due = WallTime.now()
+        try site.classes.changeSchedule(of: site.classID) { $0.assignments[Self.id, default: Assignment()].due = due }
+        try await eventually("the due date to pass") { WallTime.now() > due }
+
+        #expect(try await upload(count: 2).body.contains("3 attempts are"))
+        for user in [hit, unchecked] {
+            #expect(try await site.get(Self.page, as: user).body.contains("until your instructor regrades it"))
+            try await site.post(Self.page, ["do": "new-edition"], as: user)
+        }
+        let preview = try await preview()
+        #expect(preview.body.contains("Step 1 would no longer pass."))
+        #expect(try grades() == ["0 of 4", "4 of 4", "0 of 4"])
+
+        try await confirm(preview)
+        #expect(try grades() == ["4 of 4", "4 of 4", "4 of 4"])
+        let history = try site.classes.history(of: Self.id, for: hit.person.id, in: site.classID)
+        #expect(history.map { [$0.change.old, $0.change.new, $0.author] } == [["0 of 4", "4 of 4", "Teacher"]])
+        #expect(try await site.get(Self.page, as: hit).body.contains("4 of 4 points"))
+        #expect(try await !site.get(site.path("gradebook")).body.contains("earlier edition"))
+
+        try site.classes.progress.write { try $0.execute(sql: "UPDATE attempt SET status = NULL") }
+        #expect(try grades() == ["4 of 4", "4 of 4", "4 of 4"], "A rebuilt status keeps the unchecked points.")
+    }
+
+    @Test func anAddedStepChangesNoGrade() async throws {
+        try await upload(count: 1)
+        let first = try await learner("A", "db.items.insertOne({})", ":check")
+        try await learner("B", "db.items.insertOne({})", ":check")
+        try await upload(count: 1, adding: Self.secondStep)
+        _ = try await site.get(Self.page, as: first)
+        let preview = try await preview()
+        #expect(preview.body.contains("It would have 4 of 8 points instead of 4 of 4."))
+        try await confirm(preview)
+        #expect(try grades() == ["4 of 4", "4 of 4"])
+    }
+
+    @Test func inputsAfterARefusedNextStayInTheirStep() async throws {
+        try await upload(count: 1, adding: Self.secondStep)
+        let user = try await learner("A", Self.insertTwo, ":check", ":next", "db.orders.insertOne({})", ":check")
+        try await upload(count: 2, adding: Self.secondStep)
+        try await confirm(preview())
+        #expect(try grades() == ["4 of 8"])
+        for line in [":next", ":check"] { try await site.site.type(line, at: Self.page, headers: user.headers) }
+        #expect(try grades() == ["8 of 8"])
+    }
+
+    @Test func anOutdatedPreviewIsShownAgain() async throws {
+        try await upload(count: 1)
+        let user = try await learner("A", Self.insertTwo, ":check")
+        try await upload(count: 2)
+        let first = try await preview()
+        try await site.site.type("6 * 7", at: Self.page, headers: user.headers)
+        #expect(try await confirm(first).notice?.contains("since your preview") == true)
+        #expect(try grades() == ["0 of 4"])
+        try await confirm(preview())
+        #expect(try grades() == ["4 of 4"] && site.site.storedLines().last?.input == .command("6 * 7"))
+    }
+
+    @Test func theReplaysContinueAfterARestart() async throws {
+        try await upload(count: 1)
+        try await learner("A", Self.insertTwo, ":check")
+        try await upload(count: 2)
+        site.site.site.jobs.stop()
+        try await site.post(path, ["do": "replay"])
+        #expect(try await site.get(path).body.contains("0 of 1 done"))
+        let restarted = site.site.second()
+        try await eventually("the replays to end") { try site.classes.pendingRegrades().isEmpty }
+        #expect(try await restarted.get(path, headers: site.instructor.headers).body.contains("4 of 4"))
+    }
+
+    @Test func outsideAClassTheLearnerIsOfferedTheMove() async throws {
+        try site.classes.setAssignments([:], of: site.classID, hasAllLabs: false)
+        try await upload(count: 1)
+        let user = try await learner("A", Self.insertTwo, ":check")
+        try await upload(count: 2)
+        #expect(try await site.get(Self.page, as: user).body.contains("would have 4 of 4 in the new edition"))
+        try await site.post(Self.page, ["do": "new-edition"], as: user)
+        #expect(try await site.get(Self.page, as: user).body.contains("4 of 4 points"))
+    }
+}
