@@ -12,6 +12,8 @@ package struct MemberAttempt: Sendable, Hashable {
     package let isAccepted: Bool
     /// When its time ended, if the learner has been given a retake since.
     package let cutoff: Int64?
+    /// Whether a step was given up while the solutions were withheld, which limits the points of other attempts.
+    package let capsOthers: Bool
 
     /// Whether it is shown on the dashboard and verified with the class.
     package var isInClass: Bool { origin != .other || isAccepted }
@@ -120,6 +122,6 @@ extension MemberAttempt {
             person: try row.decode(forColumn: "person"), attempt: attempt, status: status,
             origin: origin.flatMap(AttemptOrigin.init) ?? .other,
             isAccepted: try row.decode(Bool?.self, forColumn: "is_accepted") ?? false,
-            cutoff: try row.decode(forColumn: "cutoff"))
+            cutoff: try row.decode(forColumn: "cutoff"), capsOthers: try row.decode(forColumn: "caps_others"))
     }
 }

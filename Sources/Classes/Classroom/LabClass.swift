@@ -29,6 +29,8 @@ package struct LabClass: Sendable, Hashable {
     /// Whether new assignments follow the due dates of a platform. Classes from Open edX, and from releases that
     /// ignored those dates, do not.
     package internal(set) var adoptsDates: Bool
+    /// In seconds since 1970.
+    package let created: Int64
     private let secret: String
 
     init(_ row: Row) throws {
@@ -40,6 +42,7 @@ package struct LabClass: Sendable, Hashable {
         countsHomeWork = try row.decode(forColumn: "counts_home_work")
         timeZone = try row.decode(forColumn: "time_zone")
         (ended, adoptsDates) = (try row.decode(forColumn: "ended"), try row.decode(forColumn: "adopts_dates"))
+        created = try row.decode(forColumn: "created")
         secret = try row.decode(forColumn: "secret")
     }
 

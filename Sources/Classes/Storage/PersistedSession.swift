@@ -33,6 +33,7 @@ package struct PersistedSession {
         if StopRequest.current.isMade { return [.refused(Refusal("Interrupted. Nothing was changed."))] }
         if let attempt, var pending = PendingLine(after: session, in: next, to: attempt.saved) {
             pending.outcome = InputOutcome(session: next, effects: effects, verdicts: found)
+            pending.areSolutionsWithheld = !limits.allowsSolutions
             try attempt.save(pending)
         }
         (session, verdicts) = (next, found)

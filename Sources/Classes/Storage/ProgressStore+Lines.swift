@@ -10,6 +10,7 @@ package struct PendingLine: Sendable {
     package var outcome: InputOutcome?
     /// False for a server, whose line is refused while a terminal has the attempt locked.
     package var holdsLock = true
+    package var areSolutionsWithheld = false
     /// The two lines as JSON, if they have already been encoded.
     fileprivate var json: (line: String?, previous: String?)
 

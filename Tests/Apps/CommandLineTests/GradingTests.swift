@@ -85,6 +85,18 @@ extension CommandLineTests {
             #expect(try shardlab("verify", "new.jsonl").output.contains("4 of 4 points, 1 of 1 steps passed."))
         }
 
+        @Test("A step that was given up does not block the next one, and verify reports it")
+        func givenUp() throws {
+            let shardlab = try Shardlab()
+            let run = try shardlab(
+                "run", "scale-out/overview", "--learner", "ann", "--script", "-",
+                input: ":give-up\n:give-up yes\n:solution run\n:check\n")
+            #expect(run.output.contains("Give up this step?") && run.output.contains("Step 1 given up."))
+            _ = try shardlab("submit", "scale-out/overview", "--learner", "ann", "-o", "me.jsonl")
+            let verify = try shardlab("verify", "me.jsonl").output
+            #expect(verify.contains("1 of 3 steps passed.") && verify.contains("1 solution, 1 given-up step"))
+        }
+
         @Test("Rewording a lab costs no points, and attempts continue in the new edition")
         func reworded() throws {
             let shardlab = try Shardlab()

@@ -130,6 +130,12 @@ def test_exam(world, browser, screenshot):
         learner.type(line)
     learner.page.get_by_role("timer").filter(has_text=re.compile(r"^1:\d\d:\d\d left")).wait_for()
     check(learner, "lab")
+    learner.press("Next")
+    for summary in ("Stuck?", "Give up this step"):
+        learner.page.get_by_text(summary, exact=True).click()
+    check(learner, "give-up")
+    learner.press("Yes, give up")
+    learner.page.get_by_text("Step 3 of 4").wait_for()
     eventually(lambda: lesson.column.grade(user) == 25, "the grade")
 
     teacher.page.get_by_label("Due", exact=True).fill(field_value(-1))

@@ -81,7 +81,7 @@ extension HostedAttempt {
         _ next: LiveAttempt, _ outcome: InputOutcome?, after live: LiveAttempt, to saved: SavedAttempt
     ) async -> ProgressError? {
         guard var line = PendingLine(after: live.session, in: next.session, to: saved) else { return nil }
-        (line.holdsLock, line.outcome) = (false, outcome)
+        (line.holdsLock, line.outcome, line.areSolutionsWithheld) = (false, outcome, !key.limits.allowsSolutions)
         return await host.lines.save(line)
     }
 }

@@ -3,7 +3,7 @@ import LabEngine
 /// An input of a stored attempt, as a list of inputs shows it.
 package struct ReviewedInput: Sendable, Hashable {
     package enum Outcome: Sendable {
-        case error, wrongAnswer, failedCheck, hint, revealedBlank, solution, passed
+        case error, wrongAnswer, failedCheck, hint, revealedBlank, solution, gaveUp, passed
     }
 
     /// From 1.
@@ -27,7 +27,8 @@ package struct ReviewedInput: Sendable, Hashable {
         let outcomes = exchange.effects.compactMap(Self.outcome)
         // An input that was refused under an earlier behaviour is not run again, and has no effects.
         let refusal: Outcome? = line.record.refused == true ? .error : nil
-        outcome = outcomes.contains(.passed) ? .passed : outcomes.first ?? refusal
+        outcome =
+            outcomes.contains(.passed) ? .passed : outcomes.contains(.gaveUp) ? .gaveUp : outcomes.first ?? refusal
     }
 
     private static func outcome(of effect: Effect) -> Outcome? {
@@ -39,6 +40,7 @@ package struct ReviewedInput: Sendable, Hashable {
         case .revealed: .revealedBlank
         case .solution: .solution
         case .passed: .passed
+        case .gaveUp: .gaveUp
         case .output, .echo, .points, .filled, .undone, .entered, .finished: nil
         }
     }

@@ -113,6 +113,9 @@ struct EffectRecord: Encodable {
             try fields.encode("passed", forKey: .type)
             try fields.encode(step, forKey: .step)
             try fields.encode(words.map(values.source), forKey: .why)
+        case .gaveUp(let step):
+            try fields.encode("gaveUp", forKey: .type)
+            try fields.encode(step, forKey: .step)
         case .entered(let step):
             try fields.encode("entered", forKey: .type)
             try fields.encode(step, forKey: .step)

@@ -64,6 +64,7 @@ struct EffectText {
         case .broken(let title, let reasons): broken(title, reasons)
         case .undone(let inputs): inputs.flatMap { rows("Undone: \($0)") }
         case .passed(let step, let words): passed(step, words)
+        case .gaveUp(let step): [surface.paint("Step \(step) given up.", .yellow)]
         case .entered: []
         case .finished(let points, let of): finished(points, of)
         }

@@ -13,7 +13,7 @@ struct KeyLine {
     private var words: [String] {
         let step = session.step
         if session.isFinished { return [":text 1 to reread step 1", ":quit to exit"] }
-        if session.hasPassed(step: step.number) { return [":next to continue"] }
+        if session.hasEnded(step: step.number) { return [":next to continue"] }
         let run = step.commands.isEmpty ? [] : [":1 to run a line"]
         let cost = session.costs.hint
         let hint = step.hints.isEmpty ? [] : [cost == 0 ? ":hint" : ":hint (costs \(cost))"]

@@ -15,7 +15,8 @@ struct ReachedStep {
         let page =
             isPast
             ? StepPage(
-                plan: session.plan, step: step, surface: surface, entered: entered, held: Set(titles),
+                plan: session.plan, step: step, surface: surface, entered: entered,
+                held: session.hasGivenUp(step: step.number) ? [] : Set(titles),
                 currentStep: session.stepNumber)
             : StepPage(session, surface: surface, held: CompletedParts.titles(in: session))
         guard session.hasPassed(step: step.number), let words = closingText(isPast: isPast) else { return page.lines() }

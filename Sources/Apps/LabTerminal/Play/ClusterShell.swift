@@ -10,6 +10,7 @@ package enum ClusterShell {
     /// Words of a session that need a lab.
     static let labWords: Set<Substring> = [
         "1", "check", "next", "hint", "fill", "reveal", "answer", "solution", "text", "status", "submit", "wrong",
+        "give-up",
     ]
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.

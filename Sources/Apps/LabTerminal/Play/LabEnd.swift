@@ -12,6 +12,7 @@ struct LabEnd {
 
     /// Whether nothing was done since the lab was finished: then the lines have been shown.
     var isNew: Bool {
+        if session.isFinished, session.journal.lines.last?.record.gaveUp == true { return true }
         let passed = session.journal.lines.suffix(2).map(\.record.passed)
         return session.isFinished && (passed.count < 2 || passed[0] < passed[1])
     }

@@ -28,6 +28,7 @@ struct RunLoop {
 
     var driverPort: DriverPort?
 
+    private let limits: InputLimits
     private var held: Set<String>
     private var outcome = ScriptOutcome()
 
@@ -38,6 +39,7 @@ struct RunLoop {
         showsProgress: Bool, candidates: CompletionSource, notice: [String] = []
     ) {
         self.persisted = SharedSession(persisted)
+        limits = persisted.limits
         self.library = library
         self.display = display
         self.reader = reader
@@ -124,13 +126,17 @@ struct RunLoop {
             try display.problem(message)
         case .view("quit", _): return false
         case .view("clear", _): if showsProgress { try Console.write("\u{1B}[H\u{1B}[2J") }
+        case .view("give-up", _):
+            outcome.noteProblem()
+            try display.problem(limits.givingUpQuestion)
         case .view("text", ""): try display.page(session, held: held)
         case .view("wrong", let title): try play(wrongAnswer: title)
         case .view(let word, let argument): try showView(word, argument)
         case .input(.command(let text)):
             if let path = LoadCall.path(in: text) { return try play(script: path, depth: depth) }
             try perform(.command(text), promptWidth: promptWidth)
-        case .input(let input): try perform(input, promptWidth: promptWidth)
+        case .input(let input):
+            for input in session.inputs(for: input) { try perform(input, promptWidth: promptWidth) }
         }
         return true
     }

@@ -41,9 +41,11 @@ struct TextDisplay: Display {
             return mode + practice
                 + "\(steps), \(counted(session.plan.points, "point")), about \(session.plan.lab.minutes) min."
         }
-        if session.passedSteps == 0 { return mode + practice + "Resumed in step \(session.stepNumber): \(points)" }
-        let next = session.hasPassed(step: session.stepNumber) ? " Type :next to continue." : ""
-        return mode + practice + "Resumed after step \(session.passedSteps): \(points)\(next)"
+        let hasEnded: Bool = session.hasEnded(step: session.stepNumber)
+        let endedSteps: Int = session.stepNumber - (hasEnded ? 0 : 1)
+        if endedSteps == 0 { return mode + practice + "Resumed in step \(session.stepNumber): \(points)" }
+        let next = hasEnded ? " Type :next to continue." : ""
+        return mode + practice + "Resumed after step \(endedSteps): \(points)\(next)"
     }
 
     func page(_ session: Session, held: Set<String>) throws {

@@ -21,6 +21,7 @@ package struct SessionHelp {
         (":reveal N", "fill in the answer to blank N (costs points)"),
         (":answer N", "answer the question; :answer 2 1,3 picks options 1 and 3 of question 2"),
         (":solution", "show a solution (halves the step's points); :solution run also runs it"),
+        (":give-up", "keep the points earned in this step, and continue with the next"),
         (":undo [N]", "undo the last N changes to data and time; points are not restored"),
         (":text [NAME]", "show this step again, or step 1, intro or the further reading NAME"),
         (":status", "show points, steps and time"),

@@ -25,7 +25,9 @@ struct StatusPage {
         ])
         for step in session.plan.steps {
             let points = session.points(ofStep: step.number)
-            let mark = session.hasPassed(step: step.number) ? "[x]" : step.number == session.stepNumber ? "->" : ""
+            let mark =
+                session.hasPassed(step: step.number)
+                ? "[x]" : session.hasGivenUp(step: step.number) ? "[-]" : step.number == session.stepNumber ? "->" : ""
             table.append([
                 mark, "\(step.number) \(session.plan.replaced(step.title))",
                 "\(points.points)", "\(points.of)", "\(step.minutes)",
@@ -38,7 +40,10 @@ struct StatusPage {
         session.plan.steps.map { step in
             let points = session.points(ofStep: step.number)
             let isCurrent = step.number == session.stepNumber
-            let state = session.hasPassed(step: step.number) ? "passed" : isCurrent ? "in progress" : "not started"
+            let state =
+                session.hasPassed(step: step.number)
+                ? "passed"
+                : session.hasGivenUp(step: step.number) ? "given up" : isCurrent ? "in progress" : "not started"
             let title = TerminalText.cleanLine(session.plan.replaced(step.title))
             return "Step \(step.number) is \(state), \(points.points) of \(counted(points.of, "point")), "
                 + "about \(step.minutes) min: \(title)"

@@ -80,7 +80,8 @@ struct EvidenceBuilder {
     private func facts(_ header: JournalHeader) -> [Fact] {
         let activity = Activity(session.journal.lines)
         let help = HelpSummary.text(
-            hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions)
+            hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions,
+            givenUpSteps: activity.givenUpSteps)
         var facts = [Fact("Lab", header.lab), Fact("Lab edition", edition), Fact("Mode", header.mode)]
         if let author = session.plan.lab.author { facts.insert(Fact("Lab author", author), at: 1) }
         if !header.course.isEmpty { facts.append(Fact("Course", header.course)) }

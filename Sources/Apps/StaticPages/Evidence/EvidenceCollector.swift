@@ -79,6 +79,7 @@ struct EvidenceCollector {
         case .verdicts(let verdicts): note(verdicts, ProseMarkup(session.plan))
         case .hint(let number, _, _, let cost): help("hint \(number)", cost)
         case .revealed(let blank, _, let cost): help("blank \(blank) revealed", cost)
+        case .gaveUp: help("given up", 0)
         case .solution: help("solution shown", 0)
         case .answered(let quiz, let right, _):
             if case .answer(_, let text) = input {

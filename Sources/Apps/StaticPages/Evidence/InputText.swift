@@ -34,6 +34,7 @@ struct InputText {
             case .broken(let title, _): "\"\(title)\" no longer holds."
             case .undone(let inputs): "\(counted(inputs.count, "input")) undone."
             case .passed(let step, _): "Step \(step) passed."
+            case .gaveUp(let step): "Step \(step) given up."
             case .entered(let step): "Step \(step) started."
             case .finished: "Lab complete."
             case .output, .error, .echo: nil

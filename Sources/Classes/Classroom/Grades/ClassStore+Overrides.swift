@@ -47,6 +47,14 @@ extension ClassStore {
         }
     }
 
+    /// Lets other attempts earn all points again, although steps were given up in these.
+    package func liftCaps(of attempts: [Int64], in classID: ClassID) throws(ProgressError) {
+        try progress.write { db in
+            try db.execute(sql: "UPDATE attempt SET caps_others = FALSE WHERE \(db.dialect.isOneOf("id", attempts))")
+            try ProgressStore.recordGradeChange(in: classID, db)
+        }
+    }
+
     /// Lets an attempt count although it belongs to another class or breaks a rule, or takes that back.
     package func setAccepted(_ isAccepted: Bool, _ work: MemberAttempt, in classID: ClassID) throws(ProgressError) {
         try progress.write { db in

@@ -39,6 +39,7 @@ package struct ClassReport: Encodable {
         package let hints: Int
         package let revealedBlanks: Int
         let solutions: Int
+        let givenUpSteps: Int?
         /// Help taken in other attempts and modes.
         let otherHelp: [HelpTaken]
         /// What failed at the last check of the step that the learner has not passed.
@@ -87,7 +88,9 @@ package struct ClassReport: Encodable {
             .sorted { $0.key < $1.key }.compactMap { _, files in
                 var best = files.best(by: \.score)
                 best?.addHelp(from: files)
-                let isFinished = files.contains { $0.verification.steps?.allSatisfy(\.passed) == true }
+                let isFinished = files.contains {
+                    $0.verification.steps?.allSatisfy { $0.passed || $0.gaveUp == true } == true
+                }
                 let latest = files.max { $0.verification.lastInput ?? .min < $1.verification.lastInput ?? .min }
                 best?.openStep = isFinished ? nil : latest?.openStep
                 return best
@@ -122,7 +125,9 @@ extension ClassReport.Lab {
         points = Int(Self.median(work.map { Int64($0.points) }))
         of = work.map(\.of).max() ?? 0
         workedSeconds = Self.median(work.map(\.workedSeconds))
-        tookHelp = work.count { $0.hints + $0.revealedBlanks + $0.solutions > 0 || !$0.otherHelp.isEmpty }
+        tookHelp = work.count {
+            $0.hints + $0.revealedBlanks + $0.solutions > 0 || $0.givenUpSteps != nil || !$0.otherHelp.isEmpty
+        }
     }
 
     /// Of an even number of values, the mean of the middle two, rounded down.
@@ -147,10 +152,12 @@ extension ClassReport.Work {
         hints = verification.activity?.hints ?? 0
         revealedBlanks = verification.activity?.revealedBlanks ?? 0
         solutions = verification.activity?.solutions ?? 0
+        givenUpSteps = verification.activity?.givenUpSteps
         otherHelp = result.otherHelp ?? []
         openStep = result.openStep
         stuck = (verification.activity?.failures ?? []).filter { failure in
             !failure.solved && steps.indices.contains(failure.step - 1) && !steps[failure.step - 1].passed
+                && steps[failure.step - 1].gaveUp == nil
         }.map { ClassReport.Stuck(step: $0.step, check: $0.title, times: $0.times) }
     }
 }

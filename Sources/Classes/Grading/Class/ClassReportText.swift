@@ -114,7 +114,9 @@ package struct ClassReportText {
 
     private static func help(_ work: ClassReport.Work) -> String {
         [
-            HelpSummary.text(hints: work.hints, revealedBlanks: work.revealedBlanks, solutions: work.solutions),
+            HelpSummary.text(
+                hints: work.hints, revealedBlanks: work.revealedBlanks, solutions: work.solutions,
+                givenUpSteps: work.givenUpSteps),
             HelpSummary.text(ofOtherAttempts: work.otherHelp),
         ].filter { !$0.isEmpty }.joined(separator: "; ")
     }

@@ -44,7 +44,8 @@ struct OpenStepFinder {
         }
         firstEvaluated = first
         lineCount = lines.count
-        lastStep = lines.last.flatMap { $0.record.passed < $0.record.step ? $0.record.step : nil }
+        let givenUp: Int = lines.count { $0.record.gaveUp == true }
+        lastStep = lines.last.flatMap { $0.record.passed &+ givenUp < $0.record.step ? $0.record.step : nil }
     }
 
     mutating func watch(_ session: Session, _ event: ReplayEvent) {

@@ -95,6 +95,12 @@ package struct ClassGrader: Sendable {
             }
         }
         var used = 0
+        // Giving up in an earlier term does not limit a learner who repeats the course.
+        let start: Int64 = assignment.opens ?? schedule.labClass.created
+        let caps: StepCaps? =
+            part.attempts.contains(where: \.capsOthers)
+            ? try StepCaps(part.attempts.filter { $0.isInClass || $0.status.lastInput ?? .min >= start }, rules: rules)
+            : nil
         for work in part.attempts {
             help.add(work)
             guard work.attempt.header.isGraded else { continue }
@@ -106,7 +112,11 @@ package struct ClassGrader: Sendable {
             guard work.status.inputs > 0 else { continue }
             if let reason, !work.isAccepted {
                 grade.omissions.append(.attempt(work.attempt.id, reason))
-            } else if let candidate = try candidate(work, check: checks[work.attempt.id]) {
+            } else if let candidate = try candidate(caps?.applied(to: work) ?? work, check: checks[work.attempt.id]) {
+                if caps != nil {
+                    grade.cappedPoints = max(
+                        grade.cappedPoints, work.status.points - (candidate.history.last?.points ?? 0))
+                }
                 candidates.append((candidate, reason == nil ? grade.cutoffs : untimed.ending(at: work.cutoff)))
             } else {
                 grade.omissions.append(.attempt(work.attempt.id, .modifiedCopy))

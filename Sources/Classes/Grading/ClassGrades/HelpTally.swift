@@ -25,7 +25,9 @@ struct HelpTally {
 
     mutating func add(_ work: MemberAttempt) {
         let status: AttemptStatus = work.status
-        let help = HelpCount(hints: status.hints, revealedBlanks: status.revealedBlanks, solutions: status.solutions)
+        let help = HelpCount(
+            hints: status.hints, revealedBlanks: status.revealedBlanks, solutions: status.solutions,
+            givenUpSteps: status.givenUpSteps)
         guard help != HelpCount() else { return }
         let header: JournalHeader = work.attempt.header
         let key = Key(mode: header.mode, attempt: header.number, isPractice: header.practice, isFromHome: false)
@@ -36,7 +38,9 @@ struct HelpTally {
         let isFromHome: Bool = result.attempts.first?.isFromHome == true
         for taken in result.help {
             let key = Key(mode: taken.mode, attempt: taken.attempt, isPractice: taken.practice, isFromHome: isFromHome)
-            let help = HelpCount(hints: taken.hints, revealedBlanks: taken.revealedBlanks, solutions: taken.solutions)
+            let help = HelpCount(
+                hints: taken.hints, revealedBlanks: taken.revealedBlanks, solutions: taken.solutions,
+                givenUpSteps: taken.givenUpSteps ?? 0)
             uploaded[key] = help.combined(with: uploaded[key] ?? HelpCount()) { min(max($0, $1), Self.maxClaimedHelp) }
         }
     }

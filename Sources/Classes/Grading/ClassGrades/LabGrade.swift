@@ -63,6 +63,8 @@ package struct LabGrade: Sendable, Hashable {
     package internal(set) var cutoffs: Cutoffs
     /// How many more of the lab's points the learner would have without a due date.
     package internal(set) var latePoints = 0
+    /// The points that an attempt has earned in steps that had been given up before; see `StepCaps`.
+    package internal(set) var cappedPoints = 0
     /// In all attempts, modes and classes, including practice.
     package internal(set) var help = HelpCount()
     package internal(set) var omissions: [Omission] = []
@@ -91,19 +93,21 @@ package struct HelpCount: Sendable, Hashable {
     package internal(set) var hints = 0
     package internal(set) var revealedBlanks = 0
     package internal(set) var solutions = 0
+    package internal(set) var givenUpSteps = 0
     /// Before the assignment closed.
     package internal(set) var hasOpenedDemo = false
 
     /// Such as "2 hints, 1 solution, opened the demo"; empty if there was none.
     package var text: String {
-        let counts: String = HelpSummary.text(hints: hints, revealedBlanks: revealedBlanks, solutions: solutions)
+        let counts: String = HelpSummary.text(
+            hints: hints, revealedBlanks: revealedBlanks, solutions: solutions, givenUpSteps: givenUpSteps)
         return [counts, hasOpenedDemo ? "opened the demo" : ""].filter { !$0.isEmpty }.joined(separator: ", ")
     }
 
     func combined(with other: HelpCount, by combine: (Int, Int) -> Int) -> HelpCount {
         HelpCount(
             hints: combine(hints, other.hints), revealedBlanks: combine(revealedBlanks, other.revealedBlanks),
-            solutions: combine(solutions, other.solutions))
+            solutions: combine(solutions, other.solutions), givenUpSteps: combine(givenUpSteps, other.givenUpSteps))
     }
 }
 

@@ -4,8 +4,11 @@ import Wording
 /// The help that a learner took, in words.
 package enum HelpSummary {
     /// Such as "2 hints, 1 solution"; empty if there was none.
-    package static func text(hints: Int, revealedBlanks: Int, solutions: Int) -> String {
-        [(hints, "hint"), (revealedBlanks, "revealed blank"), (solutions, "solution")].filter { $0.0 > 0 }
+    package static func text(hints: Int, revealedBlanks: Int, solutions: Int, givenUpSteps: Int?) -> String {
+        [
+            (hints, "hint"), (revealedBlanks, "revealed blank"), (solutions, "solution"),
+            (givenUpSteps ?? 0, "given-up step"),
+        ].filter { $0.0 > 0 }
             .map { counted($0, $1) }.joined(separator: ", ")
     }
 
@@ -14,7 +17,7 @@ package enum HelpSummary {
         help.filter { !$0.isEmpty }.map { taken in
             let attempt = taken.practice ? "practice" : "\(taken.mode) mode, attempt \(taken.attempt)"
             return
-                "\(text(hints: taken.hints, revealedBlanks: taken.revealedBlanks, solutions: taken.solutions)) (\(attempt))"
+                "\(text(hints: taken.hints, revealedBlanks: taken.revealedBlanks, solutions: taken.solutions, givenUpSteps: taken.givenUpSteps)) (\(attempt))"
         }.joined(separator: "; ")
     }
 }

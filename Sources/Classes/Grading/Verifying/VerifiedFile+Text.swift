@@ -40,7 +40,8 @@ extension VerifiedFile {
     private var help: [String?] {
         guard let activity = verification.activity else { return [] }
         let own = HelpSummary.text(
-            hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions)
+            hints: activity.hints, revealedBlanks: activity.revealedBlanks, solutions: activity.solutions,
+            givenUpSteps: activity.givenUpSteps)
         let other = HelpSummary.text(ofOtherAttempts: otherHelp ?? [])
         return [own.isEmpty ? nil : "Help taken: \(own).", other.isEmpty ? nil : "Help in other attempts: \(other)."]
     }

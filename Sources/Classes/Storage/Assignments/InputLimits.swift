@@ -12,6 +12,16 @@ package struct InputLimits: Sendable, Hashable, Codable {
 
     package init() {}
 
+    /// What a learner confirms before giving up a step.
+    package var givingUpWarning: String {
+        "The step keeps the points that you have earned so far, and the lab continues from its solved state. "
+            + (allowsSolutions ? "" : "The steps up to here will earn no more in another attempt. ")
+            + "You cannot undo this."
+    }
+
+    /// The reply to a typed `:give-up`.
+    package var givingUpQuestion: String { "Give up this step? \(givingUpWarning) Type :give-up yes to confirm." }
+
     /// Nil if the input is allowed.
     package func refusal(of input: Input, now: Int64) -> String? {
         if now > end ?? .max { return Self.timeIsUp }

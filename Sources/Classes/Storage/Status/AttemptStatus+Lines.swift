@@ -90,8 +90,13 @@ extension AttemptStatus {
             lastPass = line.clock
             noteProgress()
         }
-        for index in steps.indices { steps[index].isPassed = index < record.passed }
-        if currentStep.isPassed { openTasks = [] }
+        if record.gaveUp == true { steps[current].gaveUp = line.clock ?? 0 }
+        var passes: Int = max(record.passed, 0)
+        for index in steps.indices where steps[index].gaveUp == nil {
+            steps[index].isPassed = passes > 0
+            passes -= 1
+        }
+        if currentStep.hasEnded { openTasks = [] }
     }
 
     private mutating func noteProgress() {

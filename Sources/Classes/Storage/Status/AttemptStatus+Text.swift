@@ -16,7 +16,9 @@ extension AttemptStatus {
         writer.add(history)
         writer.add(steps.count)
         for step in steps {
-            writer.add(step.points, step.isPassed ? 1 : 0, step.inputs, step.hints, step.hasSeenSolution ? 1 : 0)
+            writer.add(step.points, step.isPassed ? 1 : step.gaveUp == nil ? 0 : 2)
+            if let clock = step.gaveUp { writer.add(clock) }
+            writer.add(step.inputs, step.hints, step.hasSeenSolution ? 1 : 0)
             writer.add(step.seconds, Int64(step.revealed.count))
             for blank in step.revealed { writer.add(blank) }
             writer.add(step.tasks.count)
@@ -43,7 +45,10 @@ extension AttemptStatus {
 
 extension AttemptStatus.Step {
     fileprivate init(_ reader: inout WordReader) {
-        (points, isPassed, inputs, hints) = (reader.int(), reader.int() == 1, reader.int(), reader.int())
+        points = reader.int()
+        let state: Int = reader.int()
+        (isPassed, gaveUp) = (state == 1, state == 2 ? reader.number() : nil)
+        (inputs, hints) = (reader.int(), reader.int())
         (hasSeenSolution, seconds) = (reader.int() == 1, Int64(reader.int()))
         revealed = reader.list { $0.int() } ?? []
         tasks = reader.list { AttemptStatus.TaskTime(id: $0.word(), seconds: Int64($0.int())) } ?? []

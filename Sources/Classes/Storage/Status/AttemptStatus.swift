@@ -7,6 +7,8 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package struct Step: Sendable, Hashable, Codable {
         package var points = 0
         package var isPassed = false
+        /// When it was given up.
+        package var gaveUp: Int64?
         /// Until the step passed.
         package var seconds: Int64 = 0
         package var inputs = 0
@@ -16,6 +18,8 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         var revealed: [Int] = []
         /// The tasks that have become true.
         package var tasks: [TaskTime] = []
+
+        package var hasEnded: Bool { isPassed || gaveUp != nil }
     }
 
     /// The time between a task becoming true and the progress before it. Of several at once, the first gets it.
@@ -61,6 +65,8 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package var step: Int { steps.count }
     package var currentStep: Step { steps[steps.count - 1] }
     package var passedSteps: Int { steps.count { $0.isPassed } }
+    package var givenUpSteps: Int { steps.count { $0.gaveUp != nil } }
+    package var endedSteps: Int { steps.count(where: \.hasEnded) }
     package var seconds: Int64 { steps.reduce(0) { $0 &+ $1.seconds } }
 
     package var hints: Int { steps.reduce(0) { $0 &+ $1.hints } }
@@ -68,11 +74,11 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package var solutions: Int { steps.count { $0.hasSeenSolution } }
 
     /// Whether only a check is missing in the current step.
-    package var isDoneUnchecked: Bool { !currentStep.isPassed && openTasks?.isEmpty == true }
+    package var isDoneUnchecked: Bool { !currentStep.hasEnded && openTasks?.isEmpty == true }
 
     /// As of the last input, however long ago that was.
     package var isStuck: Bool {
-        !currentStep.isPassed && (secondsWithoutProgress >= Self.stuckSeconds || errorsInARow >= Self.stuckErrors)
+        !currentStep.hasEnded && (secondsWithoutProgress >= Self.stuckSeconds || errorsInARow >= Self.stuckErrors)
     }
 
     package func score(deadline: Int64?) -> AttemptScore {
@@ -82,6 +88,6 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package func helpTaken(in header: JournalHeader) -> HelpTaken {
         HelpTaken(
             mode: header.mode, attempt: header.number, practice: header.practice, hints: hints,
-            revealedBlanks: revealedBlanks, solutions: solutions)
+            revealedBlanks: revealedBlanks, solutions: solutions, givenUpSteps: givenUpSteps)
     }
 }

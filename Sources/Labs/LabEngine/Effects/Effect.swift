@@ -28,8 +28,9 @@ package enum Effect: Sendable, Hashable {
     case undone(inputs: [String])
     /// The step has passed; its closing words.
     case passed(step: Int, words: [String])
+    case gaveUp(step: Int)
     case entered(step: Int)
-    /// Every step of the lab has passed.
+    /// Every step of the lab has passed or was given up.
     case finished(points: Int, of: Int)
 }
 

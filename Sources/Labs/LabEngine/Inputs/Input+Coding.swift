@@ -6,7 +6,7 @@ extension Input: Codable {
     }
 
     private enum Word: String, Codable {
-        case command, runShown, check, next, hint, solution, fill, reveal, answer, undo, replay, external
+        case command, runShown, check, next, giveUp, hint, solution, fill, reveal, answer, undo, replay, external
     }
 
     package init(from decoder: any Decoder) throws {
@@ -18,6 +18,7 @@ extension Input: Codable {
         case .runShown: self = .runShown(try number())
         case .check: self = .check
         case .next: self = .next
+        case .giveUp: self = .giveUp
         case .hint: self = .hint
         case .solution: self = .solution(run: try fields.decode(Bool.self, forKey: .run))
         case .fill: self = .fill(try number(), try text())
@@ -42,6 +43,7 @@ extension Input: Codable {
         case .runShown(let number): try put(.runShown, number: number)
         case .check: try put(.check)
         case .next: try put(.next)
+        case .giveUp: try put(.giveUp)
         case .hint: try put(.hint)
         case .solution(let run): try put(.solution, run: run)
         case .fill(let number, let text): try put(.fill, number: number, text: text)

@@ -8,6 +8,7 @@ extension Input {
         case .runShown(let number): ":\(number)"
         case .check: ":check"
         case .next: ":next"
+        case .giveUp: ":give-up yes"
         case .hint: ":hint"
         case .solution(let run): run ? ":solution run" : ":solution"
         case .fill(let number, let text): ":fill \(number) \(text)"

@@ -5,8 +5,10 @@ package enum Input: Sendable, Hashable {
     /// Runs the step's k-th shown command, from 1, with its blanks as filled.
     case runShown(Int)
     case check
-    /// Enters the next step, once this one has passed.
+    /// Enters the next step, once this one has passed or was given up.
     case next
+    /// Ends the step without passing it. The next one starts from the reference state.
+    case giveUp
     case hint
     /// Shows the reference solution; with `run`, also does what it says.
     case solution(run: Bool)

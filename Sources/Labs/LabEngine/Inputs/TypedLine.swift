@@ -21,7 +21,9 @@ package enum TypedLine: Sendable, Hashable {
     /// Those of them that take no argument.
     private static let wordsWithoutArguments = ["status", "topology", "replication", "submit", "quit"]
     /// Words that are inputs of the session.
-    package static let inputWords = ["check", "next", "hint", "solution", "fill", "reveal", "answer", "undo"]
+    package static let inputWords = [
+        "check", "next", "hint", "solution", "fill", "reveal", "answer", "undo", "give-up",
+    ]
 
     /// Reads a line; `quizzes` is the step's number of quizzes and `openQuiz` the first that is not answered right, from 1.
     package init(_ line: String, quizzes: Int = 1, openQuiz: Int = 1) {
@@ -51,6 +53,8 @@ package enum TypedLine: Sendable, Hashable {
         case ("q", ""), ("exit", ""): return .view(word: "quit", argument: "")
         case ("check", ""): return .input(.check)
         case ("next", ""): return .input(.next)
+        case ("give-up", "yes"): return .input(.giveUp)
+        case ("give-up", _): return .view(word: word, argument: "")
         case ("hint", ""): return .input(.hint)
         case ("solution", ""): return .input(.solution(run: false))
         case ("solution", "run"): return .input(.solution(run: true))

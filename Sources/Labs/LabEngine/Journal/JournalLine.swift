@@ -38,6 +38,8 @@ package struct Record: Sendable, Hashable, Codable {
     package var refused: Bool?
     /// The command exceeded the step or memory limit and was undone.
     package var undone: Bool?
+    /// The input ended its step without passing it.
+    package var gaveUp: Bool?
 
     package init(
         step: Int, points: Int, passed: Int, now: Micros, state: Hex64, verdicts: [RecordedVerdict]?, refused: Bool?,

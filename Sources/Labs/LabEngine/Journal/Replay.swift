@@ -154,6 +154,7 @@ package enum Replay {
             ("step", "\(recorded.step)", "\(replayed.step)"),
             ("virtual time", "\(recorded.now)", "\(replayed.now)"),
             ("state", recorded.state.description, replayed.state.description),
+            ("giving up", "\(recorded.gaveUp ?? false)", "\(replayed.gaveUp ?? false)"),
             ("refusal", "\(recorded.refused ?? false)", "\(replayed.refused ?? false)"),
         ]
         guard let (name, was, now) = pairs.first(where: { $0.1 != $0.2 }) else { return nil }

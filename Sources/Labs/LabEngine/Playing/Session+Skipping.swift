@@ -34,7 +34,7 @@ extension Session {
         let solved = stepNumber
         let effects = handle(.next)
         guard stepNumber > solved else {
-            let reason = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }.first
+            let reason = effects.compactMap(\.labFailure).first
             throw .unsolved(lab: plan.lab.id, line: 1, step: solved, message: reason ?? "")
         }
     }

@@ -121,7 +121,7 @@ struct LabRun {
         var next = end
         let effects = next.handle(.next)
         guard next.current == end.current + 1 else {
-            let reason = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }.first
+            let reason = effects.compactMap(\.labFailure).first
             note(
                 "step \(end.stepNumber + 1)", step: end.stepNumber + 1,
                 failure: reason ?? "Cannot start the next step.")

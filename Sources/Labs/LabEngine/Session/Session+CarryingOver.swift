@@ -20,7 +20,7 @@ extension Session {
         if !line.input.isExternal { externalRun = ExternalRun() }
         let effects = line.effectsIfUndone ?? (isRepeated(line) ? perform(line.input) : [])
         guard current + 1 == line.record.step else {
-            let reasons = effects.compactMap { if case .failed(let text) = $0 { text } else { nil } }
+            let reasons = effects.compactMap(\.labFailure)
             let place = "step \(line.record.step) is not entered"
             throw .notCarriedOver(line: line.n, what: ([place] + reasons).joined(separator: ": "))
         }
@@ -44,20 +44,24 @@ extension Session {
     private mutating func keepPassed(_ line: JournalLine, from behaviour: Int) throws(ReplayError) {
         var kept = records.compactMap(\.kept)
         let passed = line.record.passed
-        let hasMorePoints = line.record.points > kept.reduce(0) { $0 + $1.points }
-        if line.input == .check, passed == kept.count, passed == stepNumber, hasMorePoints { kept.removeLast() }
+        let givenUp: [StepRecord] = records.prefix(current).filter(\.isGivenUp)
+        let (total, step) = (
+            max(0, line.record.points) - givenUp.reduce(0) { $0 + $1.score.points }, passed &+ givenUp.count
+        )
+        let hasMorePoints = total > kept.reduce(0) { $0 + $1.points }
+        if line.input == .check, passed == kept.count, step == stepNumber, hasMorePoints { kept.removeLast() }
         guard passed > kept.count else { return }
-        guard passed == kept.count + 1, passed <= records.count else {
+        guard passed == kept.count + 1, step <= records.count else {
             throw .differs(line: line.n, what: "it passes \(passed - kept.count) steps at once")
         }
-        let claimed = max(0, line.record.points) - kept.reduce(0) { $0 + $1.points }
-        let points = max(0, min(claimed, plan.steps[passed - 1].points))
-        let score = records[passed - 1].score
+        let claimed = total - kept.reduce(0) { $0 + $1.points }
+        let points = max(0, min(claimed, plan.steps[step - 1].points))
+        let score = records[step - 1].score
         let isEarned = score.passed && score.points == points
         let difference = ReplayDifference(
-            step: passed, behaviour: behaviour, recordedPoints: points, points: score.points, passes: score.passed)
-        if !isEarned { records[passed - 1].score = StepScore(passedWith: points) }
-        records[passed - 1].kept = KeptPass(points: points, difference: isEarned ? nil : difference)
+            step: step, behaviour: behaviour, recordedPoints: points, points: score.points, passes: score.passed)
+        if !isEarned { records[step - 1].score = StepScore(passedWith: points) }
+        records[step - 1].kept = KeptPass(points: points, difference: isEarned ? nil : difference)
     }
 
     /// Adds the line after which the present behaviour applies.

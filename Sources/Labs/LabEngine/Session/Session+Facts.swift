@@ -8,11 +8,11 @@ extension Session {
     package var stepNumber: Int { current + 1 }
     package var points: Int { plan.mode.counts ? records.reduce(0) { $0 + $1.score.points } : 0 }
     package var passedSteps: Int { records.count { $0.score.passed } }
-    package var isFinished: Bool { passedSteps == plan.steps.count }
+    package var isFinished: Bool { records.allSatisfy { $0.score.passed || $0.isGivenUp } }
 
     /// Whether a `:check` would pass the current step, which has not passed yet.
     package var isDoneUnchecked: Bool {
-        guard !hasPassed(step: stepNumber), !step.isReading else { return false }
+        guard !hasEnded(step: stepNumber), !step.isReading else { return false }
         var trial = self
         _ = trial.check()
         return trial.hasPassed(step: stepNumber)
@@ -48,6 +48,7 @@ extension Session {
     }
 
     private func pointsAdded(by verdicts: [Verdict]) -> Int {
+        if hasGivenUp(step: stepNumber) { return 0 }
         var score = records[current].score
         score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: false)
         return score.points - records[current].score.points

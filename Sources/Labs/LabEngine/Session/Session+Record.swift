@@ -6,17 +6,21 @@ extension Session {
     func record(of effects: [Effect]) -> Record {
         var verdicts: [RecordedVerdict]?
         var refused: Bool?
+        var gaveUp: Bool?
         for effect in effects {
             switch effect {
             case .verdicts(let found): verdicts = found.map(RecordedVerdict.init)
             case .refused: refused = true
+            case .gaveUp: gaveUp = true
             default: break
             }
         }
-        return Record(
+        var record = Record(
             step: current + 1, points: points, passed: passedSteps, now: state.now,
             state: Hex64(stateHash()), verdicts: verdicts, refused: refused,
             undone: effects.contains(where: \.undoesInput) ? true : nil)
+        record.gaveUp = gaveUp
+        return record
     }
 }
 

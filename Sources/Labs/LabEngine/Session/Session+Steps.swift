@@ -4,7 +4,7 @@ extension Session {
     /// Enters a step: runs its set-up, and saves the state that `start` refers to.
     mutating func enter(_ index: Int) throws(SessionError) {
         let step = plan.steps[index]
-        var next = state
+        var next = index > 0 && records[index - 1].continuesFromReference ? try referenceState() : state
         try next.prepare(step, of: plan.lab)
         state = next
         current = index
@@ -16,11 +16,11 @@ extension Session {
         if !step.goals.isEmpty { records[index].pars = pars() }
     }
 
-    /// Enters the next step once this one has passed; a step without anything to check passes by this.
+    /// Enters the next step once this one has ended; a step without anything to check passes by this.
     mutating func enterNext() -> [Effect] {
         var effects: [Effect] = []
         if step.isReading, !records[current].score.passed { effects += check() }
-        guard records[current].score.passed else {
+        guard hasEnded(step: stepNumber) else {
             return [.refused("Step \(current + 1) has not passed yet.", .check)]
         }
         guard current + 1 < plan.steps.count else {
@@ -30,7 +30,7 @@ extension Session {
             try enter(current + 1)
             return effects + [.entered(step: current + 1)]
         } catch {
-            return effects + [.failed(error.message)]
+            return effects + [explanation(ofFailedSetup: error)]
         }
     }
 }

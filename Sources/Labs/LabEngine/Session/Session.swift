@@ -111,7 +111,9 @@ package struct Session: Sendable {
         return switch input {
         case .command(let text): run(text, spectator: spectator)
         case .runShown(let number): runShown(number, spectator: spectator)
+        case .check where hasGivenUp(step: stepNumber): refusalAfterGivingUp
         case .check: check()
+        case .giveUp: giveUp()
         case .next: enterNext()
         case .hint: hint()
         case .solution(let run): solution(run: run, spectator: spectator)

@@ -10,6 +10,10 @@ struct StepRecord: Sendable, Hashable {
     var pars: [Double?] = []
     /// What a journal of another behaviour says of it, once it has passed there.
     var kept: KeptPass?
+    /// Whether the next step starts from the reference state instead of the learner's.
+    var continuesFromReference = false
+
+    var isGivenUp: Bool { continuesFromReference && !score.passed }
 
     init(_ plan: StepPlan) {
         quizzes = plan.quizzes.map { _ in QuizRecord() }

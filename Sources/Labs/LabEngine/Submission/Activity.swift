@@ -13,6 +13,8 @@ package struct Activity: Sendable, Hashable, Codable {
     package var hints: Int
     package var revealedBlanks: Int
     package var solutions: Int
+    /// Nil if no step was given up.
+    package var givenUpSteps: Int?
     /// Commands that differ from those that the lab shows or names as solutions. A run of external commands counts once.
     package var ownCommands: Int
     /// The parts that failed at a `:check` at least once, in the order of the lab.
@@ -59,6 +61,7 @@ package struct Activity: Sendable, Hashable, Codable {
         hints = counted.count { $0.input == .hint }
         revealedBlanks = Set(counted.compactMap(Self.revealed)).count
         solutions = Set(counted.compactMap(Self.solved)).count
+        if case let count = lines.count(where: { $0.record.gaveUp == true }), count > 0 { givenUpSteps = count }
         ownCommands = lines.indices.count { index in
             switch lines[index].input {
             case .command(let text): !shown.contains(LabPlan.compared(text))

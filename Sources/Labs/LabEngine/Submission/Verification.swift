@@ -31,6 +31,8 @@ package struct Verification: Sendable, Hashable, Codable {
         package var passed: Bool
         package var points: Int
         package var of: Int
+        /// Nil unless it was given up.
+        package var gaveUp: Bool?
     }
 
     package static func refused(_ reason: String, _ submission: Submission? = nil) -> Verification {
@@ -182,7 +184,8 @@ extension Submission {
         let steps = session.plan.steps.map { step in
             Verification.StepResult(
                 id: step.id, passed: session.hasPassed(step: step.number),
-                points: session.points(ofStep: step.number).points, of: step.points)
+                points: session.points(ofStep: step.number).points, of: step.points,
+                gaveUp: session.hasGivenUp(step: step.number) ? true : nil)
         }
         return Verification(
             accepted: true, reason: nil, lab: header.lab, course: header.course, learner: learner,

@@ -15,6 +15,8 @@ package struct AttemptRow: Encodable {
     /// From 2 where the learner started the lab over.
     package var attempt: Int?
     package var passed: Int
+    /// Nil if no step was given up.
+    var givenUpSteps: Int?
     /// Nil if the lab's text is lost.
     package var steps: Int?
     package var points: Int
@@ -33,7 +35,7 @@ package struct AttemptRow: Encodable {
     /// In seconds since 1970.
     package var lastInput: Int64?
 
-    package var isDone: Bool { steps.map { passed >= $0 } ?? false }
+    package var isDone: Bool { steps.map { passed + (givenUpSteps ?? 0) >= $0 } ?? false }
 
     /// `played` is the edition of the lab that the attempt uses.
     init(_ summary: AttemptSummary, of name: String, lab played: Lab?) {
@@ -52,6 +54,7 @@ package struct AttemptRow: Encodable {
         let status = summary.status
         (step, doneNotChecked, stuck) = (status.step, status.isDoneUnchecked, status.isStuck)
         lastInput = status.lastInput
+        if status.givenUpSteps > 0 { givenUpSteps = status.givenUpSteps }
         if let played {
             steps = played.steps(playedIn: header.mode).count
             of = played.points(in: header.mode)

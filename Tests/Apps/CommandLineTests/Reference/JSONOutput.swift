@@ -36,7 +36,7 @@ struct JSONOutput: Sendable {
             "points":
                 "`points` has the `step`, its `points` and their maximum in `of`, and the lab's `total` and `totalOf`",
             "finished": "the lab's `points`, and the maximum in `of`",
-            "passed, entered": "the number of the `step`; when it is passed, the explanation in `why`",
+            "passed, gaveUp, entered": "the number of the `step`; when it is passed, the explanation in `why`",
             "answered": "`quiz`, whether the answer is `right`, and `why`",
             "hint, solution": "a hint's `text`, `number`, `of` and `cost`; the `solutions`",
             "filled, revealed": "the `blank` and its `text`, with its `file` or `cost`",
@@ -77,6 +77,7 @@ struct JSONOutput: Sendable {
             "points, of, passed, steps": "the points and the passed steps, each with its maximum",
             "inputs, began, lastInput": "the number of inputs; the times of the start and of the last input",
             "step, openTasks": "the current step, from 1, and its tasks that are not done",
+            "givenUpSteps": "how many steps were given up, if any",
             "doneNotChecked": "whether only a check is missing to pass the step",
             "stuck": "whether the learner was stuck at the last input",
             "otherEdition": "true if the lab has changed since it was played",
@@ -96,7 +97,7 @@ struct JSONOutput: Sendable {
             """,
             "work": """
             each learner's best attempt on each lab: `learner`, `file`, `lab`, `points`, `of`, `passed`, `steps`, \
-            `workedSeconds`, `hints`, `revealedBlanks`, `solutions`, and the failing checks in `stuck`
+            `workedSeconds`, `hints`, `revealedBlanks`, `solutions`, `givenUpSteps`, and the failing checks in `stuck`
             """,
             "work.otherHelp, work.openStep": "as in [`verify --json`](#verify---json)",
             "equalInputs":
@@ -125,13 +126,13 @@ struct JSONOutput: Sendable {
             """,
             "otherAttempts": "the other attempts in the file, each like `result`",
             "otherHelp":
-                "help in other attempts: `mode`, `attempt`, `practice`, `hints`, `revealedBlanks`, `solutions`",
+                "help in other attempts: `mode`, `attempt`, `practice`, `hints`, `revealedBlanks`, `solutions`, `givenUpSteps`",
             "result.accepted, .reason": "whether it is accepted; why not",
             "result.learner, .course, .lab, .mode": "as recorded when the attempt started",
             "result.recordedAs": "the name that the work was recorded under, if it was submitted under another",
             "result.attempt": "2 or more if the learner started the lab over",
             "result.points, .of": "the points as replayed, and the maximum",
-            "result.steps": "for each step: `id`, `passed`, `points`, `of`",
+            "result.steps": "for each step: `id`, `passed`, `points`, `of`, and `gaveUp` if it was given up",
             "result.inputs, .lastInput": "the number of inputs; the time of the last one",
             "result.behaviour, .logic":
                 "the version of the simulation; a hash of the parts of the lab that affect scoring",
@@ -140,7 +141,7 @@ struct JSONOutput: Sendable {
                 "the times of the first input, the last input, and the last change of points",
             "result.activity.worked": "seconds of work, without pauses of more than ten minutes",
             "result.activity.clockWentBack": "whether the clock was set back during the attempt",
-            "result.activity.hints, .revealedBlanks, .solutions": "help used in this attempt",
+            "result.activity.hints, .revealedBlanks, .solutions, .givenUpSteps": "help used in this attempt",
             "result.activity.ownCommands": "the number of commands that the lab does not show",
             "result.activity.failures":
                 "checks that failed: `step`, `part`, `title`, `times`, and whether they were `solved`",

@@ -32,7 +32,9 @@ struct AnswerKeyTests {
             .map { $0.replacing(/\{(\w+)\}/) { values[String($0.1)] ?? "1" } }
         for query in classes.flatMap({ id in variants.map { "?class=\(id)&\($0)" } }) {
             // The demo comes first, because it skips a question that a solution has answered.
-            for kind in [.demonstrate] + LabAction.Kind.allCases.filter({ ![.again, .demonstrate].contains($0) }) {
+            for kind in [.demonstrate]
+                + LabAction.Kind.allCases.filter({ ![.again, .demonstrate, .giveUp].contains($0) }) + [.giveUp]
+            {
                 let presses = [String](repeating: "", count: kind == .demonstrate ? 4 : 1)
                 for line in kind == .line ? Self.lines : presses {
                     read(

@@ -94,6 +94,26 @@ struct ExamTests {
         #expect(try lab.grade() == "6 of 8")
     }
 
+    @Test(arguments: [false, true])
+    func aStepThatWasGivenUpEarnsNoMoreInARetake(isLifted: Bool) async throws {
+        try lab.assign(.exam) { $0.minutes = 600 }
+        try await lab.send(["do": "start"])
+        try await lab.type(":answer secret-answer", ":give-up")
+        #expect(try lab.grade() == "0 of 8")
+        try await lab.type(":give-up yes", "db.items.insertOne({})", ":check")
+        #expect(try lab.grade() == "2 of 8")
+        #expect(try await site.get(site.path("gradebook")).body.contains("1 given-up step"))
+
+        let question = try await site.post(
+            lab.gradePath, ["do": "retake", "due": "2098-01-01T00:00", isLifted ? "lift" : "other": "on"])
+        #expect(question.body.contains("has seen its solved state") == !isLifted)
+        try await site.confirm(question)
+        try await lab.send(["do": "start"])
+        try await lab.insert()
+        try lab.assign(.exam) { ($0.minutes, $0.solutions) = (600, .open) }
+        #expect(try lab.grade() == (isLifted ? "6 of 8" : "2 of 8"))
+    }
+
     @Test func withoutLateCreditAnExamClosesWhenItIsDue() async throws {
         try lab.assign(.exam) { ($0.due, $0.closes) = (WallTime.now() - 60, WallTime.now() + 86_400) }
         #expect(try await lab.get().body.contains("This exam has closed."))

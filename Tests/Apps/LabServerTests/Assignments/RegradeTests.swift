@@ -118,6 +118,19 @@ struct RegradeTests {
         #expect(try grades() == ["8 of 8"])
     }
 
+    @Test func aStepThatWasGivenUpCanPassInARegrade() async throws {
+        try await upload(count: 1, adding: Self.secondStep)
+        let user = try await learner("A", Self.insertTwo, ":give-up yes", ":undo", "db.orders.insertOne({})", ":check")
+        #expect(try grades() == ["4 of 8"])
+        for part in ["", "?step=1", "/submission"] {
+            #expect(try await !site.get(Self.page + part, as: user).body.contains("items.insertOne"))
+        }
+        try await upload(count: 2, adding: Self.secondStep)
+        try await confirm(preview())
+        #expect(try grades() == ["8 of 8"])
+        #expect(try await !site.get(site.path("gradebook")).body.contains("given-up"))
+    }
+
     @Test func anOutdatedPreviewIsShownAgain() async throws {
         try await upload(count: 1)
         let user = try await learner("A", Self.insertTwo, ":check")

@@ -47,6 +47,11 @@ struct GradeBreakdown {
         if case let lost = grade.latePoints - work.latePoints, lost > 0 {
             rows.append(Self.row("Too late to count", note: counted(lost, "point"), "+ 0"))
         }
+        if grade.cappedPoints > 0 {
+            rows.append(
+                Self.row("Earned after giving up in another attempt", note: counted(grade.cappedPoints, "point"), "+ 0")
+            )
+        }
         if Double(work.maxPoints) != grade.maximum, let scaled = grade.workPoints {
             let title = "\(Points.text(work.earned)) of \(work.maxPoints), scaled to \(Points.text(grade.maximum))"
             rows.append(Self.row(title, note: "", Points.text(scaled), isTotal: grade.override == nil))
@@ -68,7 +73,7 @@ extension LabGrade {
         if override != nil { return isExcused ? "Excused" : "Grade: \(text), set by an instructor" }
         guard let work else { return nil }
         let isScaled: Bool = Double(work.maxPoints) != maximum
-        guard isScaled || latePoints > 0 || work.uncheckedPoints > 0 else { return nil }
+        guard isScaled || cappedPoints > 0 || latePoints > 0 || work.uncheckedPoints > 0 else { return nil }
         guard latePoints > 0 else { return "Grade: \(text)" }
         return isScaled || work.latePoints > 0
             ? "Grade: \(text), with late work"

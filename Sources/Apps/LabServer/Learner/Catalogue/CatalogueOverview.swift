@@ -106,6 +106,6 @@ struct CatalogueOverview {
         } else if classes.contains(where: { $0.hasAttempt(summary.attempt.id, at: lab.id) }) {
             return nil
         }
-        return summary.passedSteps < listed.steps ? .resume(listed, step: summary.status.step) : nil
+        return summary.status.endedSteps < listed.steps ? .resume(listed, step: summary.status.step) : nil
     }
 }

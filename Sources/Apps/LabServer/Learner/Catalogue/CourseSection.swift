@@ -32,7 +32,7 @@ extension CourseSection {
             var listed = ListedLab(lab, address: LabAddress(lab, in: progress.course))
             if let steps = state.steps, let points = state.of, startedLabs.contains(lab.id) {
                 (listed.steps, listed.points) = (steps, points)
-                listed.best = ListedLab.Result(passedSteps: state.passed, points: state.points, isDone: state.isDone)
+                listed.best = ListedLab.Result(endedSteps: state.passed, points: state.points, isDone: state.isDone)
             }
             let mode = listed.address.mode
             if case .prerequisiteNotDone = progress.refusal(toOpen: lab.id, mode: mode, isGraded: mode.counts) {

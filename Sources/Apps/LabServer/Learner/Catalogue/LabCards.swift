@@ -69,7 +69,7 @@ enum LabCards {
         if let grade = lab.assigned?.grade { return "<span class=\"tag grade-remark\">\(grade)</span>" }
         guard let best = lab.best else { return nil }
         guard best.isDone else {
-            return "<span class=\"tag on\">step \(min(best.passedSteps + 1, lab.steps)) of \(lab.steps)</span>"
+            return "<span class=\"tag on\">step \(min(best.endedSteps + 1, lab.steps)) of \(lab.steps)</span>"
         }
         return "<span class=\"tag good\">\u{2713} \(best.points) of \(counted(lab.points, "point"))</span>"
     }

@@ -7,7 +7,7 @@ import Storage
 /// A lab in the catalogue, with one learner's progress.
 struct ListedLab {
     struct Result {
-        let passedSteps: Int
+        let endedSteps: Int
         let points: Int
         let isDone: Bool
     }
@@ -56,12 +56,12 @@ struct ListedLab {
         let summary: AttemptSummary? = attempts.best(by: AttemptScore.init)
         let played = lab.steps(in: summary?.mode ?? address.mode)
         (steps, points) = (played.count, played.reduce(0) { $0 + $1.points })
-        let isDone = attempts.contains { $0.passedSteps >= lab.steps(in: $0.mode).count }
-        best = summary.map { Result(passedSteps: $0.passedSteps, points: $0.status.points, isDone: isDone) }
+        let isDone = attempts.contains { $0.status.endedSteps >= lab.steps(in: $0.mode).count }
+        best = summary.map { Result(endedSteps: $0.status.endedSteps, points: $0.status.points, isDone: isDone) }
     }
 }
 
 extension AttemptSummary {
     var mode: Mode { Mode(rawValue: attempt.header.mode) ?? .lab }
-    var passedSteps: Int { status.passedSteps }
+
 }

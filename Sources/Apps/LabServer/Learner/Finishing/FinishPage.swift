@@ -95,7 +95,8 @@ struct FinishPage {
         guard canSubmit else { return "\(plan.mode.counts ? "Practice" : "A demonstration") is not graded." }
         if let enrolment, enrolment.role > .learner { return "Learners are told here that their work is handed in." }
         if enrolment?.assignment.isGraded == false { return "This lab is for practice, and is not graded." }
-        if let grade, grade.latePoints > 0 || grade.override != nil, let remark = grade.remark {
+        if let grade, grade.latePoints > 0 || grade.cappedPoints > 0 || grade.override != nil, let remark = grade.remark
+        {
             return "Your work is already handed in. \(remark)."
         }
         if let enrolment, let closes = enrolment.cutoffs.closes, WallTime.now() > closes {
@@ -107,7 +108,7 @@ struct FinishPage {
             return "\(holder) your best attempt, which has \(counted(best, "point"))."
         }
         let tasks = live.currentVerdicts.filter { $0.part != .goal }
-        if !session.hasPassed(step: session.stepNumber), !tasks.isEmpty, tasks.allSatisfy(\.holds) {
+        if !session.hasEnded(step: session.stepNumber), !tasks.isEmpty, tasks.allSatisfy(\.holds) {
             return "Step \(session.stepNumber) is done. Press Check to get its points."
         }
         if let enrolment {
@@ -144,7 +145,7 @@ struct FinishPage {
         return """
             <li\(class: hasPassed ? "complete" : "")>
               \(mark)
-              <p>\(number <= session.stepNumber ? link : title)</p>
+              <p>\(number <= session.stepNumber ? link : title)\(if: session.hasGivenUp(step: number), " <span class=\"tag warn\">given up</span>")</p>
               \(if: plan.mode.counts && step.points > 0, points)
             </li>
             """

@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabTerminal
+import Storage
 
 /// What a form on a lab's page asks for.
 struct LabAction: Sendable {
@@ -12,6 +13,7 @@ struct LabAction: Sendable {
         case leaveCopy = "leave-copy"
         case start, again, resume, replay
         case newEdition = "new-edition"
+        case giveUp = "give-up"
         case exercise, stop
     }
 
@@ -64,6 +66,7 @@ struct LabAction: Sendable {
         case .replay: Outcome(live: try await attempt.view(replaying: true).live)
         case .exercise: Outcome(live: try await attempt.view().live, exerciseAnswers: fields)
         case .stop: try await stop()
+        case .giveUp: try await giveUp()
         case .newEdition: Outcome(live: try await attempt.moveToNewEdition())
         case nil: try await reject("Unknown action.")
         }
@@ -79,7 +82,7 @@ struct LabAction: Sendable {
         case .undo: "#tasks"
         case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate: "#sandbox"
-        case .next, .start, .again, .resume, .replay, .newEdition, .exercise, nil: ""
+        case .next, .start, .again, .resume, .replay, .newEdition, .giveUp, .exercise, nil: ""
         }
     }
 
@@ -93,6 +96,8 @@ struct LabAction: Sendable {
         switch typed {
         case .empty: return Outcome(live: try await attempt.view().live)
         case .problem(let message): return try await reject(message, typed: line)
+        case .view("give-up", _): return try await reject(attempt.key.limits.givingUpQuestion, typed: line)
+        case .input(.giveUp): return try await giveUp()
         case .input(let input): return try await submit([TypedInput(input, text: line)])
         case .view(let word, let argument):
             return try await attempt.read { [views] live in
@@ -113,6 +118,15 @@ struct LabAction: Sendable {
         let input = Input.answer(number, text)
         let isOnlyQuestion = try await attempt.state(shownBy: version).session.step.quizzes.count == 1
         return try await submit([TypedInput(input, text: input.line(isOnlyQuestion: isOnlyQuestion))])
+    }
+
+    private func giveUp() async throws(HostingError) -> Outcome {
+        let live: LiveAttempt = try await attempt.state(shownBy: version)
+        // If the form arrives twice, the attempt may be in its last step by now.
+        let isRepeat: Bool =
+            version?.distance(to: live.pageVersion) == 2 && live.session.journal.lines.last?.input == .next
+        return try await submit(
+            (isRepeat ? [.giveUp, .next] : live.session.inputs(for: .giveUp)).map { TypedInput($0) })
     }
 
     private func demonstrate() async throws(HostingError) -> Outcome {

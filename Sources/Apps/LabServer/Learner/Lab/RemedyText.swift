@@ -11,6 +11,7 @@ extension Remedy {
         switch self {
         case .check: "Press Check to see what is missing."
         case .next: "Press Next to continue."
+        case .continueFromSolution: "Undo it, or continue from the solved state."
         case .startOver: "To continue, start a new attempt."
         case .showSolution: "You can show the solution, which halves the step's points."
         case .answer(let question, let isOnly):

@@ -47,7 +47,7 @@ struct StatusLine {
         guard !page.address.isSandbox else { return "" }
         let (session, verdicts) = (page.live.session, page.live.currentVerdicts)
         let isLast = session.stepNumber == session.plan.steps.count
-        if session.plan.mode != .demo, session.hasPassed(step: session.stepNumber) {
+        if session.plan.mode != .demo, session.hasEnded(step: session.stepNumber) {
             if session.wouldRaiseScore(with: verdicts) {
                 return "Your result has improved: press Check to get the points."
             }
@@ -66,6 +66,7 @@ struct StatusLine {
         case .refused(let refusal): Self.short(refusal.pageText)
         case .broken(let title, _): "Requirement no longer met: \(page.prose.plain(title))."
         case .passed(let step, _): "Step \(step) passed."
+        case .gaveUp(let step): "Step \(step) given up."
         case .entered(let step): "Started step \(step)."
         case .finished: "Lab complete."
         case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction saved."

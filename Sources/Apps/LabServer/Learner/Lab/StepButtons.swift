@@ -12,7 +12,7 @@ struct StepButtons {
     static let demonstrateLabel = "Continue"
 
     private var session: Session { page.live.session }
-    private var hasPassed: Bool { session.hasPassed(step: session.stepNumber) }
+    private var hasEnded: Bool { session.hasEnded(step: session.stepNumber) }
     private var isLastStep: Bool { session.stepNumber == session.plan.steps.count }
 
     func markup() -> Markup { page.form(style: "actions", buttons) }
@@ -23,12 +23,12 @@ struct StepButtons {
             return session.isFinished ? finish(isMain: true) : button(Self.demonstrateLabel, .demonstrate, isMain: true)
         }
         let isCheckDue =
-            hasPassed ? session.wouldRaiseScore(with: page.live.currentVerdicts) : !session.step.isReading || isLastStep
+            hasEnded ? session.wouldRaiseScore(with: page.live.currentVerdicts) : !session.step.isReading || isLastStep
         let onward = isLastStep ? finish(isMain: !isCheckDue) : button("Next", .next, isMain: !isCheckDue)
         return """
             \(if: !session.step.isReading && page.limits.allowsHints, hint)
             <button name="do" value="undo">Undo</button>
-            \(if: hasPassed || !isCheckDue, onward)
+            \(if: hasEnded || !isCheckDue, onward)
             \(if: isCheckDue, button("Check", .check, isMain: true))
             """
     }

@@ -27,21 +27,44 @@ struct StepHelp {
             let title = solution.name.isEmpty ? "Solution" : "Solution: \(solution.name)"
             return callout(title, id: "solution-\(number)", ProseMarkup.code(solution.text, language: "mongosh"))
         }
-        return "<div id=\"feedback\">\(hints)\(solutions)\(if: hasPassed, debrief)</div>"
+        return "<div id=\"feedback\">\(hints)\(solutions)\(if: hasPassed, debrief)\(conflict)</div>"
     }
 
-    /// Folded, so that no stray click halves the points.
-    var solutionOffer: Markup? {
-        guard session.plan.mode.counts, page.limits.allowsSolutions, !hasPassed, !session.step.isReading else {
+    /// Folded, so that no stray click costs points.
+    var stuckOptions: Markup? {
+        guard session.plan.mode.counts, !session.hasEnded(step: session.stepNumber), !session.step.isReading else {
             return nil
         }
+        let solution: Markup = """
+            <p>Showing the solution halves the points for this step.</p>
+            \(page.form("<button name=\"do\" value=\"solution\"\(page.disabledOnCopy)>Show the solution</button>"))
+            """
         return """
             <details id="solution">
               <summary>Stuck?</summary>
-              <p>Showing the solution halves the points for this step.</p>
-              \(page.form("<button name=\"do\" value=\"solution\"\(page.disabledOnCopy)>Show the solution</button>"))
+              \(if: page.limits.allowsSolutions, solution)
+              <details id="give-up-\(session.stepNumber)" class="give-up"><summary>Give up this step</summary>
+                <p>\(page.limits.givingUpWarning)</p>\(giveUpButton("Yes, give up"))</details>
             </details>
             """
+    }
+
+    /// Shown after Next was refused, because an earlier input breaks the next step's setup.
+    private var conflict: Markup? {
+        guard case .refused(let refusal)? = page.live.exchanges.last?.effects.last,
+            case .continueFromSolution = refusal.remedy
+        else { return nil }
+        return callout(
+            "The next step cannot start", id: "conflict",
+            """
+            <p>One of your earlier inputs conflicts with its setup. Press Undo to take it back, or replace your sandbox with
+            this step's solved state. You keep your points either way.</p>\(giveUpButton("Continue from the solved state"))
+            """)
+    }
+
+    private func giveUpButton(_ title: String) -> Markup {
+        page.form(
+            "<button name=\"do\" value=\"\(LabAction.Kind.giveUp.rawValue)\"\(page.disabledOnCopy)>\(title)</button>")
     }
 
     private var debrief: Markup {

@@ -13,7 +13,8 @@ struct StepLink {
         guard let path else { return "<li><span>\(number)</span></li>" }
         let isShown = number == page.earlierStep ?? session.stepNumber
         let hasPassed = session.hasPassed(step: number)
-        let label = "Step \(number): \(page.replaced(step.title))\(hasPassed ? " (passed)" : "")"
+        let label =
+            "Step \(number): \(page.replaced(step.title))\(hasPassed ? " (passed)" : session.hasGivenUp(step: number) ? " (given up)" : "")"
         return """
             <li>
               <a href="\(path)"\(class: hasPassed ? "passed" : "")\(if: isShown, " aria-current=\"step\"")

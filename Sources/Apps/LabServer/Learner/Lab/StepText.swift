@@ -132,7 +132,7 @@ struct StepText {
     private func extras(_ help: StepHelp?) -> Markup {
         // A term may link to an enhancement too.
         let terms = terms
-        return "\(if: !page.isReadOnly, "\(help?.solutionOffer)\(furtherReading)")\(terms)"
+        return "\(if: !page.isReadOnly, "\(help?.stuckOptions)\(furtherReading)")\(terms)"
     }
 
     /// The step's enhancement, and those that the page links to. Each of them may link to more.

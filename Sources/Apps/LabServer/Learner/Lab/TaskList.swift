@@ -37,6 +37,7 @@ struct TaskList {
             let earned = session.points(ofStep: session.stepNumber)
             return "<p class=\"tag good\">Passed, \(earned.points) of \(counted(earned.of, "point"))</p>"
         }
+        if session.hasGivenUp(step: session.stepNumber) { return #"<p class="tag warn">Given up</p>"# }
         if page.live.isReadyToCheck { return #"<p class="tag on">Ready to check</p>"# }
         return page.live.exchanges.last?.isCheck == true ? #"<p class="tag warn">Not passed yet</p>"# : nil
     }

@@ -18,7 +18,7 @@ struct LearnerRow {
 
         var status: AttemptStatus { stored.status }
         var isGraded: Bool { stored.attempt.header.isGraded }
-        var isFinished: Bool { status.passedSteps >= outline.steps.count }
+        var isFinished: Bool { status.endedSteps >= outline.steps.count }
         var lastSeen: Int64 { status.lastInput ?? stored.attempt.began }
 
         /// The title of the first open task; nil if there is none, or it is not known.

@@ -78,6 +78,9 @@ struct LearnerTable {
         guard let index = board.stepIndex(inColumn: column, of: work) else { return "" }
         guard index < work.status.steps.count else { return Self.pill("", "–", "not started") }
         let step = work.status.steps[index]
+        if step.gaveUp != nil {
+            return Self.pill("warn", "✕ \(step.points)", "given up, \(counted(step.points, "point"))")
+        }
         if step.isPassed {
             guard work.outline.steps[index].points > 0 else { return Self.pill("good", "✓", "passed") }
             return Self.pill("good", "✓ \(step.points)", "passed, \(counted(step.points, "point"))")

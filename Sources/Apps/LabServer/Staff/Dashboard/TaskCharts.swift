@@ -40,7 +40,7 @@ struct TaskCharts {
     private static func place(of work: LearnerRow.Work) -> Task {
         let (status, step) = (work.status, work.status.step)
         if status.isDoneUnchecked { return Task(step: 0, title: "Done, not checked") }
-        if status.currentStep.isPassed { return Task(step: 0, title: "Between steps") }
+        if status.currentStep.hasEnded { return Task(step: 0, title: "Between steps") }
         return work.openTask.map { Task(step: step, title: $0) } ?? Task(step: 0, title: "Reading step \(step)")
     }
 

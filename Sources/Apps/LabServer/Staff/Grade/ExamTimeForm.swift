@@ -27,6 +27,11 @@ struct ExamTimeForm {
             .closes
     }
 
+    /// The attempts whose given-up steps limit the points of a retake.
+    private var capping: [Int64] {
+        target.work.attempts.filter { $0.isInClass && $0.capsOthers && $0.status.givenUpSteps > 0 }.map(\.attempt.id)
+    }
+
     private var isOver: Bool { request.now > end ?? .max }
 
     var markup: Markup {
@@ -41,11 +46,14 @@ struct ExamTimeForm {
             \(Markup.submit(GradeForm.Action.minutes, "Add minutes"))
             """)
         let due: Int64? = target.schedule.deadline(of: target.lab, for: person).flatMap { $0 > request.now ? $0 : nil }
+        let lift: Markup = """
+            <label class="choice"><input type="checkbox" name="lift">Let the steps that they gave up earn all points again</label>
+            """
         let retake: Markup = form(
             """
             <label class="field"><span>Retake due <span class="dim">\(request.labClass.timeZone)</span></span>
               \(DeadlineField.markup(name: "due", value: due.map(request.dates.fieldValue) ?? "", label: "Retake due"))</label>
-            \(Markup.submit(GradeForm.Action.retake, "Allow a retake"))
+            \(Markup.submit(GradeForm.Action.retake, "Allow a retake"))\(if: !capping.isEmpty, lift)
             """)
         let note: Markup = "<p class=\"dim\">A retake has new values and a new clock. The better result counts.</p>"
         return """
@@ -93,9 +101,16 @@ struct ExamTimeForm {
         if !isOver {
             change.warnings.append("\(target.person.name) still has time left. A retake ends their current attempt.")
         }
+        let liftsCaps: Bool = request.fields["lift"] != nil
+        if !capping.isEmpty, !liftsCaps {
+            change.warnings.append(
+                "\(target.person.name) gave up a step and has seen its solved state, so the steps up to it will earn no more in the retake than they have earned."
+            )
+        }
         let counting: [MemberAttempt] =
             sitting.prefix(target.assignment.maxAttempts ?? .max) + sitting.filter(\.isAccepted)
         return try change.save(reason: "Retake allowed", from: target.path, on: .gradebook) {
+            if liftsCaps { try request.classes.liftCaps(of: capping, in: request.labClass.id) }
             try request.classes.endSitting(
                 sitting.map(\.attempt.id), counting: Set(counting.filter(\.isGradedWork).map(\.attempt.id)),
                 at: min(end ?? .max, request.now), in: request.labClass.id)

@@ -117,6 +117,7 @@ struct InputList {
             case .hint: ("warn", "hint")
             case .revealedBlank: ("warn", "revealed")
             case .solution: ("warn", "solution")
+            case .gaveUp: ("warn", "given up")
             case .passed: ("good", "passed")
             }
         return "<span class=\"tag \(style)\">\(word)</span>"

@@ -60,7 +60,7 @@ struct PersonPage {
         let lab: Lab? = request.catalogue.labs[header.lab]
         let steps: Int? = lab?.steps(in: summary.mode).count
         let progress: Markup =
-            status.passedSteps >= steps ?? .max
+            status.endedSteps >= steps ?? .max
             ? "<span class=\"tag good\">Finished</span>"
             : "<span class=\"tag on\">Step \(status.step)\(steps.map { " of \($0)" } ?? "")</span>"
         let maximum: String = lab.map { " of \($0.points(in: header.mode))" } ?? ""
@@ -69,7 +69,8 @@ struct PersonPage {
             header.number > 1 ? "attempt \(header.number)" : nil,
         ]
         let help = HelpSummary.text(
-            hints: status.hints, revealedBlanks: status.revealedBlanks, solutions: status.solutions)
+            hints: status.hints, revealedBlanks: status.revealedBlanks, solutions: status.solutions,
+            givenUpSteps: status.givenUpSteps)
         let points: Markup = "\(status.points)<span class=\"dim\">\(maximum)</span>"
         let grade: Markup = """
             <a href="\(request.address.grade(of: person.id, lab: header.lab))" title="See the grade">\(points)</a>

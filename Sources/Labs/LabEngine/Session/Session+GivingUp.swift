@@ -1,0 +1,60 @@
+import LabFormat
+
+extension Session {
+    /// Ends the current step with the points that it has. The next step then starts from the reference state.
+    ///
+    /// A step that passes is not given up, but the next one still starts there. That is the way on when earlier inputs
+    /// break a setup, and it keeps the later inputs valid when a regrade lets the step pass.
+    mutating func giveUp() -> [Effect] {
+        guard !hasGivenUp(step: stepNumber) else { return refusalAfterGivingUp }
+        let effects: [Effect] = hasPassed(step: stepNumber) ? [] : check()
+        records[current].continuesFromReference = true
+        guard hasGivenUp(step: stepNumber) else { return effects }
+        return effects + [.gaveUp(step: stepNumber)] + (isFinished ? [.finished(points: points, of: plan.points)] : [])
+    }
+
+    var refusalAfterGivingUp: [Effect] { [.refused("You have given up this step.", isFinished ? .quit : .next)] }
+
+    /// The state after all setups and first solutions up to and including the current step, with the learner's seed.
+    func referenceState() throws(SessionError) -> SessionState {
+        var header: JournalHeader = journal.header
+        header.behaviour = rules.behaviour
+        var reference = try Session(plan.lab, enhancements: [], identity: identity, mode: plan.mode, header: header)
+        for index in 0...current {
+            if index > 0 { try reference.enter(index) }
+            _ = reference.play(reference.step.solutions.first)
+        }
+        return reference.state
+    }
+
+    /// Says whether the lab or the learner's inputs are the reason that the next step cannot start.
+    func explanation(ofFailedSetup error: SessionError) -> Effect {
+        guard var reference = try? referenceState(),
+            (try? reference.prepare(plan.steps[current + 1], of: plan.lab)) != nil
+        else {
+            return .failed(error.message)
+        }
+        return .refused(
+            "Step \(stepNumber + 1) cannot start, because one of your earlier inputs conflicts with its setup.",
+            .continueFromSolution(cause: error.message))
+    }
+
+    package func hasGivenUp(step number: Int) -> Bool { records[number: number]?.isGivenUp ?? false }
+
+    /// Whether a step has passed or was given up.
+    package func hasEnded(step number: Int) -> Bool { hasPassed(step: number) || hasGivenUp(step: number) }
+
+    /// What a front end handles for an input: giving up a step also enters the next one.
+    package func inputs(for input: Input) -> [Input] {
+        input == .giveUp && stepNumber < plan.steps.count ? [input, .next] : [input]
+    }
+}
+
+extension Effect {
+    /// For authors: why the lab could not continue.
+    var labFailure: String? {
+        if case .refused(let refusal) = self, case .continueFromSolution(let cause) = refusal.remedy { return cause }
+        if case .failed(let text) = self { return text }
+        return nil
+    }
+}
