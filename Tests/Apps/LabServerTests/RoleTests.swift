@@ -21,7 +21,7 @@ struct RoleTests {
     private enum Expected {
         static let everyone: Set<String> = [
             "GET /", "POST /name", "GET /me/{token}", "GET /join", "GET /join/{code}", "POST /join/{code}",
-            "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{name}", "GET /files/{version}/{name}",
+            "GET /sign-out", "POST /sign-out", "GET /health", "GET /files/{version}", "GET /files/{version}/{name}",
             "GET /labs/{topic}/{name}/thumbnail.svg", "GET /healthz", "GET /readyz", "POST /me/{token}",
             "GET /lti/login", "POST /lti/login", "POST /lti/launch", "GET /lti/jwks", "GET /lti/register",
         ]
@@ -69,6 +69,7 @@ struct RoleTests {
         let (site, single) = (try Site.shared(), try Site())
         let file = site.folder.appending(path: "labs/sample/shop.md").path
         let preview = try PreviewSite(file: file, library: LabSearchPath(from: site.folder))
+        for router in [site.site.router(), single.site.router(), preview.router()] { try router.validate() }
         let registered = [site.site.router(), single.site.router(), preview.router()].map(routes).reduce([]) {
             $1.union($0)
         }
