@@ -35,7 +35,7 @@ final class MigrationTests {
     func work(version: String) throws {
         try released(version).write(to: file)
         let queries = [
-            "SELECT id, since FROM learner ORDER BY id", "SELECT * FROM line ORDER BY attempt, n",
+            "SELECT id, since FROM learner ORDER BY id", "SELECT attempt, n, json FROM line ORDER BY attempt, n",
             "SELECT id, learner, course, lab, mode, seed, practice, behaviour, logic, began FROM attempt ORDER BY id",
         ]
         let before = try queries.map(rows)

@@ -13,7 +13,7 @@ extension HostedAttempt {
         /// With the identity of the new attempt, if it is stored.
         case startingOver(SessionIdentity?)
         case resuming(Int64)
-        /// Accepts the offer of a new edition, if it still stands.
+        /// Moves the attempt to the new edition of its lab, if that is still offered.
         case movingToNewEdition
 
         var isSwitch: Bool {

@@ -53,7 +53,7 @@ package struct Catalogue: Sendable {
         if !others.isEmpty { groups.append(Group(course: nil, title: title, labs: others)) }
     }
 
-    /// Without these labs, and without the courses that have no others.
+    /// Returns the catalogue without these labs. Courses that become empty are left out.
     package func hiding(_ hidden: Set<String>) -> Catalogue {
         guard !hidden.isEmpty else { return self }
         var shown: Catalogue = self

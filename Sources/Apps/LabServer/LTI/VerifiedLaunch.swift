@@ -38,7 +38,7 @@ struct VerifiedLaunch: Sendable {
             (lab, course, address, linked) = (id, parent?.id, LabAddress(found, in: parent), [id])
         } else if let linkedCourse {
             (course, path) = (linkedCourse.id, linkedCourse.pagePath())
-            linked = linkedCourse.labs.map(\.lab.name).filter { catalogue.labs[$0] != nil }
+            linked = linkedCourse.labs.map(\.lab.name).filter { catalogue.labs[$0] != nil && !schedule.hides($0) }
         }
         if !schedule.labs.isSuperset(of: linked) {
             // A launch must not restrict the modes of a lab that the class already has.
@@ -62,6 +62,7 @@ struct VerifiedLaunch: Sendable {
         guard labClass.ended == nil else { return }
         switch launch.due {
         case .unknown: return
+        case .same: new.setPlatformDue(old.assignments[lab]?.platformDue, of: lab, for: person.id)
         case .never: new.setPlatformDue(nil, of: lab, for: person.id)
         case .date(let due): new.setPlatformDue(due, of: lab, for: person.id)
         }

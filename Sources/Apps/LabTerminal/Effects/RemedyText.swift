@@ -20,7 +20,7 @@ extension Remedy {
         case .next: "Type :next to continue."
         case .quit: "Type :quit to exit."
         case .continueFromSolution:
-            "Type :undo to take it back, or :give-up yes to continue from this step's solved state. You keep your points either way."
+            "Type :undo until that input is undone, or :give-up yes to continue from this step's solved state. You keep your points either way."
         case .startOver: "To continue, start a new attempt with --again."
         case .showSolution: "Type :solution to see the solution, which halves the step's points."
         case .rereadStep: "Type :text to see the step again."

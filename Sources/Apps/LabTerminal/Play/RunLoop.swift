@@ -128,7 +128,7 @@ struct RunLoop {
         case .view("clear", _): if showsProgress { try Console.write("\u{1B}[H\u{1B}[2J") }
         case .view("give-up", _):
             outcome.noteProblem()
-            try display.problem(limits.givingUpQuestion)
+            try display.problem(limits.givingUpQuestion(in: session))
         case .view("text", ""): try display.page(session, held: held)
         case .view("wrong", let title): try play(wrongAnswer: title)
         case .view(let word, let argument): try showView(word, argument)

@@ -63,7 +63,9 @@ package struct Schedule: Sendable, Hashable {
         let time: ExamTime? = rules.isExam ? person.flatMap { examTimes[$0]?[lab] } : nil
         let extra = Int64((rules.minutes ?? 0) * 60 * allowance.extraPercent / 100 + (time?.extraMinutes ?? 0) * 60)
         let limit: Int64? = rules.minutes.map { Int64($0) * 60 + extra }
-        let own: Int64? = rules.followsPlatform ? person.flatMap { platformDues[$0]?[lab] } : nil
+        var own: Int64? = rules.followsPlatform ? person.flatMap { platformDues[$0]?[lab] } : nil
+        // A platform cannot exempt anybody from a closing date, or from the end of an exam.
+        if own == Self.noDueDate { own = rules.isExam ? nil : rules.closes ?? own }
         guard var due = own ?? rules.due, due != Self.noDueDate else {
             return Cutoffs(due: nil, closes: nil, timeLimit: limit, earliestEnd: time?.ends)
         }

@@ -50,6 +50,10 @@ extension ClassStore {
         let query = """
             SELECT own.attempt FROM class_attempt AS own
             JOIN class_attempt AS other ON other.attempt = own.attempt AND other.class <> own.class
+            JOIN attempt ON attempt.id = own.attempt JOIN learner ON learner.id = attempt.learner
+            JOIN member ON member.class = other.class AND member.person = learner.person AND role = 'learner'
+            JOIN class ON class.id = other.class AND (has_all_labs OR EXISTS (
+                SELECT 1 FROM assignment WHERE assignment.class = class.id AND assignment.lab = attempt.lab))
             WHERE own.class = ? AND (other.origin <> 'other' OR other.is_accepted)
             """
         return try progress.read { try Int64.fetchSet($0, sql: query, arguments: [classID]) }

@@ -88,6 +88,8 @@ package struct ClassGrader: Sendable {
             help.add(result)
             if !upload.counts(best, in: schedule) { grade.omissions.append(.upload(upload.id)) }
             for attempt in result.attempts where upload.counts(attempt, in: schedule) {
+                // A file that was downloaded from this class must not bypass the caps on its stored attempt.
+                if !attempt.isFromHome, upload.decision == nil, part.attempts.contains(where: \.capsOthers) { continue }
                 let candidate = GradeCandidate(
                     source: .upload(upload.id), history: attempt.history, passedSteps: attempt.passedSteps,
                     maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result))

@@ -8,21 +8,22 @@ import Storage
 /// more in the learner's other attempts than they had earned by then.
 struct StepCaps {
     private let rules: CourseRules
-    /// By step id, as a fraction of the step's points, because modes and editions can differ in both.
-    private var shares: [String: Double] = [:]
+    /// By the step's position in the lab's file, as a fraction of its points, which can differ between editions.
+    private var shares: [Int: Double] = [:]
 
     /// - Parameter attempts: Those of one learner on one lab, oldest first.
     init(_ attempts: [MemberAttempt], rules: CourseRules) throws(ProgressError) {
         self.rules = rules
         for source in attempts where source.capsOthers {
-            for (index, step) in source.status.steps.enumerated() {
+            // The solved state is only shown in the next step.
+            for (index, step) in source.status.steps.dropLast().enumerated() {
                 guard let time = step.gaveUp else { continue }
                 let earlier: [MemberAttempt] = attempts.filter {
                     $0.isGradedWork && ($0.attempt.id <= source.attempt.id || $0.attempt.began < time)
                 }
-                let best: [String: Double] = try bestShares(in: earlier, at: time)
-                for id in try steps(of: source).prefix(index + 1).map(\.id) {
-                    shares[id] = min(shares[id] ?? 1, best[id] ?? 0)
+                let best: [Int: Double] = try bestShares(in: earlier, at: time)
+                for position in try steps(of: source).prefix(index + 1).map(\.position) {
+                    shares[position] = min(shares[position] ?? 1, best[position] ?? 0)
                 }
             }
         }
@@ -31,7 +32,7 @@ struct StepCaps {
     /// The attempt with the points that count in its histories.
     func applied(to work: MemberAttempt) throws(ProgressError) -> MemberAttempt {
         guard !shares.isEmpty else { return work }
-        let limits: [Int] = try steps(of: work).map { Int((Double($0.points) * (shares[$0.id] ?? 1)).rounded()) }
+        let limits: [Int] = try steps(of: work).map { Int((Double($0.points) * (shares[$0.position] ?? 1)).rounded()) }
         let cap = { (entry: Activity.Reached) -> Activity.Reached in
             let excess: Int = zip(work.status.split(entry.points), limits).reduce(0) { $0 + max($1.0 - $1.1, 0) }
             return Activity.Reached(clock: entry.clock, points: entry.points - excess)
@@ -43,20 +44,22 @@ struct StepCaps {
         return capped
     }
 
-    private func bestShares(in attempts: [MemberAttempt], at time: Int64) throws(ProgressError) -> [String: Double] {
-        var best: [String: Double] = [:]
+    private func bestShares(in attempts: [MemberAttempt], at time: Int64) throws(ProgressError) -> [Int: Double] {
+        var best: [Int: Double] = [:]
         for work in attempts {
             let entries: [Activity.Reached] = work.status.history + work.status.uncheckedHistory
             let total: Int = entries.filter { $0.clock ?? .min <= time }.map(\.points).max() ?? 0
             for (step, points) in zip(try steps(of: work), work.status.split(total)) {
-                best[step.id] = max(best[step.id] ?? 0, Double(points) / Double(max(step.points, 1)))
+                best[step.position] = max(best[step.position] ?? 0, Double(points) / Double(max(step.points, 1)))
             }
         }
         return best
     }
 
-    private func steps(of work: MemberAttempt) throws(ProgressError) -> [Step] {
-        try rules.playedLab(work.attempt.header)?.steps(playedIn: work.attempt.header.mode) ?? []
+    private func steps(of work: MemberAttempt) throws(ProgressError) -> [(position: Int, points: Int)] {
+        guard let lab = try rules.playedLab(work.attempt.header), let mode = Mode(rawValue: work.attempt.header.mode)
+        else { return [] }
+        return lab.steps.enumerated().filter { $1.isPlayed(in: mode) }.map { ($0, $1.points) }
     }
 }
 

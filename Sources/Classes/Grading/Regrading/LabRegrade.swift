@@ -69,7 +69,12 @@ package struct LabRegrade {
                 var new: MemberAttempt = old
                 (new.attempt.header.logic, new.status) = (logic, journal.status)
                 if shared.contains(old.attempt.id) {
-                    staying.append(Stay(work: old, reason: "It also counts in another class."))
+                    let points = "\(new.status.points) of \(edition.lab.points(in: new.attempt.header.mode))"
+                    staying.append(
+                        Stay(
+                            work: old,
+                            reason:
+                                "It also counts in another class. In the new edition it would have \(points) points."))
                 } else if let reason = try loss(from: old, to: new, timed: cutoffs[old.person] ?? nil) {
                     staying.append(Stay(work: old, reason: reason))
                 } else {
@@ -111,7 +116,7 @@ package struct LabRegrade {
 
     /// Queues the replays that are missing, and those of the attempts that were left behind.
     package func start() throws {
-        let attempts: [Int64] = (unreplayed + stayed.map(\.work)).map(\.attempt.id)
+        let attempts: [Int64] = (unreplayed + (staying + stayed).map(\.work)).map(\.attempt.id)
         try classes.queueRegrade(of: attempts, lab: lab, logic: logic, in: classID)
     }
 

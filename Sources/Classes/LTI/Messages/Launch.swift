@@ -10,6 +10,8 @@ package struct Launch: Sendable {
     /// The due date of the person who launches.
     package enum Due: Sendable, Hashable {
         case unknown, never
+        /// The person has no date of their own, so that of the class applies.
+        case same
         /// In seconds since 1970.
         case date(Int64)
     }
@@ -56,7 +58,8 @@ package struct Launch: Sendable {
         let texts: [String] = [PlatformDate.userParameter, PlatformDate.parameter].compactMap(custom)
         if let date = texts.compactMap(PlatformDate.seconds).first { return .date(date) }
         // Canvas leaves the variable as it is if the person has no date. Others may just not support it.
-        return product == "canvas" && custom(PlatformDate.parameter) == PlatformDate.variable.string ? .never : .unknown
+        return product == "canvas" && custom(PlatformDate.parameter) == PlatformDate.variable.string
+            ? .never : self[core: "custom"][PlatformDate.parameter].string == "" ? .same : .unknown
     }
 
     /// A custom parameter of the link; nil if it is missing or empty.

@@ -13,14 +13,18 @@ package struct InputLimits: Sendable, Hashable, Codable {
     package init() {}
 
     /// What a learner confirms before giving up a step.
-    package var givingUpWarning: String {
-        "The step keeps the points that you have earned so far, and the lab continues from its solved state. "
-            + (allowsSolutions ? "" : "The steps up to here will earn no more in another attempt. ")
-            + "You cannot undo this."
+    package func givingUpWarning(in session: Session) -> String {
+        let next: String =
+            "The next step starts from this step's solved state, which replaces your data and variables. "
+            + (allowsSolutions ? "" : "Another attempt cannot raise your score for this step or earlier ones. ")
+        return
+            "You keep the points that you have earned so far. \(session.stepNumber < session.plan.steps.count ? next : "")You cannot undo this."
     }
 
     /// The reply to a typed `:give-up`.
-    package var givingUpQuestion: String { "Give up this step? \(givingUpWarning) Type :give-up yes to confirm." }
+    package func givingUpQuestion(in session: Session) -> String {
+        "Give up this step? \(givingUpWarning(in: session)) Type :give-up yes to confirm."
+    }
 
     /// Nil if the input is allowed.
     package func refusal(of input: Input, now: Int64) -> String? {

@@ -90,12 +90,13 @@ extension AttemptStatus {
             lastPass = line.clock
             noteProgress()
         }
-        if record.gaveUp == true { steps[current].gaveUp = line.clock ?? 0 }
+
         var passes: Int = max(record.passed, 0)
-        for index in steps.indices where steps[index].gaveUp == nil {
+        for index in steps.indices where !steps[index].isGivenUp {
             steps[index].isPassed = passes > 0
             passes -= 1
         }
+        if line.input == .giveUp, record.refused != true { steps[current].gaveUp = line.clock ?? 0 }
         if currentStep.hasEnded { openTasks = [] }
     }
 

@@ -16,7 +16,7 @@ extension AttemptStatus {
         writer.add(history)
         writer.add(steps.count)
         for step in steps {
-            writer.add(step.points, step.isPassed ? 1 : step.gaveUp == nil ? 0 : 2)
+            writer.add(step.points, (step.isPassed ? 1 : 0) + (step.gaveUp == nil ? 0 : 2))
             if let clock = step.gaveUp { writer.add(clock) }
             writer.add(step.inputs, step.hints, step.hasSeenSolution ? 1 : 0)
             writer.add(step.seconds, Int64(step.revealed.count))
@@ -46,8 +46,8 @@ extension AttemptStatus {
 extension AttemptStatus.Step {
     fileprivate init(_ reader: inout WordReader) {
         points = reader.int()
-        let state: Int = reader.int()
-        (isPassed, gaveUp) = (state == 1, state == 2 ? reader.number() : nil)
+        let flags: Int = reader.int()
+        (isPassed, gaveUp) = (flags & 1 != 0, flags & 2 != 0 ? reader.number() : nil)
         (inputs, hints) = (reader.int(), reader.int())
         (hasSeenSolution, seconds) = (reader.int() == 1, Int64(reader.int()))
         revealed = reader.list { $0.int() } ?? []

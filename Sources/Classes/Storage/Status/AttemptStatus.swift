@@ -7,7 +7,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package struct Step: Sendable, Hashable, Codable {
         package var points = 0
         package var isPassed = false
-        /// When it was given up.
+        /// When the learner chose to continue from its solved state. The step may have passed.
         package var gaveUp: Int64?
         /// Until the step passed.
         package var seconds: Int64 = 0
@@ -19,6 +19,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         /// The tasks that have become true.
         package var tasks: [TaskTime] = []
 
+        package var isGivenUp: Bool { gaveUp != nil && !isPassed }
         package var hasEnded: Bool { isPassed || gaveUp != nil }
     }
 
@@ -65,7 +66,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     package var step: Int { steps.count }
     package var currentStep: Step { steps[steps.count - 1] }
     package var passedSteps: Int { steps.count { $0.isPassed } }
-    package var givenUpSteps: Int { steps.count { $0.gaveUp != nil } }
+    package var givenUpSteps: Int { steps.count(where: \.isGivenUp) }
     package var endedSteps: Int { steps.count(where: \.hasEnded) }
     package var seconds: Int64 { steps.reduce(0) { $0 &+ $1.seconds } }
 

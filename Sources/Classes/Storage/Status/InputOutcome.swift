@@ -19,7 +19,7 @@ package struct InputOutcome: Sendable, Hashable, Codable {
         uncheckedPoints = session.uncheckedPoints(given: verdicts)
     }
 
-    /// All that is stored beside a line.
+    /// Used to rebuild a status: the store keeps only the unchecked points with each line.
     init(uncheckedPoints: Int) { (isError, tasks, self.uncheckedPoints) = (nil, nil, uncheckedPoints) }
 
     private static func isError(_ input: Input, _ effects: [Effect]) -> Bool? {

@@ -23,7 +23,7 @@ extension ProgressStore {
         if status.lines != pending.line.n - 1 { status = try rebuiltStatus(of: id, db) }
         let before: (Int, Int, Bool) = (status.points, status.passedSteps, status.inputs > 0)
         status.add(pending.line, pending.outcome)
-        if pending.line.record.gaveUp == true, pending.areSolutionsWithheld {
+        if pending.line.input == .giveUp, pending.areSolutionsWithheld {
             try db.execute(sql: "UPDATE attempt SET caps_others = TRUE WHERE id = ?", arguments: [id])
         }
         if pending.attempt.header.isGraded, before != (status.points, status.passedSteps, status.inputs > 0) {

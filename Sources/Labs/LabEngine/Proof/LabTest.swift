@@ -104,5 +104,5 @@ package struct LabTest: Sendable {
 }
 
 extension Step {
-    func isPlayed(in mode: Mode) -> Bool { modes.isEmpty || modes.contains(mode) }
+    package func isPlayed(in mode: Mode) -> Bool { modes.isEmpty || modes.contains(mode) }
 }

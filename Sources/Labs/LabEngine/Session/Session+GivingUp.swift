@@ -3,10 +3,10 @@ import LabFormat
 extension Session {
     /// Ends the current step with the points that it has. The next step then starts from the reference state.
     ///
-    /// A step that passes is not given up, but the next one still starts there. That is the way on when earlier inputs
-    /// break a setup, and it keeps the later inputs valid when a regrade lets the step pass.
+    /// A step that passes is not given up, but the next one still starts there. This gets a learner past a setup that
+    /// their inputs break, and keeps the later inputs valid when a regrade lets the step pass.
     mutating func giveUp() -> [Effect] {
-        guard !hasGivenUp(step: stepNumber) else { return refusalAfterGivingUp }
+
         let effects: [Effect] = hasPassed(step: stepNumber) ? [] : check()
         records[current].continuesFromReference = true
         guard hasGivenUp(step: stepNumber) else { return effects }
@@ -47,6 +47,15 @@ extension Session {
     /// What a front end handles for an input: giving up a step also enters the next one.
     package func inputs(for input: Input) -> [Input] {
         input == .giveUp && stepNumber < plan.steps.count ? [input, .next] : [input]
+    }
+}
+
+extension Input {
+    var affectsPoints: Bool {
+        switch self {
+        case .check, .giveUp, .hint, .solution, .reveal, .answer: true
+        case .command, .runShown, .next, .fill, .undo, .replay, .external: false
+        }
     }
 }
 

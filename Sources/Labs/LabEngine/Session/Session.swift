@@ -108,10 +108,11 @@ package struct Session: Sendable {
     /// What each input does.
     mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
         if !input.isExternal { externalRun = ExternalRun() }
+        if hasGivenUp(step: stepNumber), input.affectsPoints { return refusalAfterGivingUp }
         return switch input {
         case .command(let text): run(text, spectator: spectator)
         case .runShown(let number): runShown(number, spectator: spectator)
-        case .check where hasGivenUp(step: stepNumber): refusalAfterGivingUp
+
         case .check: check()
         case .giveUp: giveUp()
         case .next: enterNext()

@@ -48,9 +48,9 @@ final class AssignedLab {
     let managed: ManagedSite
     let learner: ManagedSite.User
 
-    init() throws {
+    init(adding step: String = "") throws {
         let course = "---\ntitle: Vaults\nlabs: [\(Self.id)]\nmodes: [lab, challenge, demo]\n---\n"
-        managed = try ManagedSite(files: ["\(Self.id).md": Self.text, "courses/vaults.md": course])
+        managed = try ManagedSite(files: ["\(Self.id).md": Self.text + step, "courses/vaults.md": course])
         learner = try managed.add("Learner 07")
     }
 

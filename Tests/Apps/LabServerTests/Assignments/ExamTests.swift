@@ -96,12 +96,14 @@ struct ExamTests {
 
     @Test(arguments: [false, true])
     func aStepThatWasGivenUpEarnsNoMoreInARetake(isLifted: Bool) async throws {
+        let lab = try AssignedLab(adding: RegradeTests.secondStep)
+        let site = lab.managed
         try lab.assign(.exam) { $0.minutes = 600 }
         try await lab.send(["do": "start"])
         try await lab.type(":answer secret-answer", ":give-up")
-        #expect(try lab.grade() == "0 of 8")
-        try await lab.type(":give-up yes", "db.items.insertOne({})", ":check")
-        #expect(try lab.grade() == "2 of 8")
+        #expect(try lab.grade() == "0 of 12")
+        try await lab.type(":give-up yes")
+        #expect(try lab.grade() == "2 of 12")
         #expect(try await site.get(site.path("gradebook")).body.contains("1 given-up step"))
 
         let question = try await site.post(
@@ -111,7 +113,13 @@ struct ExamTests {
         try await lab.send(["do": "start"])
         try await lab.insert()
         try lab.assign(.exam) { ($0.minutes, $0.solutions) = (600, .open) }
-        #expect(try lab.grade() == (isLifted ? "6 of 8" : "2 of 8"))
+        #expect(try lab.grade() == (isLifted ? "6 of 12" : "2 of 12"))
+    }
+
+    @Test func aLastStepThatWasGivenUpKeepsItsPoints() async throws {
+        try await lab.type(
+            "db.items.insertOne({})", ":give-up yes", ":hint", ":solution", ":answer secret-answer", ":check")
+        #expect(try lab.grade() == "6 of 8")
     }
 
     @Test func withoutLateCreditAnExamClosesWhenItIsDue() async throws {

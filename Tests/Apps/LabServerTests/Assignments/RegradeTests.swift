@@ -16,7 +16,7 @@ struct RegradeTests {
     private static let id = "mine/first"
     private static let page = "/labs/\(id)"
     private static let insertTwo = "db.items.insertMany([{}, {}])"
-    private static let secondStep = """
+    static let secondStep = """
 
         ## More
 

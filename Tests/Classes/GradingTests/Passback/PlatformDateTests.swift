@@ -67,6 +67,7 @@ struct PlatformDateTests {
             ("other", true, "2020-01-01T00:00:00Z", "2026-10-01T18:00:00Z", .date(1_790_877_600)),
             ("canvas", true, "$ResourceLink.submission.endDateTime", "", .never),
             ("canvas", false, "$ResourceLink.submission.endDateTime", "", .unknown),
+            ("other", true, "", "", .same),
             ("moodle", true, "$ResourceLink.submission.endDateTime", "", .unknown),
         ].map(DueCase.init))
     func theDueDateOfALaunch(_ sample: DueCase) {

@@ -96,7 +96,8 @@ struct LabAction: Sendable {
         switch typed {
         case .empty: return Outcome(live: try await attempt.view().live)
         case .problem(let message): return try await reject(message, typed: line)
-        case .view("give-up", _): return try await reject(attempt.key.limits.givingUpQuestion, typed: line)
+        case .view("give-up", _):
+            return try await reject(attempt.key.limits.givingUpQuestion(in: live.session), typed: line)
         case .input(.giveUp): return try await giveUp()
         case .input(let input): return try await submit([TypedInput(input, text: line)])
         case .view(let word, let argument):

@@ -26,7 +26,7 @@ struct StepButtons {
             hasEnded ? session.wouldRaiseScore(with: page.live.currentVerdicts) : !session.step.isReading || isLastStep
         let onward = isLastStep ? finish(isMain: !isCheckDue) : button("Next", .next, isMain: !isCheckDue)
         return """
-            \(if: !session.step.isReading && page.limits.allowsHints, hint)
+            \(if: !session.step.isReading && page.limits.allowsHints && !session.hasGivenUp(step: session.stepNumber), hint)
             <button name="do" value="undo">Undo</button>
             \(if: hasEnded || !isCheckDue, onward)
             \(if: isCheckDue, button("Check", .check, isMain: true))

@@ -44,7 +44,7 @@ struct StepHelp {
               <summary>Stuck?</summary>
               \(if: page.limits.allowsSolutions, solution)
               <details id="give-up-\(session.stepNumber)" class="give-up"><summary>Give up this step</summary>
-                <p>\(page.limits.givingUpWarning)</p>\(giveUpButton("Yes, give up"))</details>
+                <p>\(page.limits.givingUpWarning(in: session))</p>\(giveUpButton("Yes, give up"))</details>
             </details>
             """
     }
@@ -57,7 +57,7 @@ struct StepHelp {
         return callout(
             "The next step cannot start", id: "conflict",
             """
-            <p>One of your earlier inputs conflicts with its setup. Press Undo to take it back, or replace your sandbox with
+            <p>One of your earlier inputs conflicts with its setup. Undo back to that input, or replace your sandbox with
             this step's solved state. You keep your points either way.</p>\(giveUpButton("Continue from the solved state"))
             """)
     }

@@ -78,7 +78,7 @@ struct LearnerTable {
         guard let index = board.stepIndex(inColumn: column, of: work) else { return "" }
         guard index < work.status.steps.count else { return Self.pill("", "–", "not started") }
         let step = work.status.steps[index]
-        if step.gaveUp != nil {
+        if step.isGivenUp {
             return Self.pill("warn", "✕ \(step.points)", "given up, \(counted(step.points, "point"))")
         }
         if step.isPassed {

@@ -29,7 +29,9 @@ struct ExamTimeForm {
 
     /// The attempts whose given-up steps limit the points of a retake.
     private var capping: [Int64] {
-        target.work.attempts.filter { $0.isInClass && $0.capsOthers && $0.status.givenUpSteps > 0 }.map(\.attempt.id)
+        target.work.attempts.filter {
+            $0.isInClass && $0.capsOthers && $0.status.steps.dropLast().contains { $0.gaveUp != nil }
+        }.map(\.attempt.id)
     }
 
     private var isOver: Bool { request.now > end ?? .max }
@@ -95,7 +97,11 @@ struct ExamTimeForm {
         var change = try RuleChange(request)
         change.people = [person]
         change.schedule.examTimes[person]?[target.lab]?.ends = nil
-        if due > change.schedule.deadline(of: target.lab, for: person) ?? .max {
+        let usual: Int64 = change.schedule.deadline(of: target.lab, for: person) ?? due
+        guard due >= usual else {
+            throw SiteError(.badRequest, "A retake cannot be due before the exam is, on \(request.dates.text(usual)).")
+        }
+        if due > usual {
             change.schedule.extensions[person, default: [:]][target.lab] = due
         }
         if !isOver {
