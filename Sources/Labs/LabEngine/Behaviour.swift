@@ -42,6 +42,9 @@ struct InputRules: Sendable {
         rules.roundsFigures = behaviour >= 11
         rules.removesMembersByShortName = behaviour >= 11
         rules.largerDiskEndsFullDisk = behaviour >= 11
+        rules.excludesWaitingFromCPU = behaviour >= 14
+        rules.sharesDatabaseConnections = behaviour >= 14
+        rules.chargesReadsOfMissingDatabase = behaviour >= 14
         rules.cluster = ClusterRules(behaviour: behaviour)
         return rules
     }

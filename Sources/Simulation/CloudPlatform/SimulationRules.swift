@@ -14,6 +14,12 @@ package struct SimulationRules: Sendable, Hashable {
     package var removesMembersByShortName = true
     /// Whether enlarging an Atlas cluster's disks ends its `fullDisk` faults.
     package var largerDiskEndsFullDisk = true
+    /// Whether a service's CPU excludes the time in which its workers wait for the session store.
+    package var excludesWaitingFromCPU = true
+    /// Whether reads and writes share a database's free connections. Otherwise writes take them first.
+    package var sharesDatabaseConnections = true
+    /// Whether the reads of a pool run keep their costs while their database does not exist.
+    package var chargesReadsOfMissingDatabase = true
 
     package init() {}
 }

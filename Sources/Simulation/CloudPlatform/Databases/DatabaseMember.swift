@@ -51,6 +51,8 @@ package struct DatabaseMember: Sendable {
 
     var readsWaiting: Int64 = 0
     package var writesWaiting: Int64 = 0
+    /// The fraction of a connection that writes carry into the next tick, so that rounding does not starve rare writes.
+    var writeSlotRemainder = 0.0
     /// Processor time left over that was too short for one more request.
     var credit = 0.0
     /// Means of the last tick.

@@ -80,9 +80,9 @@ package struct ReplicatedDatabase: Sendable {
     }
 
     /// All that happens in a tick.
-    mutating func run(until now: Micros) {
+    mutating func run(until now: Micros, sharesConnections: Bool) {
         advanceMembers(now)
-        takeRequests(now)
+        takeRequests(now, sharesConnections: sharesConnections)
         work(member: primaryIndex)
         ship(now)
         for index in members.indices where members[index].id != primary { work(member: index) }

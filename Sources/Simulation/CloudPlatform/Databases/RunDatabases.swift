@@ -9,7 +9,7 @@ extension Platform {
         guard databases.isTicking else { return }
         queue.schedule(.databaseTick, at: now + ReplicatedDatabase.tick)
         for index in databases.all.indices {
-            databases.all[index].run(until: now)
+            databases.all[index].run(until: now, sharesConnections: rules.sharesDatabaseConnections)
             publishDatabaseEvents(index)
         }
     }

@@ -68,7 +68,7 @@ extension ReplicatedDatabase {
     }
 
     /// Writes of the clients on the other side of a cut; the rest of them is for the primary.
-    mutating func takeRivalWrites(_ count: Int64, _ now: Micros) -> Int64 {
+    mutating func takeRivalWrites(_ count: Int64, among reads: Int64, _ now: Micros) -> Int64 {
         var left = count
         for place in rivals.indices {
             rivals[place].rest += Double(count) * rivals[place].clients
@@ -79,10 +79,7 @@ extension ReplicatedDatabase {
                 counts.failedWrites += part
                 continue
             }
-            let taken = min(part, room)
-            members[index].writesWaiting += taken
-            members[index].sessions += taken
-            counts.failedWrites += part - taken
+            admitWrites(part, among: reads, to: index, room: room)
         }
         return left
     }

@@ -2,20 +2,35 @@ import SimKernel
 
 /// The way of requests: clients, balancer, members.
 extension ReplicatedDatabase {
-    mutating func takeRequests(_ now: Micros) {
+    mutating func takeRequests(_ now: Micros, sharesConnections: Bool) {
         let (reads, writes) = load.next(Self.tick)
-        takeWrites(takeRivalWrites(writes, now), now)
+        let competing = sharesConnections ? reads : 0
+        takeWrites(takeRivalWrites(writes, among: competing, now), among: competing, now)
         takeReads(reads)
     }
 
     /// Writes go to the server that the balancer takes for the primary.
-    private mutating func takeWrites(_ count: Int64, _ now: Micros) {
+    private mutating func takeWrites(_ count: Int64, among reads: Int64, _ now: Micros) {
         guard count > 0 else { return }
         guard let index = members.firstIndex(where: { $0.leads.isUp }), let room = room(forWrites: index, now) else {
             counts.failedWrites += count
             return
         }
-        let taken = min(count, room)
+        admitWrites(count, among: reads, to: index, room: room)
+    }
+
+    /// If a member has too few free connections, writes get a part in proportion to their share of its requests.
+    ///
+    /// - Parameter reads: The reads of this tick, for all members together.
+    mutating func admitWrites(_ count: Int64, among reads: Int64, to index: Int, room: Int64) {
+        var taken = min(count, room)
+        if count + reads > room, let own = readShares(of: reads).first(where: { $0.index == index })?.count,
+            own > 0, count + own > room
+        {
+            let due = Double(room) * Double(count) / Double(count + own) + members[index].writeSlotRemainder
+            taken = min(taken, Int64(due))
+            members[index].writeSlotRemainder = due - Double(taken)
+        }
         members[index].writesWaiting += taken
         members[index].sessions += taken
         counts.failedWrites += count - taken
@@ -58,23 +73,27 @@ extension ReplicatedDatabase {
         }
     }
 
-    /// Round robin: who gets one more changes from tick to tick. A server that is down and still counts as up fails its part.
+    /// Round robin: who gets one more changes from tick to tick.
+    private func readShares(of count: Int64) -> [(index: Int, count: Int64)] {
+        let servers = readServers
+        let (each, rest) = count.quotientAndRemainder(dividingBy: Int64(max(1, servers.count)))
+        return servers.indices.map { (servers[(turn + $0) % servers.count], $0 < Int(rest) ? each + 1 : each) }
+    }
+
+    /// A server that is down and still counts as up fails its part.
     private mutating func takeReads(_ count: Int64) {
         guard count > 0 else { return }
-        let servers = readServers
-        guard !servers.isEmpty else {
+        let shares = readShares(of: count)
+        guard !shares.isEmpty else {
             counts.failedReads += count
             return
         }
-        let (each, rest) = count.quotientAndRemainder(dividingBy: Int64(servers.count))
-        for offset in servers.indices {
-            let index = servers[(turn + offset) % servers.count]
-            let share = each + (offset < Int(rest) ? 1 : 0)
+        for (index, share) in shares {
             let taken = members[index].isRunning ? min(share, max(0, settings.connections - occupied(index))) : 0
             members[index].readsWaiting += taken
             members[index].sessions += share
             counts.failedReads += share - taken
         }
-        turn = (turn + Int(rest)) % servers.count
+        turn = (turn + Int(count)) % shares.count
     }
 }

@@ -7,27 +7,18 @@ enum ScalingMetric: String, Sendable, CaseIterable {
     case cpu, memory, disk, network
     /// A second.
     case queryRate, transactionRate
+    /// The percentage of a service's workers that hold a request, including those that wait for another service.
+    case busyWorkers
 
     static let names = allCases.map(\.rawValue).joined(separator: ", ")
 
-    var index: Int {
-        switch self {
-        case .cpu: 0
-        case .memory: 1
-        case .disk: 2
-        case .network: 3
-        case .queryRate: 4
-        case .transactionRate: 5
-        }
-    }
-
     /// A part of what there is, of 100; else a rate.
-    var isUtilisation: Bool { index < 4 }
+    var isUtilisation: Bool { self != .queryRate && self != .transactionRate }
 
     /// A value of it for a reader.
     func text(_ value: Double) -> String {
         switch self {
-        case .cpu, .memory, .disk, .network: Figure.text(value) + " %"
+        case .cpu, .memory, .disk, .network, .busyWorkers: Figure.text(value) + " %"
         case .queryRate: Figure.text(value) + " queries/s"
         case .transactionRate: Figure.text(value) + " transactions/s"
         }

@@ -11,7 +11,7 @@ struct InstanceFigures: Sendable {
     /// What it states for itself.
     var resources: ContainerResources?
     /// Nil where nothing is known.
-    private var cpu, memory, disk, network, queryRate, transactionRate: Double?
+    private var cpu, memory, disk, network, queryRate, transactionRate, busyWorkers: Double?
 
     init(_ name: String) { self.name = name }
 
@@ -24,6 +24,7 @@ struct InstanceFigures: Sendable {
             case .network: network
             case .queryRate: queryRate
             case .transactionRate: transactionRate
+            case .busyWorkers: busyWorkers
             }
         }
         set {
@@ -34,6 +35,7 @@ struct InstanceFigures: Sendable {
             case .network: network = newValue
             case .queryRate: queryRate = newValue
             case .transactionRate: transactionRate = newValue
+            case .busyWorkers: busyWorkers = newValue
             }
         }
     }

@@ -39,7 +39,9 @@ extension TrafficWorld {
     private func brokenServer() -> String? {
         var queued = [Int32](repeating: 0, count: servers.count)
         var busy = queued
+        var blocked = queued
         for request in requests.slots where request.server >= 0 {
+            if request.state == .awaitingStore { blocked[Int(request.server)] += 1 }
             switch request.state {
             case .queued: queued[Int(request.server)] += 1
             case .inService, .awaitingStore: busy[Int(request.server)] += 1
@@ -55,6 +57,9 @@ extension TrafficWorld {
             guard queued[s] == server.queued, busy[s] == server.busy else {
                 return
                     "\(server.name) counts \(server.queued) waiting and \(server.busy) served, there are \(queued[s]) and \(busy[s])"
+            }
+            guard blocked[s] == server.blocked else {
+                return "\(server.name) counts \(server.blocked) blocked workers, there are \(blocked[s])"
             }
             guard server.memory.sessions == storedSessions(of: s) else {
                 return "\(server.name) counts \(server.memory.sessions) sessions, there are \(storedSessions(of: s))"

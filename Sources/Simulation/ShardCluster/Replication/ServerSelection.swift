@@ -1,4 +1,4 @@
-import BSON
+package import BSON
 import QueryLanguage
 import SimKernel
 
@@ -32,6 +32,17 @@ extension Cluster {
         let eligible = preference.suitableServers(serverDescriptions(on: shard, to: sender(of: node)))
         guard eligible.count > 1 else { return eligible.first?.member }
         return eligible[Int(generator.below(UInt64(eligible.count)))].member
+    }
+
+    /// The member that a read would use if its database were on the first shard; nil if the database exists.
+    package mutating func substituteReader(
+        for command: BSONDocument, inMissing database: String, on node: NodeAddress
+    ) -> NodeID? {
+        guard catalog.database(database) == nil, let shard = activeShards.first else { return nil }
+        var request = CommandRequest(
+            calledAs: command.firstKey ?? "", document: command, database: database, node: node)
+        try? request.readConcerns()
+        return select(request.readPreference ?? .primary, on: shard, for: node).map { .member(.shard(shard), $0) }
     }
 
     /// A shortcut for mode primary, with the same result as `serverDescriptions`.

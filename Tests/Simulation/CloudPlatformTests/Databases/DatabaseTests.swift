@@ -31,6 +31,21 @@ import Testing
         #expect(world.platform.databaseViolations.isEmpty)
     }
 
+    @Test(arguments: ["postgres", "redis"], [5, 100])
+    func overloadRefusesReadsAndWritesInProportion(engine: String, writes: Int) throws {
+        func failedShares(readsOn members: BSONValue) throws -> (reads: Double, writes: Double) {
+            var world = try Self.made(["engine": .string(engine), "reads": members, "readCost": "2ms"])
+            try world.call("databases.load", "orders", ["reads": 2_000, "writes": .integer(writes)])
+            world.wait(.minutes(1))
+            let counts = world.platform.databases.all[0].counts
+            #expect(world.platform.databaseViolations.isEmpty)
+            return (Double(counts.failedReads) / 120_000, Double(counts.failedWrites) / Double(60 * writes))
+        }
+        let shared = try failedShares(readsOn: "primary")
+        #expect(shared.reads > 0.5 && abs(shared.reads - shared.writes) < 0.02)
+        #expect(try failedShares(readsOn: "replicas").writes == 0)
+    }
+
     /// M/M/1 at half load: the mean time is twice the service time (FACTS: W = 1 / (mu - lambda)).
     @Test func latencyFollowsErlang() throws {
         var world = try Self.made(["readCost": "2ms"], replicas: 1)

@@ -329,4 +329,22 @@ import Testing
         world.refuses("pools.figures", ["x"], 2, "There is no run \"x\".")
         world.refuses("pools.compare", [["pool": "read", "clients": 5]], 2, "pools.compare needs sizes")
     }
+
+    @Test func readsKeepTheirCostsAfterTheDatabaseIsDropped() throws {
+        var world = World()
+        try world.call("pools.create", "p")
+        try world.call(
+            "pools.run",
+            [
+                "name": "x", "pool": "p", "clients": 2, "thinkTime": "1s", "slow": ["share": 1, "takes": "2s"],
+                "duration": "1m",
+            ])
+        world.wait(.seconds(10))
+        world.run(["dropDatabase": 1], "app")
+        world.wait(.seconds(40))
+        let latency = try world.call("pools.figures", "x", ["last": "20s"]).document?["latency"]
+        let median = try #require(latency?.document?["p50Ms"]?.double)
+        #expect(abs(median - 2_000) < 100)
+        #expect(!world.cluster.databaseNames.contains("app"))
+    }
 }

@@ -39,6 +39,24 @@ import Testing
         #expect(try status(&world)["size"]?.int64 == size)
     }
 
+    /// Each request computes for 10 ms and waits for 250 ms, so 100 req/s need one core and 26 of the 32 workers.
+    @Test(arguments: [false, true]) func waitingForTheStoreIsNotCPU(hasLimit: Bool) throws {
+        var world = World(shards: 0)
+        var web: BSONDocument = ["servers": 4, "workers": 8, "time": "10ms", "sessions": ["store": "store"]]
+        if hasLimit { web["limits"] = ["cpu": 4] }
+        try world.call("traffic.service", "store", ["workers": 200, "time": "250ms"])
+        try world.call("traffic.service", "web", .document(web))
+        try world.call("traffic.balancer", "lb", ["to": "web"])
+        try world.call("traffic.start", "users", ["to": "lb", "rate": 100, "population": 50])
+        world.wait(.seconds(20))
+        func mean(_ metric: ScalingMetric) -> Double { world.platform.serviceScalingMetrics("web")?.mean(metric) ?? 0 }
+        #expect(abs(mean(.cpu) - (hasLimit ? 6.25 : 3.1)) < 1)
+        #expect(abs(mean(.busyWorkers) - 81) < 8)
+        #expect(world.platform.traffic.brokenInvariant() == nil)
+        world.platform.rules.excludesWaitingFromCPU = false
+        #expect((mean(.cpu) == mean(.busyWorkers)) == !hasLimit)
+    }
+
     @Test func byHandUpAndDownWithoutALostRequest() throws {
         var world = try world(servers: 4, rate: 60)
         try world.call("scaler.create", "s", ["target": "service/web", "policy": "MANUAL", "count": 4])

@@ -107,7 +107,13 @@ extension Platform {
             pools.requests[request].operation = nil
         case .waiting(let operation): pools.requests[request].operation = operation
         }
-        work(request, at: server, cluster)
+        var member = cluster.lastContactedMember ?? Self.member(server.node)
+        if member == nil, rules.chargesReadsOfMissingDatabase, !pools.requests[request].isWrite {
+            // A router answers reads of a missing database itself, but the run's stated costs still apply.
+            member = cluster.substituteReader(for: command, inMissing: database, on: server.address)
+        }
+        guard let member else { return settleLater(request) }
+        work(request, at: member, cluster)
     }
 
     private func isGone(_ server: ServerView, _ cluster: Cluster) -> Bool {
@@ -128,10 +134,7 @@ extension Platform {
     }
 
     /// The work of the operation at the member that serves it.
-    private mutating func work(_ request: Int, at server: ServerView, _ cluster: Cluster) {
-        guard let node = cluster.lastContactedMember ?? Self.member(server.node) else {
-            return settleLater(request)
-        }
+    private mutating func work(_ request: Int, at node: NodeID, _ cluster: Cluster) {
         let station = station(of: node, cluster)
         pools.requests[request].station = station
         pools.requests[request].servedBy = state(of: node, cluster)

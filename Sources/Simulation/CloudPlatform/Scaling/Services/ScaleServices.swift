@@ -25,7 +25,10 @@ extension Platform {
             if resources.gibibytes != nil, let bytes = server.memory.bytes(held: server.held) {
                 figures[.memory] = 100 * Double(bytes) / 1_073_741_824 / figures.memoryGiB
             }
-            figures[.cpu] = server.utilisation(since: since, now: now).map { min(100, $0 * 100) }
+            let usage = server.usage(since: since, now: now)
+            let cpu = rules.excludesWaitingFromCPU ? usage?.cpu : server.utilisation(since: since, now: now)
+            figures[.cpu] = cpu.map { min(100, $0 * 100) }
+            figures[.busyWorkers] = usage.map { min(100, $0.workers * 100) }
             if let mark = server.mark(since: since), mark.at < now {
                 figures[.queryRate] = Double(server.arrivals - mark.arrivals) / (now - mark.at).inSeconds
             }

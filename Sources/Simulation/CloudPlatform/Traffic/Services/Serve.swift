@@ -42,6 +42,7 @@ extension TrafficWorld {
         servers[s].lastStart = now
         let service = Int(servers[s].service)
         if services[service].store >= 0, requests[request].kind != .check {
+            servers[s].blocked &+= 1
             readSession(request, of: service)
         } else {
             work(on: request, at: s, of: service)
@@ -89,6 +90,7 @@ extension TrafficWorld {
     private mutating func depart(_ request: Int32, from s: Int, _ outcome: Outcome) {
         servers[s].account(now)
         servers[s].busy &-= 1
+        if requests[request].state == .awaitingStore { servers[s].blocked &-= 1 }
         servers[s].done &+= 1
         if requests[request].kind == .check { servers[s].checksDone &+= 1 }
         if requests[request].kind == .call { note(request, at: s, outcome) }
@@ -180,6 +182,8 @@ extension TrafficWorld {
         guard requests.holds(parent, generation), requests[parent].state == .awaitingStore else { return }
         let s = Int(requests[parent].server)
         if outcome == .ok {
+            servers[s].account(now)
+            servers[s].blocked &-= 1
             work(on: parent, at: s, of: Int(servers[s].service))
         } else {
             depart(parent, from: s, .storeDown)

@@ -89,6 +89,7 @@ extension TrafficWorld {
     private mutating func dropAll(from s: Int) {
         while servers[s].dequeue(from: &requests) >= 0 {}
         servers[s].busy = 0
+        servers[s].blocked = 0
         _ = servers[s].quota.release()
         for slot in requests.slots.indices where requests.slots[slot].server == Int32(s) {
             switch requests.slots[slot].state {

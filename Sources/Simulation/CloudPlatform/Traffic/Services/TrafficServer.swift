@@ -31,6 +31,8 @@ struct TrafficServer: Sendable {
     var quota = CPUQuota()
 
     var busy: Int32 = 0
+    /// The busy workers that wait for the session store.
+    var blocked: Int32 = 0
     var queued: Int32 = 0
     private(set) var first = TrafficRequest.none
     private(set) var last = TrafficRequest.none
@@ -39,6 +41,7 @@ struct TrafficServer: Sendable {
     private var accounted: Micros = 0
     /// Microseconds in which the process ran, times workers, until `accounted`.
     private var capacity: Micros = 0
+    private var workerTime = WorkerTime()
 
     /// Health checks and reads of sessions among them.
     var arrivals: Int64 = 0
@@ -65,6 +68,15 @@ struct TrafficServer: Sendable {
         let work: Micros
         let capacity: Micros
         let arrivals: Int64
+        let workerTime: WorkerTime
+    }
+
+    /// Sums of worker-microseconds.
+    struct WorkerTime: Sendable {
+        var available: Micros = 0
+        var busy: Micros = 0
+        /// The part of `work` that was waiting. Under a CPU limit, `work` contains none.
+        var blocked: Micros = 0
     }
 
     init(name: String, service: Int32, _ settings: ServiceSettings, state: State, now: Micros) {
@@ -86,10 +98,11 @@ struct TrafficServer: Sendable {
     /// Requests that it holds.
     var held: Int32 { busy &+ queued }
 
-    /// Brings the integrals up to date: before `busy`, `state` or what is worked on within a quota change.
+    /// Brings the integrals up to date: before `busy`, `blocked`, `state` or what is worked on within a quota change.
     @inline(__always)
     mutating func account(_ now: Micros) {
         let span = now &- accounted
+        workerTime = workerTime(until: now)
         if limitMillis > 0 {
             (work, capacity) = limited(span)
             quota.advance(to: now, limitMillis: limitMillis)
@@ -98,6 +111,16 @@ struct TrafficServer: Sendable {
             if isRunning { capacity &+= span &* Micros(workers) }
         }
         accounted = now
+    }
+
+    @inline(__always)
+    private func workerTime(until now: Micros) -> WorkerTime {
+        let span = now &- accounted
+        var time = workerTime
+        if isRunning { time.available &+= span &* Micros(workers) }
+        time.busy &+= span &* Micros(busy)
+        if limitMillis == 0 { time.blocked &+= span &* Micros(blocked) }
+        return time
     }
 
     /// Work done and work possible since the beginning, in worker-microseconds.
@@ -142,16 +165,21 @@ struct TrafficServer: Sendable {
     mutating func mark(_ now: Micros) {
         if marks.count == 2 * Self.markLimit { marks.removeFirst(Self.markLimit) }
         let (work, capacity) = integrals(now)
-        marks.append(Mark(at: now, work: work, capacity: capacity, arrivals: arrivals))
+        marks.append(
+            Mark(at: now, work: work, capacity: capacity, arrivals: arrivals, workerTime: workerTime(until: now)))
     }
 
     /// The mark at or just after `time`; nil if there is none.
     func mark(since time: Micros) -> Mark? { marks.first { $0.at >= time } }
 
+    private func windowStart(since time: Micros, now: Micros) -> Mark? {
+        mark(since: time).flatMap { $0.at < now ? $0 : nil } ?? marks.last { $0.at < now }
+    }
+
     /// Work, and work possible, since the second at or after `time`.
     func spent(since time: Micros, now: Micros) -> (work: Micros, capacity: Micros) {
         let (work, capacity) = integrals(now)
-        let mark = mark(since: time).flatMap { $0.at < now ? $0 : nil } ?? marks.last { $0.at < now }
+        let mark = windowStart(since: time, now: now)
         return (work &- (mark?.work ?? 0), capacity &- (mark?.capacity ?? 0))
     }
 
@@ -159,6 +187,16 @@ struct TrafficServer: Sendable {
     func utilisation(since time: Micros, now: Micros) -> Double? {
         let (work, capacity) = spent(since: time, now: now)
         return capacity > 0 ? Double(work) / Double(capacity) : nil
+    }
+
+    /// The shares of its CPU and of its workers that were in use. A blocked worker is busy, but uses no CPU.
+    func usage(since time: Micros, now: Micros) -> (cpu: Double, workers: Double)? {
+        let (work, capacity) = spent(since: time, now: now)
+        let start = windowStart(since: time, now: now)?.workerTime ?? WorkerTime()
+        let end = workerTime(until: now)
+        guard capacity > 0 else { return nil }
+        let cpu = Double(work - (end.blocked - start.blocked)) / Double(capacity)
+        return (cpu, Double(end.busy - start.busy) / Double(end.available - start.available))
     }
 
     func hash(into trace: inout TraceHash) {
