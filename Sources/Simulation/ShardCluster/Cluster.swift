@@ -84,6 +84,8 @@ package struct Cluster: Sendable {
     var nextOrphanID: UInt32 = 1
     var users = UserDirectory()
     var clients = ClientTable()
+    /// The sender of the command that is being run.
+    var runningClient = ClientID.trusted
     var nextResharding: UInt32 = 1
     var joinCount = 0
     var expiryIsScheduled = false

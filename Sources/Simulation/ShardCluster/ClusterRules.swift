@@ -79,4 +79,19 @@ package struct ClusterRules: Sendable, Hashable {
 
     /// Whether every first batch is cut at 16 MB and gets a cursor for the rest. Otherwise `find` could drop the rest.
     var continuesAfterFullBatch: Bool { behaviour >= 13 }
+
+    // MARK: Behaviour 14
+
+    /// Whether refining a key clears jumbo flags, and moves and merges keep them. Otherwise it is the other way round.
+    var flagsJumboLikeServer: Bool { behaviour >= 14 }
+    /// Whether statistics have the server's number types. Otherwise most are longs.
+    var typesNumbersLikeServer: Bool { behaviour >= 14 }
+    /// Whether config.settings refuses unknown documents and fields.
+    var validatesSettings: Bool { behaviour >= 14 }
+    /// Whether `draining` can be removed from a document of config.shards.
+    var cancelsDraining: Bool { behaviour >= 14 }
+    /// Whether a drop also removes the zone ranges of collections that do not exist.
+    var dropsUnusedZoneRanges: Bool { behaviour >= 14 }
+    /// Whether `allowPartialResults` has an effect.
+    var returnsPartialResults: Bool { behaviour >= 14 }
 }

@@ -28,7 +28,7 @@ import Testing
         let stats = harness.run(["collStats": "oplog.rs"], in: "local", on: .primary(ShardID(0)))
         #expect(stats["capped"] == true)
         #expect(stats["count"]?.int64 == Int64(harness.cluster[ShardID(0)].oplog.count))
-        #expect(stats["size"] == .int64(512 * Int64(harness.cluster[ShardID(0)].oplog.count)))
+        #expect(stats["size"] == .integer(512 * Int64(harness.cluster[ShardID(0)].oplog.count)))
     }
 
     /// The fields of the manual's `$currentOp`, "transaction".

@@ -122,8 +122,9 @@ extension Cluster {
             return fail(migration, .operationFailed("Data transfer error: \(error.codeName): \(error.message)"))
         }
         let since = clock.tick(at: now)
-        changeChunks(of: migration.namespace) { chunks, newID in
-            chunks.move(migration.range, to: migration.to, since: since, newID: newID)
+        changeChunks(of: migration.namespace) { [rules] chunks, newID in
+            chunks.move(
+                migration.range, to: migration.to, since: since, keepsJumbo: rules.flagsJumboLikeServer, newID: newID)
         }
         recordMove(of: migration)
         migrateSessions(of: migration.namespace, from: migration.from, to: migration.to)

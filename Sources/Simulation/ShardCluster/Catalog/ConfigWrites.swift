@@ -2,10 +2,11 @@ package import BSON
 package import QueryLanguage
 
 extension Cluster {
-    /// Inserts or replaces a document of config.settings: `chunksize`, `balancer`, `automerge` or any other.
+    /// Inserts or replaces a document of config.settings, such as `chunksize` or `balancer`.
     ///
     /// - Throws: DocumentValidationFailure (121) for a value that the collection's validator refuses.
     package mutating func writeSetting(_ document: BSONDocument) throws(CommandError) {
+        if rules.validatesSettings { try SettingsSchema.validate(document) }
         try catalog.settings.write(document)
     }
 
@@ -37,6 +38,16 @@ extension Cluster {
         let index = entry.chunks.index(containing: KeyBound(min).key)
         let isJumbo = document["jumbo"]?.truthy == true
         changeChunks(of: entry.namespace) { chunks, _ in chunks.setJumbo(index, isJumbo) }
+    }
+
+    /// Replaces a document of config.shards. Only `draining` can be turned off, which cancels the shard's removal.
+    ///
+    /// - Throws: CommandNotSupported (115) for another change.
+    mutating func writeShard(_ document: BSONDocument, over old: BSONDocument) throws(CommandError) {
+        guard document.isEqual(to: old, except: "draining"), document["draining"]?.truthy != true,
+            let id = shardID(named: old["_id"]?.string ?? "")
+        else { return try requireWritable(Namespace("config", "shards")) }
+        shards[id.slot].state = .active
     }
 }
 

@@ -46,7 +46,7 @@ extension Cluster {
         let entry = try shardedCollection(
             CommandArguments(request, fields: []).namespace(),
             else: .namespaceNotSharded("Collection unsharded or undefined"))
-        var reply: BSONDocument = ["chunkSize": .integer(catalog.rangeSizeBytes(entry) / (1024 * 1024))]
+        var reply: BSONDocument = ["chunkSize": .double(Double(catalog.rangeSizeBytes(entry) / (1024 * 1024)))]
         if let phase = entry.defragmentation {
             reply.append("balancerCompliant", false)
             reply.append("firstComplianceViolation", "defragmentingChunks")

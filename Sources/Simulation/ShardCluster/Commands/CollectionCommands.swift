@@ -72,7 +72,12 @@ extension Cluster {
             recordCatalogChange(DefinitionChange(kind: .drop), of: name)
             return .reply(success(), latency: CommandCosts.metadata)
         }
-        guard exists(name) else { return .reply(success(), latency: CommandCosts.catalogRead) }
+        guard exists(name) else {
+            if rules.dropsUnusedZoneRanges, catalog.database(name.database) != nil {
+                catalog.zones.removeAll { $0.namespace == name }
+            }
+            return .reply(success(), latency: CommandCosts.catalogRead)
+        }
         let indexes = firstShare(of: name)?.indexes.count ?? 1
         dropCollection(name)
         let isRouted = request.isOnRouter && topology.sharded
@@ -140,18 +145,22 @@ extension Cluster {
         }
         let capped = firstShare(of: name)?.options?.capped
         if !specs.isEmpty { reply.append("capped", .bool(capped != nil)) }
-        reply.append("count", .int64(documents))
-        reply.append("size", .int64(bytes / scale))
-        reply.append("storageSize", .int64(bytes / scale))
-        reply.append("totalIndexSize", .int64(indexBytes / scale))
-        reply.append("totalSize", .int64((bytes + indexBytes) / scale))
+        reply.append("count", rules.narrowed(documents))
+        reply.append("size", rules.narrowed(bytes / scale))
+        reply.append("storageSize", rules.narrowed(bytes / scale))
+        reply.append("totalIndexSize", rules.narrowed(indexBytes / scale))
+        reply.append("totalSize", rules.narrowed((bytes + indexBytes) / scale))
         reply.append(
-            "indexSizes", .document(BSONDocument(indexSizes.map { ($0.key, .int64(($0.value.int64 ?? 0) / scale)) })))
-        reply.append("maxSize", .int64((capped?.sizeBytes ?? 0) / scale))
-        reply.append("numOrphanDocs", .int64(orphans))
-        reply.append("avgObjSize", .double(documents == 0 ? 0 : Double(bytes / documents)))
+            "indexSizes",
+            .document(BSONDocument(indexSizes.map { ($0.key, rules.narrowed(($0.value.int64 ?? 0) / scale)) })))
+        let isRouted = request.isOnRouter && topology.sharded
+        let maxSize = (capped?.sizeBytes ?? 0) / scale
+        reply.append("maxSize", isRouted ? .int64(maxSize) : rules.narrowed(maxSize))
+        reply.append("numOrphanDocs", rules.narrowed(orphans))
+        let average = documents == 0 ? 0 : bytes / documents
+        reply.append("avgObjSize", isRouted ? .double(Double(average)) : .integer(average))
         reply.append("nindexes", .integer(firstShare(of: name)?.indexes.count ?? 0))
-        reply.append("scaleFactor", .int64(scale))
+        reply.append("scaleFactor", rules.narrowed(scale))
         reply.append("nchunks", .integer(catalog.collections[name]?.chunks.chunks.count ?? 1))
         reply.append("shards", .document(perShard))
         return .reply(success(reply), latency: CommandCosts.catalogRead)
@@ -169,24 +178,27 @@ extension Cluster {
         let oplog = self[shard].oplog
         let bytes = oplog.usedBytes(of: entries)
         return [
-            "ns": .string(name.text), "size": .int64(bytes / scale), "count": .integer(entries.count),
-            "avgObjSize": .int64(entries.isEmpty ? 0 : bytes / Int64(entries.count)),
-            "storageSize": .int64(bytes / scale), "capped": true,
-            "maxSize": .int64(oplog.maximumBytes / scale), "nindexes": 0, "scaleFactor": .int64(scale),
+            "ns": .string(name.text), "size": rules.narrowed(bytes / scale), "count": .integer(entries.count),
+            "avgObjSize": rules.narrowed(entries.isEmpty ? 0 : bytes / Int64(entries.count)),
+            "storageSize": rules.narrowed(bytes / scale), "capped": true,
+            "maxSize": rules.narrowed(oplog.maximumBytes / scale), "nindexes": 0, "scaleFactor": rules.narrowed(scale),
         ]
     }
 
     func statistics(
         of name: Namespace, _ stored: StoredCollection, orphans: Int64, scale: Int64
     ) -> BSONDocument {
-        let sizes = stored.indexes.map { ($0.name, BSONValue.int64(stored.indexBytes($0.name) / scale)) }
+        let sizes = stored.indexes.map { ($0.name, rules.narrowed(stored.indexBytes($0.name) / scale)) }
         return [
-            "ns": .string(name.text), "size": .int64(stored.dataBytes / scale), "count": .int64(Int64(stored.count)),
-            "avgObjSize": .int64(stored.count == 0 ? 0 : stored.dataBytes / Int64(stored.count)),
-            "numOrphanDocs": .int64(orphans), "storageSize": .int64(stored.dataBytes / scale),
+            "ns": .string(name.text), "size": rules.narrowed(stored.dataBytes / scale),
+            "count": rules.narrowed(Int64(stored.count)),
+            "avgObjSize": rules.narrowed(stored.count == 0 ? 0 : stored.dataBytes / Int64(stored.count)),
+            "numOrphanDocs": rules.narrowed(orphans), "storageSize": rules.narrowed(stored.dataBytes / scale),
             "capped": .bool(stored.options?.capped != nil), "nindexes": .integer(stored.indexes.count),
-            "totalIndexSize": .int64(stored.totalIndexBytes / scale), "indexSizes": .document(BSONDocument(sizes)),
-            "totalSize": .int64((stored.dataBytes + stored.totalIndexBytes) / scale), "scaleFactor": .int64(scale),
+            "totalIndexSize": rules.narrowed(stored.totalIndexBytes / scale),
+            "indexSizes": .document(BSONDocument(sizes)),
+            "totalSize": rules.narrowed((stored.dataBytes + stored.totalIndexBytes) / scale),
+            "scaleFactor": rules.narrowed(scale),
         ]
     }
 }

@@ -18,6 +18,8 @@ package struct CommandRequest: Sendable {
     package var session: SessionInfo?
     /// Nil where the command has none: the primary.
     package var readPreference: ReadPreference?
+    /// Set when a find with `allowPartialResults` runs again after its search for members has timed out.
+    var omitsUnavailableShards = false
 
     init(
         calledAs: String, document: BSONDocument, database: String, node: NodeAddress, client: ClientID = .trusted

@@ -118,6 +118,7 @@ extension Cluster {
         guard catalog.database(name) != nil else { return .reply(success(), latency: CommandCosts.catalogRead) }
         for collection in namespaces(in: name) { dropCollection(collection) }
         recordCatalogChange(DefinitionChange(kind: .dropDatabase), of: Namespace(name, ""))
+        if rules.dropsUnusedZoneRanges { catalog.zones.removeAll { $0.namespace.database == name } }
         catalog.removeDatabase(name)
         logByConfig("dropDatabase", name, details: [:])
         return .reply(success(), latency: CommandCosts.drop)
@@ -133,6 +134,9 @@ extension Cluster {
         var indexes = 0
         var indexBytes: Int64 = 0
         var raw = BSONDocument()
+        func scaled(_ bytes: Int64) -> BSONValue {
+            rules.typesNumbersLikeServer ? .double(Double(bytes) / Double(scale)) : .int64(bytes / scale)
+        }
         for id in activeShards {
             let shares = names.compactMap { self[id].collections[$0] }
             let own = shares.reduce((0, 0 as Int64)) { ($0.0 + $1.count, $0.1 + $1.dataBytes) }
@@ -145,17 +149,21 @@ extension Cluster {
             raw.append(
                 self[id].replicaSet.connectionString,
                 [
-                    "objects": .int64(Int64(own.0)), "dataSize": .int64(own.1 / scale), "indexes": .integer(count),
-                    "indexSize": .int64(size / scale), "totalSize": .int64((own.1 + size) / scale),
+                    "objects": .int64(Int64(own.0)), "dataSize": scaled(own.1), "indexes": rules.widened(count),
+                    "indexSize": scaled(size), "totalSize": scaled(own.1 + size),
                 ])
         }
+        // Members send longs, and a router narrows their sums.
+        let isRouted = request.isOnRouter && topology.sharded
+        func total(_ number: Int64) -> BSONValue { isRouted ? rules.narrowed(number) : .int64(number) }
+        func counted(_ number: Int) -> BSONValue { isRouted ? .integer(number) : rules.widened(number) }
         let reply: BSONDocument = [
-            "raw": .document(raw), "db": .string(request.database), "collections": .int64(Int64(names.count)),
-            "views": .integer(views(in: request.database).count), "objects": .int64(objects),
+            "raw": .document(raw), "db": .string(request.database), "collections": total(Int64(names.count)),
+            "views": counted(views(in: request.database).count), "objects": total(objects),
             "avgObjSize": .double(objects == 0 ? 0 : Double(bytes) / Double(objects)),
             "dataSize": .double(Double(bytes) / Double(scale)), "storageSize": .double(Double(bytes) / Double(scale)),
-            "indexes": .integer(indexes), "indexSize": .double(Double(indexBytes) / Double(scale)),
-            "totalSize": .double(Double(bytes + indexBytes) / Double(scale)), "scaleFactor": .int64(scale),
+            "indexes": counted(indexes), "indexSize": .double(Double(indexBytes) / Double(scale)),
+            "totalSize": .double(Double(bytes + indexBytes) / Double(scale)), "scaleFactor": total(scale),
         ]
         return .reply(success(reply), latency: CommandCosts.catalogRead)
     }

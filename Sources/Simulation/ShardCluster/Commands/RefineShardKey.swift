@@ -2,7 +2,8 @@ import BSON
 import QueryLanguage
 
 extension Cluster {
-    /// refineCollectionShardKey: appends fields to the shard key. The chunks keep their documents.
+    /// refineCollectionShardKey: appends fields to the shard key. The chunks keep their documents and lose their
+    /// jumbo flags.
     mutating func refineShardKey(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try CommandArguments(
             request, fields: ["key", "unique", "enforceUniquenessCheck", "collectionUUID"])
@@ -48,6 +49,7 @@ extension Cluster {
         let chunks = old.chunks.chunks.map { chunk in
             var chunk = chunk
             chunk.range = extended(chunk.range)
+            if rules.flagsJumboLikeServer { chunk.jumbo = false }
             return chunk
         }
         var entry = CollectionEntry(

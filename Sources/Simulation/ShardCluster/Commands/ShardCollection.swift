@@ -9,7 +9,11 @@ extension Cluster {
             request,
             fields: [
                 "key", "unique", "numInitialChunks", "presplitHashedZones", "collation", "enforceUniquenessCheck",
+                "timeseries",
             ])
+        guard arguments["timeseries"] == nil else {
+            throw .commandNotSupported("shardCollection with timeseries is not available in this cluster")
+        }
         let name = try arguments.namespace()
         guard name.database != "local" else { throw .notCreated("local", Self.ownDatabase("local")) }
         guard !["admin", "config"].contains(name.database) else {

@@ -64,7 +64,7 @@ extension Cluster {
         }
     }
 
-    private func retry(
+    private mutating func retry(
         _ request: CommandRequest, after obstacle: OperationContext.Obstacle, began: Micros
     ) -> Attempt {
         let limit = (try? Self.timeLimit(request.document)).flatMap { $0 }.map { began + $0 }
@@ -74,6 +74,9 @@ extension Cluster {
             deadline = min(limit ?? end, end)
             // Without a disturbed set no member can appear: the timeout is certain.
             if disturbedSets == 0 {
+                if let partial = partialResults(of: request, at: deadline ?? end) {
+                    return .done(reply: partial.reply, latency: partial.latency)
+                }
                 return .done(
                     reply: Self.noMember(preference, in: self[shard].replicaSet.name).reply,
                     latency: (deadline ?? end) - now)

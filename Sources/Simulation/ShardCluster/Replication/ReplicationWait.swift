@@ -143,7 +143,9 @@ extension Cluster {
             return
         }
         switch waiting {
-        case .execution(let command): answer(id, timeout(of: command).reply, latency: 0)
+        case .execution(let command):
+            let partial = partialResults(of: command.request, at: now)
+            answer(id, partial?.reply ?? timeout(of: command).reply, latency: partial?.latency ?? 0)
         case .writeConcern(let write): answer(id, timedOut(write), latency: 0)
         }
     }

@@ -12,6 +12,9 @@ extension Cluster {
     mutating func perform(
         _ definition: CommandDefinition, _ request: CommandRequest
     ) throws(CommandError) -> CommandOutcome {
+        let outer = runningClient
+        runningClient = request.client
+        defer { runningClient = outer }
         guard let set = independentSet(at: request.node) else { return try performHere(definition, request) }
         enter(independentSet: set)
         defer { leave(independentSet: set) }

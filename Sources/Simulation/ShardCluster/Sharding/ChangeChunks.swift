@@ -56,7 +56,7 @@ extension Cluster {
             return
         }
         let version = catalog.collections[name]?.chunks.version ?? .none
-        changeChunks(of: name) { chunks, _ in chunks.merge(run) }
+        changeChunks(of: name) { [rules] chunks, _ in chunks.merge(run, keepsJumbo: rules.flagsJumboLikeServer) }
         let merged = catalog.collections[name]?.chunks.version ?? .none
         logByConfig(
             what, name.text,

@@ -59,7 +59,7 @@ package struct ChunkMap: Sendable, Equatable {
     /// both sides the minor versions after it. If there is no rest, another chunk of the donor does, so that the donor's
     /// version rises too.
     package mutating func move(
-        _ range: ShardKeyRange, to shard: ShardID, since: BSONTimestamp, newID: () -> ObjectID
+        _ range: ShardKeyRange, to shard: ShardID, since: BSONTimestamp, keepsJumbo: Bool = true, newID: () -> ObjectID
     ) {
         let index = index(containing: range.min.key)
         let whole = chunks[index]
@@ -83,6 +83,9 @@ package struct ChunkMap: Sendable, Equatable {
                     range: ShardKeyRange(min: range.max, max: whole.max), shard: whole.shard, version: version,
                     id: newID(), onCurrentShardSince: whole.onCurrentShardSince))
         }
+        if keepsJumbo, whole.jumbo {
+            for piece in pieces.indices { pieces[piece].jumbo = true }
+        }
         replace(index..<index + 1, with: pieces)
         if pieces.count == 1, let control = chunks.first(on: whole.shard) {
             version = version.nextMinor
@@ -93,7 +96,7 @@ package struct ChunkMap: Sendable, Equatable {
     }
 
     /// Merges adjacent chunks of one shard.
-    package mutating func merge(_ range: ClosedRange<Int>) {
+    package mutating func merge(_ range: ClosedRange<Int>, keepsJumbo: Bool = true) {
         let parts = chunks[range]
         guard let first = parts.first, let last = parts.last else { return }
         version = version.nextMinor
@@ -101,7 +104,7 @@ package struct ChunkMap: Sendable, Equatable {
         merged.range = ShardKeyRange(min: first.min, max: last.max)
         merged.version = version
         merged.onCurrentShardSince = parts.map(\.onCurrentShardSince).max() ?? first.onCurrentShardSince
-        merged.jumbo = false
+        merged.jumbo = keepsJumbo && first.jumbo
         replace(Range(range), with: [merged])
     }
 

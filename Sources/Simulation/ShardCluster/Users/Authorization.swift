@@ -42,6 +42,13 @@ extension Cluster {
             .contains { $0.allows(action, on: .cluster) }
     }
 
+    /// The value of `$$USER_ROLES`, which includes inherited roles.
+    func userRoles(of client: ClientID) -> [BSONValue] {
+        users.closure(of: clients.users(of: client).flatMap { users.user($0)?.roles ?? [] }).map {
+            ["_id": .string("\($0.database).\($0.name)"), "role": .string($0.name), "db": .string($0.database)]
+        }
+    }
+
     /// The localhost exception: on admin, some commands need no login while no user exists.
     private static func isLocalhostException(_ request: CommandRequest) -> Bool {
         request.traits.contains(.allowedBeforeFirstUser) && request.database == "admin"

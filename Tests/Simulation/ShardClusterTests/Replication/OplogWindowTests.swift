@@ -21,7 +21,7 @@ import Testing
         #expect(stateAfterOutage() == "RECOVERING")
         #expect(harness.cluster.timeline.entries.count { $0.kind == .tooStale } == 1)
         let stats = harness.run(["collStats": "oplog.rs"], in: "local", on: primary)
-        #expect(stats["maxSize"] == .int64(32 << 20) && stats["size"]?.int64 ?? 0 > 27 << 20)
+        #expect(stats["maxSize"] == .int32(32 << 20) && stats["size"]?.int64 ?? 0 > 27 << 20)
         let configuration = try #require(
             harness.run(["replSetGetConfig": 1], in: "admin", on: primary)["config"]?.document)
         let members = try #require(configuration["members"]?.array)
@@ -37,7 +37,7 @@ import Testing
     @Test mutating func aLargerOplogLetsItCatchUp() {
         #expect(harness.run(["replSetResizeOplog": 1, "size": 100], in: "admin", on: primary)["code"] == 2)
         harness.run(["replSetResizeOplog": 1, "size": 990], in: "admin", on: primary)
-        #expect(harness.run(["collStats": "oplog.rs"], in: "local", on: primary)["maxSize"] == .int64(990 << 20))
+        #expect(harness.run(["collStats": "oplog.rs"], in: "local", on: primary)["maxSize"] == .int32(990 << 20))
         #expect(stateAfterOutage() == "SECONDARY")
     }
 

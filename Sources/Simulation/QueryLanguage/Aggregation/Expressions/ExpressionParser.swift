@@ -10,7 +10,7 @@ struct ExpressionParser {
 
     private static let depthLimit = BSONLimits.depth
     private static let systemVariables = [
-        "ROOT", "CURRENT", "NOW", "CLUSTER_TIME", "REMOVE", "DESCEND", "PRUNE", "KEEP",
+        "ROOT", "CURRENT", "NOW", "CLUSTER_TIME", "USER_ROLES", "REMOVE", "DESCEND", "PRUNE", "KEEP",
     ]
 
     init(variables: [String]) { self.variables = variables }

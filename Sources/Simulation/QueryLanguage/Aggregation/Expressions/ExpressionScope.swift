@@ -7,6 +7,8 @@ package struct ExpressionConstants: Sendable {
     package var now: Int64
     /// `$$CLUSTER_TIME`.
     package var clusterTime: BSONTimestamp
+    /// `$$USER_ROLES`.
+    package var userRoles: [BSONValue] = []
     /// The command's `let`.
     package var variables: BSONDocument
     /// Nil where no command is run, as when a query is only checked.
@@ -95,6 +97,7 @@ struct ExpressionScope {
         case "ROOT", "CURRENT": return .document(root)
         case "NOW": return .date(constants.now)
         case "CLUSTER_TIME": return .timestamp(constants.clusterTime)
+        case "USER_ROLES": return .array(constants.userRoles)
         case "REMOVE": return nil
         case Self.randomNumber: return .double(constants.random?.next() ?? 0)
         case "DESCEND": return .string("descend")

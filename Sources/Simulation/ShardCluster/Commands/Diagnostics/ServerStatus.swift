@@ -73,7 +73,8 @@ extension Cluster {
         let orphans = self[shard].orphans.reduce(0) { $0 + Int64($1.documents) }
         return [
             "countDonorMoveChunkCommitted": .int64(donated), "countRecipientMoveChunkStarted": .int64(received),
-            "countDocsClonedOnRecipient": .int64(cloned), "rangeDeleterTasks": .int64(Int64(self[shard].orphans.count)),
+            "countDocsClonedOnRecipient": .int64(cloned),
+            "rangeDeleterTasks": rules.narrowed(Int64(self[shard].orphans.count)),
             "countDocsOrphaned": .int64(orphans),
         ]
     }

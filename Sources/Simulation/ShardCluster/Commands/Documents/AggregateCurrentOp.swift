@@ -81,9 +81,10 @@ extension Cluster {
                 let owned = ownedTotals(of: name, on: shard)
                 return [
                     "shardName": .string(self[shard].name),
-                    "numOrphanedDocs": .int64(Int64(stored.count - owned.count)),
-                    "numOwnedDocuments": .int64(Int64(owned.count)), "ownedSizeBytes": .int64(owned.bytes),
-                    "orphanedSizeBytes": .int64(stored.dataBytes - owned.bytes),
+                    "numOrphanedDocs": rules.narrowed(Int64(stored.count - owned.count)),
+                    "numOwnedDocuments": rules.narrowed(Int64(owned.count)),
+                    "ownedSizeBytes": rules.narrowed(owned.bytes),
+                    "orphanedSizeBytes": rules.narrowed(stored.dataBytes - owned.bytes),
                 ]
             }
             return ["ns": .string(name.text), "shards": .array(shards)]

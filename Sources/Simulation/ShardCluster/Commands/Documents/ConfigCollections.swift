@@ -1,7 +1,7 @@
 import BSON
 import QueryLanguage
 
-/// Writes to the config database: only to the settings, to `noBalance` of a collection and `jumbo` of a chunk.
+/// Writes to the config database: the settings, `noBalance` of a collection, `jumbo` of a chunk, `draining` of a shard.
 extension Cluster {
     mutating func insertConfig(_ document: BSONDocument, into name: Namespace) throws(CommandError) {
         guard name.collection == "settings" else { return try requireWritable(name) }
@@ -17,7 +17,8 @@ extension Cluster {
     mutating func updateConfig(
         _ name: Namespace, _ statement: UpdateStatement, _ batch: inout WriteBatch, index: Int
     ) throws(CommandError) {
-        guard ["settings", "collections", "chunks"].contains(name.collection) else {
+        let editsShards = name.collection == "shards" && rules.cancelsDraining && !statement.isUpsert
+        guard editsShards || ["settings", "collections", "chunks"].contains(name.collection) else {
             return try requireWritable(name)
         }
         var documents = configDocuments(name.collection) ?? []
@@ -30,6 +31,7 @@ extension Cluster {
                 switch name.collection {
                 case "settings": try writeSetting(changed)
                 case "chunks": try writeChunk(changed, over: document)
+                case "shards": try writeShard(changed, over: document)
                 default: try writeCollectionOptions(changed, over: document)
                 }
                 batch.modified += 1

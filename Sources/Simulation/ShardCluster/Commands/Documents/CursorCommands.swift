@@ -26,10 +26,11 @@ extension Cluster {
         let (batch, read) = try cursor.next(size ?? .max, StepBudget())
         cursor.lastUsed = now
         if cursor.hasMore { cursors.insert(cursor) }
-        let reply: BSONDocument = [
+        var reply: BSONDocument = [
             "nextBatch": .array(batch.map(BSONValue.document)), "id": .int64(cursor.hasMore ? id : 0),
             "ns": .string(cursor.namespace),
         ]
+        if cursor.isPartial { reply.append("partialResultsReturned", true) }
         return .reply(
             success(["cursor": .document(reply)]), latency: DocumentCosts.read(read?.statistics ?? []))
     }
@@ -70,8 +71,9 @@ extension Cluster {
             cursors.insert(cursor)
         }
         let reply = Self.reply(firstBatch: batch, id: isOpen ? cursor.id : 0, namespace: cursor.namespace)
-        guard let time = shownReadTime, var body = reply["cursor"]?.document else { return reply }
-        body.append("atClusterTime", .timestamp(time))
+        guard shownReadTime != nil || cursor.isPartial, var body = reply["cursor"]?.document else { return reply }
+        if let time = shownReadTime { body.append("atClusterTime", .timestamp(time)) }
+        if cursor.isPartial { body.append("partialResultsReturned", true) }
         return ["cursor": .document(body)]
     }
 

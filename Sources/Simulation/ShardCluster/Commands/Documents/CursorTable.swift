@@ -107,5 +107,9 @@ extension OpenCursor {
         return (batch, result)
     }
 
+    var isPartial: Bool {
+        if case .query(_, let source) = origin { source.isPartial } else { false }
+    }
+
     var hasMore: Bool { !pending.isEmpty || !isExhausted }
 }

@@ -23,6 +23,8 @@ struct ReadSource: Sendable {
     let documents: [BSONDocument]?
     let parts: [Part]
     let pattern: ShardKeyPattern?
+    /// Whether a targeted shard was omitted because it is unavailable.
+    var isPartial = false
 
     static let empty = ReadSource(parts: [], pattern: nil)
 
@@ -78,7 +80,10 @@ extension Cluster {
         of name: Namespace, for matcher: Matcher, router: Int, _ request: CommandRequest
     ) throws(CommandError) -> ReadSource {
         guard placement(of: name, router: router) != nil else { return .empty }
-        let targets = try shardsOwning(name, matching: matcher, router: router)
+        let owners = try shardsOwning(name, matching: matcher, router: router)
+        let targets =
+            request.omitsUnavailableShards
+            ? owners.filter { select(context.preference, on: $0, for: request.node) != nil } : owners
         for shard in targets { try enter(shard, for: name) }
         try requireUnprepared(name, matcher, on: targets, request)
         for shard in targets { countRouted(request.operationKind, on: shard) }
@@ -95,7 +100,9 @@ extension Cluster {
             let hidden = context.concern.level == .available ? nil : hiddenRanges(of: name, on: shard)
             parts.append(ReadSource.Part(shard: shard, stored: stored, hidden: hidden))
         }
-        return ReadSource(parts: parts, pattern: pattern)
+        var source = ReadSource(parts: parts, pattern: pattern)
+        source.isPartial = targets.count < owners.count
+        return source
     }
 
     /// A directly addressed node returns all that it stores, including orphans.
@@ -127,6 +134,7 @@ extension Cluster {
         var constants = ExpressionConstants(
             now: VirtualDate.ms(now), clusterTime: clock.latest, random: RandomNumbers(Generator(seed: seed)))
         constants.treatsIDLikeServer = rules.treatsIDLikeServer
+        if !users.users.isEmpty { constants.userRoles = userRoles(of: runningClient) }
         return constants
     }
 }

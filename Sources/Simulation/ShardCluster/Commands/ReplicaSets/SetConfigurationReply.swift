@@ -25,14 +25,14 @@ extension Cluster {
             return [
                 "_id": .integer(entry.id), "host": .string(self[set].members[entry.member].host),
                 "arbiterOnly": .bool(settings.arbiterOnly), "buildIndexes": .bool(settings.buildIndexes),
-                "hidden": .bool(settings.hidden), "priority": .number(settings.priority),
+                "hidden": .bool(settings.hidden), "priority": .double(settings.priority),
                 "tags": .document(settings.tags), "secondaryDelaySecs": .int64(settings.secondaryDelaySecs),
                 "votes": .integer(settings.votes),
             ]
         }
         var document: BSONDocument = [
             "_id": .string(self[set].name), "version": .integer(configuration.version.number),
-            "term": .int64(configuration.version.term), "members": .array(members),
+            "term": rules.narrowed(configuration.version.term), "members": .array(members),
         ]
         if set == .config { document.append("configsvr", true) }
         document.append("protocolVersion", .int64(1))
@@ -51,12 +51,5 @@ extension Cluster {
                 "getLastErrorDefaults": ["w": 1, "wtimeout": 0], "replicaSetId": .objectID(self[set].id),
             ])
         return document
-    }
-}
-
-extension BSONValue {
-    /// An int if the number is whole, else a double.
-    static func number(_ value: Double) -> BSONValue {
-        Int32(exactly: value).map { .int32($0) } ?? .double(value)
     }
 }

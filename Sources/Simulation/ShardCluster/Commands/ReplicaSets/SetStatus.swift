@@ -132,7 +132,7 @@ extension Cluster {
 
     private func appendConfig(_ version: SetConfiguration.Version, to document: inout BSONDocument) {
         document.append("configVersion", .integer(version.number))
-        document.append("configTerm", .int64(version.term))
+        document.append("configTerm", rules.narrowed(version.term))
     }
 
     /// A member's sync source; in an undisturbed set the primary, unless another was chosen.

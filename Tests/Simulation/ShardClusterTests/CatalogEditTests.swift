@@ -1,0 +1,57 @@
+import BSON
+import Testing
+
+@testable import ShardCluster
+
+/// Side effects and direct edits of the catalog. Work that was recorded under behaviour 13 keeps the old results.
+@Suite struct CatalogEditTests {
+    private func makeHarness(isCurrent: Bool) -> AdminHarness {
+        var harness = AdminHarness()
+        if !isCurrent { harness.cluster.rules = ClusterRules(behaviour: 13) }
+        harness.run(["shardCollection": "test.items", "key": ["key": 1]])
+        harness.run(["insert": "items", "documents": [["key": 1]]], in: "test")
+        return harness
+    }
+
+    private func update(_ collection: BSONValue, _ change: BSONValue) -> BSONDocument {
+        ["update": collection, "updates": [["q": [:], "u": change]]]
+    }
+
+    @Test(arguments: [true, false]) func refiningTheKeyResumesAStalledDrain(isCurrent: Bool) {
+        var harness = makeHarness(isCurrent: isCurrent)
+        harness.run(update("chunks", ["$set": ["jumbo": true]]), in: "config")
+        harness.run(["removeShard": "shard-01"])
+        harness.run(["createIndexes": "items", "indexes": [["key": ["key": 1, "n": 1], "name": "n"]]], in: "test")
+        harness.run(["refineCollectionShardKey": "test.items", "key": ["key": 1, "n": 1]])
+        harness.wait(seconds: 60)
+        #expect(harness.documents() == (isCurrent ? [0, 1] : [1, 0]))
+    }
+
+    @Test(arguments: [true, false]) func unsettingDrainingCancelsARemoval(isCurrent: Bool) {
+        var harness = makeHarness(isCurrent: isCurrent)
+        harness.run(["removeShard": "shard-01"])
+        harness.run(update("shards", ["$unset": ["draining": true]]), in: "config")
+        harness.wait(seconds: 60)
+        #expect(harness.documents() == (isCurrent ? [1, 0] : [0, 1]))
+        #expect(harness.faults.isEmpty)
+    }
+
+    @Test(arguments: [["draining": true], ["host": "elsewhere"]] as [BSONValue])
+    func refusesOtherEditsOfAShard(fields: BSONValue) {
+        var harness = makeHarness(isCurrent: true)
+        let reply = harness.run(update("shards", ["$set": fields]), in: "config")
+        #expect((reply["writeErrors"]?.array?.first?.document ?? reply)["code"] == 115)
+    }
+
+    @Test(arguments: [true, false]) func refusesAMisspelledSetting(isCurrent: Bool) {
+        var harness = makeHarness(isCurrent: isCurrent)
+        harness.run(["insert": "settings", "documents": [["_id": "chunkSize", "value": 1]]], in: "config")
+        #expect((harness.cluster.catalog.settings.document("chunkSize") == nil) == isCurrent)
+    }
+
+    @Test func reportsThatTimeSeriesAreUnavailable() {
+        var harness = AdminHarness()
+        let command: BSONDocument = ["shardCollection": "test.t", "key": ["t": 1], "timeseries": ["timeField": "t"]]
+        #expect(harness.run(command)["code"] == 115)
+    }
+}
