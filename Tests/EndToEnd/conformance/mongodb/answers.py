@@ -6,6 +6,7 @@ results that no sort determines. `explain` is reduced to the fields in PLAN_FIEL
 targeted shards.
 """
 
+import collections
 import datetime
 import json
 import re
@@ -32,6 +33,8 @@ GENERATED_TEXTS = [
     (re.compile(r"Timestamp\(\d+, \d+\)"), "<Timestamp>"),
     (re.compile(r"(127\.0\.0\.1|[\w.-]+\.shardlab\.test):\d+"), "<host>"),
 ]
+# Resharding samples a large collection at random.
+SAMPLED_COUNT = re.compile(r"(?<=it can only make )\d+")
 PLAN_FIELDS = {
     *(
         "queryPlanner",
@@ -56,10 +59,15 @@ def comparable(step, answer):
         documents = {shard: sorted(map(text, documents)) for shard, documents in answer["documents"].items()}
         return {"key": text(answer["key"]), "chunks": list(map(text, answer["chunks"])), "documents": documents}
     reply = {name: value for name, value in answer.items() if name not in IGNORED_FIELDS}
+    if step.command is None:
+        return reply
+    if step.kind == "types":
+        return {"ok": reply.pop("ok")} | types(reply)
     if step.kind == "setup":
         return {"succeeded": bool(reply["ok"]) and "writeErrors" not in reply}
     if step.kind == "outline":
         outcome = {name: reply.get(name) for name in ("ok", "code", "errmsg")}
+        outcome["errmsg"] = SAMPLED_COUNT.sub("<count>", outcome["errmsg"] or "")
         return masked(outcome | {"fields": sorted(reply) if reply["ok"] else []})
     if "explain" in step.command and reply["ok"]:
         return masked(targeted_shards(reply) if step.kind == "targets" or is_aggregation(step.command) else plan(reply))
@@ -73,6 +81,33 @@ def comparable(step, answer):
     for unordered in {"values", "retriedStmtIds"} & set(reply):
         reply[unordered] = sorted(map(text, reply[unordered]))
     return masked(reply)
+
+
+def comparable_pair(step, answers):
+    server, sandbox = (comparable(step, answer) for answer in answers)
+    if step.kind != "types":
+        return server, sandbox
+    shared = [path for path in server if path in sandbox]
+    assert len(shared) > 1, f"{step.line}: the replies have no fields in common: {answers}"
+    return {path: server[path] for path in shared}, {path: sandbox[path] for path in shared}
+
+
+def types(reply):
+    """The types at each path. The elements of an array share a path."""
+    found = collections.defaultdict(set)
+
+    def visit(value, path):
+        if isinstance(value, dict):
+            for name, inner in value.items():
+                visit(inner, [*path, masked(name)])
+        elif isinstance(value, list):
+            for inner in value:
+                visit(inner, path)
+        else:
+            found[".".join(path)].add(type(value).__name__)
+
+    visit(reply, [])
+    return found
 
 
 def is_sorted(command):

@@ -7,6 +7,8 @@ from support.mongodb import connect
 from support.waiting import eventually
 
 STEP_TIMEOUT = 300
+# The first of these may have begun before the last change.
+IDLE_ROUNDS = 2
 LONG_COMMANDS = {"moveChunk", "moveRange", "movePrimary", "moveCollection", "reshardCollection", "unshardCollection"}
 
 
@@ -27,8 +29,21 @@ class Player:
             return [self.answer(step) for step in scenario.steps]
 
     def answer(self, step):
-        if step.kind == "placement":
-            return self.placement(step.database, step.collection)
+        match step.kind:
+            case "placement":
+                return self.placement(step.database, step.collection)
+            case "chunks":
+                entry = self.client.config.collections.find_one({"_id": f"{step.database}.{step.collection}"})
+                return {"chunks": self.client.config.chunks.count_documents(step.filter | {"uuid": entry["uuid"]})}
+            case "spread":
+                plan = self.client[step.database][step.collection].find(step.filter).explain()
+                shards = plan["executionStats"]["executionStages"]["shards"]
+                return {"targeted": len(shards), "returning": sum(shard["nReturned"] > 0 for shard in shards)}
+            case "balance":
+                return self.balance()
+        if step.shard:
+            with connect(self.shard_ports[step.shard]) as client:
+                return client[step.database].command(step.command, check=False)
 
         def final_reply():
             reply = self.complete(step.database, step.command)
@@ -39,6 +54,21 @@ class Player:
             return None
 
         return eventually(final_reply, step.line, STEP_TIMEOUT, interval=0 if self.skips_time else 0.5)
+
+    def balance(self):
+        """Counts rounds, because `balancerCompliant` stays false while a drain is stalled."""
+        first_seen = {}
+        self.client.admin.command("balancerStart")
+
+        def is_idle():
+            if self.skips_time:
+                self.skip(10)
+            rounds = self.client.admin.command("balancerStatus")["numBalancerRounds"]
+            chunks = repr(list(self.client.config.chunks.find().sort("_id")))
+            return rounds - first_seen.setdefault(chunks, rounds) >= IDLE_ROUNDS
+
+        eventually(is_idle, "the balancer to finish", STEP_TIMEOUT, interval=0 if self.skips_time else 0.5)
+        return self.run("admin", {"balancerStop": 1})
 
     def skip(self, seconds):
         self.client.admin.command("shardlab", "wait", arguments=[f"{seconds}s"])

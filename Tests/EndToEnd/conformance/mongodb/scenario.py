@@ -2,14 +2,20 @@
 
     shop {"count":"items"}                  the whole reply is compared
     shop ~ {"collStats":"items"}            only ok, code, errmsg and the names of the fields
+    shop % {"collStats":"items"}            only the types of the fields that both replies have
     shop @ {"explain":{"find":"items"}}     only the targeted shards
     shop ! {"insert":"items",…}             setup: it must succeed, and is not counted
     placement shop.items                    the chunks, and the documents on each shard, orphans included
+    chunks shop.items {"jumbo":true}        how many of the collection's entries in config.chunks match
+    spread shop.items {"n":1}               how many shards the query targets, and how many return documents
+    balance                                 runs the balancer until it changes no more chunks, then stops it
+    shard-01/admin % {"serverStatus":1}     sent to the shard's primary instead of the router
     until {"state":"completed"} admin {…}   repeated until the reply has these fields; the last reply is compared
     # known: REASON                         the next step is known to differ
     exclusive                               the scenario changes or lists the whole cluster, so it gets its own
 
 `"lsid":"a"` names a session. `{"$range":[0,200,{"n":"$i"}]}` is an array of 200 documents, with the index for "$i".
+In these, `{"$cycle":["a","b"]}` takes its values in turn, and `{"$scatter":500}` is the index times 7919, modulo 500.
 `{"$repeat":["x",1000]}` is a string of 1,000 characters.
 A scenario starts on three shards with the balancer stopped. It uses its own databases, and creates each with
 `enableSharding` and a `primaryShard`, because the server's own choice varies.
@@ -22,8 +28,11 @@ from bson import Int64, json_util
 
 SHARDS = 3
 SHARD_NAMES = [f"shard-{number:02}" for number in range(1, SHARDS + 1)]
-COMMAND = re.compile(r"(?:until (?P<until>\{.*?\}) )?(?P<database>[^\s{]+) (?:(?P<mark>[~!@]) )?(?P<command>\{.*\})")
-KINDS = {None: "reply", "~": "outline", "!": "setup", "@": "targets"}
+COMMAND = re.compile(
+    r"(?:until (?P<until>\{.*?\}) )?(?:(?P<shard>shard-\d+)/)?(?P<database>[^\s{]+) "
+    r"(?:(?P<mark>[~!@%]) )?(?P<command>\{.*\})"
+)
+KINDS = {None: "reply", "~": "outline", "!": "setup", "@": "targets", "%": "types"}
 
 
 @dataclasses.dataclass
@@ -33,6 +42,8 @@ class Step:
     database: str
     command: dict | None = None
     collection: str | None = None
+    filter: dict | None = None
+    shard: str | None = None
     until: dict | None = None
     known: str | None = None
 
@@ -64,6 +75,10 @@ class Scenario:
 def parse_step(line):
     if match := re.fullmatch(r"placement ([^\s.]+)\.(\S+)", line):
         return Step(line, "placement", match[1], collection=match[2])
+    if match := re.fullmatch(r"(chunks|spread) ([^\s.{]+)\.(\S+) (\{.*\})", line):
+        return Step(line, match[1], match[2], collection=match[3], filter=json_util.loads(match[4]))
+    if line == "balance":
+        return Step(line, "balance", "admin")
     match = COMMAND.fullmatch(line)
     if not match:
         raise ValueError("not a valid step")
@@ -71,7 +86,7 @@ def parse_step(line):
     if isinstance(command.get("txnNumber"), int):
         command["txnNumber"] = Int64(command["txnNumber"])
     until = match["until"] and json_util.loads(match["until"])
-    return Step(line, KINDS[match["mark"]], match["database"], command, until=until)
+    return Step(line, KINDS[match["mark"]], match["database"], command, shard=match["shard"], until=until)
 
 
 def expanded(value, index=None):
@@ -81,6 +96,10 @@ def expanded(value, index=None):
                 return [expanded(template, index) for index in range(start, end)]
             case {"$repeat": [str(text), int(count)]}:
                 return text * count
+            case {"$cycle": list(values)}:
+                return expanded(values[index % len(values)], index)
+            case {"$scatter": int(count)}:
+                return index * 7919 % count
         return {key: expanded(inner, index) for key, inner in value.items()}
     if isinstance(value, list):
         return [expanded(inner, index) for inner in value]

@@ -11,7 +11,7 @@ import pytest
 from support.mongodb import RealCluster
 from support.sandbox import Sandbox
 
-from .answers import comparable, differences
+from .answers import comparable_pair, differences
 from .generator import generate
 from .player import Player
 from .scenario import SHARD_NAMES, SHARDS, Scenario
@@ -51,7 +51,7 @@ def compare(scenario, server, sandbox):
     """Prints the differences, and counts the steps that agree, differ, and differ for a known reason."""
     counts = collections.Counter()
     for step, *answers in zip(scenario.steps, server, sandbox, strict=True):
-        there, here = (comparable(step, answer) for answer in answers)
+        there, here = comparable_pair(step, answers)
         if step.kind == "setup":
             if not (there["succeeded"] and here["succeeded"]):
                 print(f"{scenario.name}: {step.line}\n    setup failed: {answers[there['succeeded']]}")
@@ -61,7 +61,7 @@ def compare(scenario, server, sandbox):
         counts["same" if not found else "known" if step.known else "different"] += 1
         if found:
             print(f"{scenario.name}: {step.line}" + (f"\n    known: {step.known}" if step.known else ""))
-            for path, *values in found[:3]:
+            for path, *values in found if step.kind == "types" else found[:3]:
                 print(f"    {path}\n      server:  {str(values[0])[:400]}\n      sandbox: {str(values[1])[:400]}")
         elif step.known:
             warnings.warn(f"{scenario.name}: {step.line} agrees, although it is marked as known", stacklevel=1)
