@@ -29,6 +29,7 @@ package struct Namespace: Sendable, Hashable, Comparable, CustomStringConvertibl
     /// database's name.
     package init(checking database: String, _ collection: String) throws(CommandError) {
         self.init(database, collection)
+        if Self.isDatabaseName(database), Self.isCollectionName(collection), text.utf8.count <= Self.maxBytes { return }
         guard !collection.isEmpty else { throw .invalidNamespace("Invalid namespace specified: \(database)") }
         guard collection.utf8.first != UInt8(ascii: ".") else {
             throw .invalidNamespace("Collection names cannot start with '.': \(collection)")
@@ -36,9 +37,7 @@ package struct Namespace: Sendable, Hashable, Comparable, CustomStringConvertibl
         guard !collection.utf8.contains(UInt8(ascii: "$")) else {
             throw .invalidNamespace("Invalid collection name: \(collection)")
         }
-        guard Self.isDatabaseName(database), Self.isCollectionName(collection), text.utf8.count <= Self.maxBytes else {
-            throw .invalidNamespace("Invalid namespace specified '\(text)'")
-        }
+        throw .invalidNamespace("Invalid namespace specified '\(text)'")
     }
 
     /// The server's limit on a full name of a collection.

@@ -18,7 +18,11 @@ struct ShellRequests: Sendable {
     struct Query: Sendable {
         let namespace: Namespace
         let time: Micros
-        let filter: BSONDocument
+        let definition: CommandDefinition
+        let command: BSONDocument
+
+        /// Extracted on demand, because most queries are never drawn.
+        var filter: BSONDocument { definition.target?.documents(in: command).first ?? [:] }
     }
 
     var insert: Insert?
@@ -49,14 +53,18 @@ extension Cluster {
     /// Records the filter of a read, or of the read that `explain` describes.
     mutating func noteQuery(_ request: CommandRequest) {
         guard request.isOnRouter, request.document.bytes.count <= ShellRequests.maxBytes else { return }
-        var read = request
-        if request.name == "explain", let inner = request.target.document, let name = inner.firstKey {
-            read = CommandRequest(calledAs: name, document: inner, database: request.database, node: request.node)
+        if request.definition?.target != nil {
+            noteRead(request)
+        } else if request.name == "explain", let inner = request.target.document, let name = inner.firstKey {
+            noteRead(CommandRequest(calledAs: name, document: inner, database: request.database, node: request.node))
         }
-        guard let definition = read.definition, !definition.isWrite, let target = definition.target,
-            let name = try? read.namespace(), catalog.collections.contains(name),
-            let filter = target.documents(in: read.document).first
-        else { return }
-        shellRequests.query = ShellRequests.Query(namespace: name, time: now, filter: filter)
+    }
+
+    private mutating func noteRead(_ read: CommandRequest) {
+        guard let definition = read.definition, !definition.isWrite, let collection = read.target.string else { return }
+        let name = Namespace(read.database, collection)
+        guard definition.target != nil, catalog.collections.contains(name) else { return }
+        shellRequests.query = ShellRequests.Query(
+            namespace: name, time: now, definition: definition, command: read.document)
     }
 }

@@ -65,7 +65,7 @@ extension StoredCollection {
     }
 
     func position(ofAscending field: String) -> Int? {
-        for place in storedIndexes.indices where storedIndexes[place].fields.isAscending(on: field) { return place }
+        for place in storedIndexes.indices where storedIndexes[place].definition.isAscending(on: field) { return place }
         return nil
     }
 

@@ -47,8 +47,10 @@ extension Cluster {
                     countRouted(.insert, batch.written[slot], on: ShardID(slot))
                 }
             }
-            let fields = batch.finishing(["n": .int32(Int32(clamping: batch.matched))])
-            return .reply(success(fields), latency: batch.latency)
+            // The capacity leaves room for the fields that `success` appends.
+            var reply = BSONBuilder(reservingCapacity: 160)
+            reply.append("n", Int32(clamping: batch.matched))
+            return .reply(success(batch.finishing(reply.finished())), latency: batch.latency)
         }
         return .reply(success(["n": .int32(Int32(clamping: batch.matched))]), latency: CommandCosts.metadata)
     }

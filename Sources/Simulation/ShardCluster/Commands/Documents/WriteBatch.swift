@@ -16,6 +16,7 @@ struct WriteBatch: Sendable {
     var examined = 0
 
     mutating func wrote(on shard: ShardID, _ count: Int = 1) {
+        if written.isEmpty { written = Array(repeating: 0, count: shard.slot + 1) }
         while written.count <= shard.slot { written.append(0) }
         written[shard.slot] += count
     }
@@ -42,8 +43,7 @@ struct WriteBatch: Sendable {
     var latency: Micros { DocumentCosts.write(written.max() ?? 0, examined: examined) }
 
     /// Adds the upserted ids, retried statements and errors, if any.
-    func finishing(_ reply: BSONDocument) -> BSONDocument {
-        var reply = reply
+    func finishing(_ reply: consuming BSONDocument) -> BSONDocument {
         if !upserted.isEmpty { reply.append("upserted", .array(upserted)) }
         if !errors.isEmpty { reply.append("writeErrors", .array(errors)) }
         if !retried.isEmpty { reply.append("retriedStmtIds", .array(retried)) }

@@ -38,7 +38,7 @@ extension StoredCollection {
     /// Whether the first index that begins with a field is visible and ascending on that field alone.
     fileprivate func isFirst(ascending field: String) -> Bool {
         for place in storedIndexes.indices where storedIndexes[place].definition.shape.fields[0].name == field {
-            return storedIndexes[place].isComplete && storedIndexes[place].fields.isAscending(on: field)
+            return storedIndexes[place].isComplete && storedIndexes[place].definition.isAscending(on: field)
         }
         return false
     }

@@ -26,7 +26,7 @@ struct IndexFields: Sendable {
     let collation: Collation
     private let hash: HashedKeyFunction
     /// The field's name in an ascending single-field index.
-    private let ascendingName: [UInt8]?
+    let ascendingName: [UInt8]?
     /// Set if that name also has no dots: keys are created without decoding the document.
     private let plainName: [UInt8]?
     /// The same for a hashed index on one field.
@@ -62,13 +62,6 @@ struct IndexFields: Sendable {
         ascendingName = isAscending ? Array(fields[0].name.utf8) : nil
         plainName = fields[0].path.count == 1 ? ascendingName : nil
         hashedName = isSingle && fields[0].isHashed && fields[0].path.count == 1 ? fields[0].name : nil
-    }
-
-    /// Whether this is an ascending index on only this field.
-    func isAscending(on name: String) -> Bool {
-        guard let ascendingName, name.utf8.count == ascendingName.count else { return false }
-        var name = name
-        return name.withUTF8 { $0.elementsEqual(ascendingName) }
     }
 
     var directions: [Int] { fields.map { $0.isDescending ? -1 : 1 } }

@@ -11,11 +11,14 @@ final class IndexDefinition: Sendable {
     let isUnique: Bool
     /// Whether it contains every document: neither sparse nor partial.
     let holdsAll: Bool
+    /// Also stored here, because calling a method of `fields` copies the whole struct.
+    private let ascendingName: [UInt8]?
 
     fileprivate init(_ spec: IndexSpec, _ fields: IndexFields, _ filter: Matcher?) {
         self.spec = spec
         self.fields = fields
         self.filter = filter
+        ascendingName = fields.ascendingName
         shape = KeyShape(spec.key)
         isUnique = spec.unique || spec.prepareUnique || spec.name == IndexSpec.id.name
         holdsAll = !spec.sparse && filter == nil
@@ -132,6 +135,13 @@ struct StoredIndex: Sendable {
 }
 
 extension IndexDefinition {
+    /// Whether this is an ascending index on only this field.
+    func isAscending(on name: String) -> Bool {
+        guard let ascendingName, name.utf8.count == ascendingName.count else { return false }
+        var name = name
+        return name.withUTF8 { $0.elementsEqual(ascendingName) }
+    }
+
     /// Whether two documents certainly have the same keys, because the index contains every document and their fields are
     /// equal.
     func hasSameKeys(of document: BSONDocument, as other: BSONDocument) -> Bool {
