@@ -26,7 +26,6 @@ extension Cluster {
         for document in documents where try statement.matcher.matches(document) {
             let changed = try statement.update.apply(
                 to: document, matchedBy: statement.matcher, constants: statement.constants)
-            batch.matched += 1
             if changed != document {
                 switch name.collection {
                 case "settings": try writeSetting(changed)
@@ -36,6 +35,7 @@ extension Cluster {
                 }
                 batch.modified += 1
             }
+            batch.matched += 1
             if !statement.isMulti { return }
         }
         guard batch.matched == 0, statement.isUpsert, name.collection == "settings" else { return }

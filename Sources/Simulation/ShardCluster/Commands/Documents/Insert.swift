@@ -13,8 +13,16 @@ extension Cluster {
         let isOrdered = try arguments.bool("ordered") ?? true
         var batch = WriteBatch()
         if name.database == "config" {
-            for document in documents { try insertConfig(document, into: name) }
-            batch.matched = documents.count
+            for (index, document) in documents.enumerated() {
+                do throws(CommandError) {
+                    try insertConfig(document, into: name)
+                    batch.matched += 1
+                } catch {
+                    guard rules.validatesSettings, name.collection == "settings" else { throw error }
+                    batch.fail(index, error)
+                    if isOrdered { break }
+                }
+            }
         } else {
             if catalog.views.contains(name) { return try refuseInserts(into: name, documents.count, isOrdered) }
             let route = try writeRoute(name, request)
@@ -52,7 +60,8 @@ extension Cluster {
             reply.append("n", Int32(clamping: batch.matched))
             return .reply(success(batch.finishing(reply.finished())), latency: batch.latency)
         }
-        return .reply(success(["n": .int32(Int32(clamping: batch.matched))]), latency: CommandCosts.metadata)
+        let fields = batch.finishing(["n": .int32(Int32(clamping: batch.matched))])
+        return .reply(success(fields), latency: CommandCosts.metadata)
     }
 
     /// Each document that is meant for a view fails by itself.
