@@ -82,7 +82,7 @@ import Testing
         ("db.t.createIndex({ x: 1 }, { writeConcern: { w: 'majority' }, maxTimeMS: 5000, comment: 'c' })", "x_1"),
         ("db.currentOp({ secs_running: { $gte: 3 } }).inprog", "[]"),
         ("db.currentOp(true).ok", "1"),
-        ("db.stats({ scale: 1024 }).scaleFactor", "Long('1024')"),
+        ("db.stats({ scale: 1024 }).scaleFactor", "1024"),
         ("db.t.drop({ writeConcern: { w: 1 } })", "true"),
         ("db.dropDatabase({ w: 'majority' }).ok", "1"),
         ("db.createUser({ user: 'a', pwd: 'b', roles: [] }, { w: 'majority' }).ok", "1"),

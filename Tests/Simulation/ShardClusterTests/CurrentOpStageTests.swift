@@ -45,8 +45,8 @@ struct CurrentOpStageTests {
         #expect(found.map { $0["ns"] } == ["test.items"])
         let shards = found.first?["shards"]?.array?.compactMap(\.document) ?? []
         #expect(shards.map { $0["shardName"] } == ["shard-01", "shard-02"])
-        #expect(shards.map { $0["numOwnedDocuments"] } == [.int64(500), .int64(500)])
-        #expect(shards.map { $0["numOrphanedDocs"] } == [.int64(500), .int64(0)])
+        #expect(shards.map { $0["numOwnedDocuments"] } == [.int32(500), .int32(500)])
+        #expect(shards.map { $0["numOrphanedDocs"] } == [.int32(500), .int32(0)])
         #expect(
             shards.first?.keys == [
                 "shardName", "numOrphanedDocs", "numOwnedDocuments", "ownedSizeBytes", "orphanedSizeBytes",
