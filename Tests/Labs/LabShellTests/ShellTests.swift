@@ -151,7 +151,7 @@ import Testing
 
     @Test func waitingSaysWhatHappened() {
         var bench = Bench()
-        #expect(bench.run("wait('20m')") == "20 m passed. No load ran and nothing moved.")
+        #expect(bench.run("wait('20m')") == "20 m passed.")
         _ = bench.run(
             "traffic.service('web', { servers: 2, time: '10ms' }); traffic.start('c', { to: 'web', rate: 5 })")
         let requests = bench.run("wait('2m')")
@@ -185,8 +185,8 @@ import Testing
                 != nil)
         _ = bench.run("faults.restart('shard-01-a')")
         #expect(bench.run("wait('3s'); wait('10s')").contains("shard-01-a is up again"))
-        #expect(bench.run("faults.clear(); wait('1s')") == "1 s passed. No load ran and nothing moved.")
-        #expect(bench.run("wait('1m')") == "1 m passed. No load ran and nothing moved.")
+        #expect(bench.run("faults.clear(); wait('1s')") == "1 s passed.")
+        #expect(bench.run("wait('1m')") == "1 m passed.")
         _ = bench.run(
             "for (let i = 1; i <= 6; i++) nodes.add('n' + i); for (let i = 1; i <= 5; i++) nodes.kill('n' + i)")
         #expect(bench.run("wait('1m')") == "1 m passed; n1, n2, n3, n4 and 1 more are down")

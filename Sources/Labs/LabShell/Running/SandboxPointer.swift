@@ -19,6 +19,8 @@ struct SandboxPointer {
 
     var cluster: Cluster { sandbox.pointee.cluster }
 
+    var shardCount: Int { sandbox.pointee.cluster.shards.count }
+
     /// The number of partitions moved so far.
     var partitionMoves: Int { sandbox.pointee.platform.partitionMoves }
 
@@ -33,6 +35,10 @@ struct SandboxPointer {
     func promotions(since event: Int) -> [Promotion] { sandbox.pointee.platform.promotions(since: event) }
 
     func recoveries(since event: Int) -> [String] { sandbox.pointee.platform.recoveries(since: event) }
+
+    var storeCounts: [StoreCounts] { sandbox.pointee.platform.storeCounts }
+
+    var hasCluster: Bool { sandbox.pointee.platform.hasCluster }
 
     var outages: [Outage] { sandbox.pointee.platform.outages }
 

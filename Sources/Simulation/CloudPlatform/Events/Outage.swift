@@ -44,14 +44,18 @@ extension Platform {
         }
     }
 
-    /// The nodes and database members that started to serve since an event, by its place among all.
+    /// The nodes, servers and database members that started to serve since an event, by its place among all.
     package func recoveries(since event: Int) -> [String] {
-        notices.all.suffix(max(notices.total - event, 0)).compactMap { notice in
-            guard notice.name == .nodeProcess || notice.name == .databaseServer,
-                let (name, process) = notice.process, process == .running
-            else { return nil }
-            return name
+        var names: [String] = []
+        for notice in notices.all.suffix(max(notices.total - event, 0)) {
+            guard let (name, process) = notice.process, process == .running else { continue }
+            if notice.name == .nodeRemoved || notice.name == .serverRemoved {
+                names.removeAll { $0 == name }
+            } else {
+                names.append(name)
+            }
         }
+        return names
     }
 
     /// The acknowledged writes that each database has lost since an event, in the order of their first loss.

@@ -16,12 +16,35 @@ extension SandboxPointer {
         let event = max(start.events, eventCount - Self.maxEntries)
         let parts: [[String]] = [
             elections(recent, cluster), newPrimaries(since: event), rollbacks(since: start.time, cluster),
-            losses(since: start.events), lasting(cluster), over(recent, cluster, since: event),
+            losses(since: start.events), replication(since: start.stores), lasting(cluster),
+            over(recent, cluster, since: event),
+            hasCluster && !start.hasCluster ? ["the cluster is ready"] : [],
         ]
         return parts.flatMap { $0 }
     }
 
-    /// The last one of each replica set, and the sets that have lost their primary.
+    /// `events.list() shows ALERT_FIRING`, for a wait that has nothing else to report.
+    func otherEvents(since first: Int) -> [String] {
+        var seen: Set<String> = []
+        let names: [String] = (0..<eventCount).dropFirst(first).suffix(Self.maxEntries).compactMap { event($0)?.name }
+        let distinct: [String] = names.filter { seen.insert($0).inserted }
+        return distinct.isEmpty ? [] : ["events.list() shows " + distinct.suffix(Self.maxNames).joined(separator: ", ")]
+    }
+
+    private func replication(since earlier: [StoreCounts]) -> [String] {
+        var parts: [String] = []
+        for store in storeCounts {
+            let before: StoreCounts? = earlier.first { $0.name == store.name }
+            if store.replicated > before?.replicated ?? 0 {
+                parts.append("the leaders of \(store.name) exchanged writes")
+            }
+            let lost: Int = store.lost - (before?.lost ?? 0)
+            if lost > 0 { parts.append("\(store.name) lost \(counted(lost, "acknowledged write"))") }
+        }
+        return parts
+    }
+
+    /// The last few winners in each replica set, and the sets that have lost their primary.
     private func elections(_ entries: [TimelineEntry], _ cluster: Cluster) -> [String] {
         var sets: [SetRef] = []
         for entry in entries {
@@ -29,9 +52,16 @@ extension SandboxPointer {
             let isElection = if case .primaryReady = entry.kind { true } else { false }
             if isElection || cluster[set].primary == nil { sets.append(set) }
         }
-        return sets.map { set in
-            guard let primary = cluster[set].primary else { return "\(cluster[set].name) has no primary" }
-            return "\(cluster.shortName(of: .member(set, primary))) became primary of \(cluster[set].name)"
+        return sets.flatMap { (set) -> [String] in
+            var winners: [String] = []
+            for entry in entries where entry.set == set {
+                guard case .primaryReady = entry.kind, let member = entry.member else { continue }
+                let name: String = cluster.shortName(of: .member(set, member))
+                if name != winners.last { winners.append(name) }
+            }
+            let order: String = winners.suffix(Self.maxNames).joined(separator: ", then ")
+            let elected: [String] = winners.isEmpty ? [] : ["\(order) became primary of \(cluster[set].name)"]
+            return cluster[set].primary == nil ? elected + ["\(cluster[set].name) has no primary"] : elected
         }
     }
 

@@ -18,6 +18,8 @@ struct WaitRecord: Sendable {
         var partitionMoves: Int
         /// The platform's events so far.
         var events: Int
+        var stores: [StoreCounts]
+        var hasCluster: Bool
     }
 }
 
@@ -36,7 +38,7 @@ extension SandboxPointer {
             time: now, batches: loadCount("batches"), documents: loadCount("documents"),
             failed: loadCount("failed"), requests: requestCounts,
             moves: cluster.migrations.history.count, partitionMoves: partitionMoves,
-            events: eventCount)
+            events: eventCount, stores: storeCounts, hasCluster: hasCluster)
     }
 
     private func loadCount(_ name: String) -> Double { fact("load." + name)?.double ?? 0 }
@@ -64,10 +66,17 @@ extension SandboxPointer {
         if !moves.isEmpty || batches > 0 || failed > 0 { parts.append(moves.isEmpty ? "0 ranges moved" : moves) }
         let partitions = partitionMoves - start.partitionMoves
         if partitions > 0 { parts.append(plural(Double(partitions), "partition moved", "partitions moved")) }
-        let incidents = incidents(since: start)
+        var incidents = incidents(since: start)
+        if batches == 0, failed == 0, fact("load.running")?.truthy == true {
+            incidents.insert("the load is running, but no batch finished", at: 0)
+        }
+        if moves.isEmpty, !cluster.migrations.active.isEmpty {
+            incidents.append(plural(Double(cluster.migrations.active.count), "range is moving", "ranges are moving"))
+        }
         if parts.isEmpty {
             let passed = "\(Unit.span(now - start.time)) passed"
-            guard !incidents.isEmpty else { return "\(passed). No load ran and nothing moved." }
+            if incidents.isEmpty { incidents = otherEvents(since: start.events) }
+            guard !incidents.isEmpty else { return "\(passed)." }
             parts.append(passed)
         }
         return (parts + incidents).joined(separator: "; ")

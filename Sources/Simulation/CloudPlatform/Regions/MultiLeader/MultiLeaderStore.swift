@@ -16,6 +16,8 @@ struct MultiLeaderStore: Sendable {
     private(set) var keys: [String] = []
     private var places: [String: Int] = [:]
     private(set) var writes = PersistentArray<WriteRecord>()
+    /// The writes that were dropped and not replaced.
+    private(set) var lostCount = 0
     var post = MessageQueue()
     /// When the sites compare what they hold, if that is due.
     var comparesAt: Micros?
@@ -69,7 +71,13 @@ struct MultiLeaderStore: Sendable {
         return writes.count - 1
     }
 
-    mutating func stamp(_ write: Int, _ stamp: Stamp) { writes[write].stamp = stamp }
+    mutating func stamp(_ write: Int, _ stamp: Stamp) {
+        writes[write].stamp = stamp
+        guard let seen = writes[write].seen, let other = writes[seen].stamp, other < stamp, !writes[seen].isReplaced
+        else { return }
+        writes[seen].isReplaced = true
+        if writes[seen].dropped != nil { lostCount -= 1 }
+    }
 
     /// A leader holds this now; the write that made it gets its version.
     mutating func hold(_ state: KeyState, key: Int, at site: Int, after write: Int) {
@@ -86,6 +94,7 @@ struct MultiLeaderStore: Sendable {
         }
         if let (lost, kept) = own.join(state), writes[lost].dropped == nil {
             writes[lost].dropped = (now, site, kept)
+            if !writes[lost].isReplaced { lostCount += 1 }
         }
         sites[site].set(own, forKey: key)
     }

@@ -34,10 +34,6 @@ extension MultiLeaderStore {
         ]
     }
 
-    private var lostCount: Int {
-        fates().filter { if case .lost = $0 { true } else { false } }.count
-    }
-
     /// Acknowledged writes that were dropped, in the order of writing.
     func lost() -> [BSONDocument] {
         fates().enumerated().compactMap { index, fate in

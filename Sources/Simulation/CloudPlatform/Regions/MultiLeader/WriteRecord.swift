@@ -24,6 +24,8 @@ struct WriteRecord: Sendable, Hashable {
     var dot: Dot?
     /// Where the write stands in the order of a last-writer-wins store.
     var stamp: Stamp?
+    /// Whether a write that had seen it has a later stamp.
+    var isReplaced = false
     /// When a site first dropped it in favour of another one.
     var dropped: (time: Micros, site: Int, kept: Int)?
 

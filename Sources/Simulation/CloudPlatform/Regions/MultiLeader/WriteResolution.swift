@@ -37,14 +37,9 @@ extension MultiLeaderStore {
 
     /// A write is lost if a leader dropped it and no write that had seen it replaced it.
     private func registerFates(from first: Int) -> [WriteResolution] {
-        var replaced = Set<Int>()
-        for write in writes[first...] {
-            guard let seen = write.seen, let own = write.stamp, let other = writes[seen].stamp else { continue }
-            if other < own { replaced.insert(seen) }
-        }
         let shown = shownWrites()
         return (first..<writes.count).map { index in
-            if let drop = writes[index].dropped, !replaced.contains(index) {
+            if let drop = writes[index].dropped, !writes[index].isReplaced {
                 return .lost(to: drop.kept, because: follows(index, drop.kept) ? .clock : .concurrent)
             }
             return shown.contains(index) ? .visible : .overwritten
